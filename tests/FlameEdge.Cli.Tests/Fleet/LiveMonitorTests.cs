@@ -76,11 +76,13 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var paused = PauseAtSightAsync(session, new("edge-2"), stopping.Token);
 
-        var set = await fleet.AskAsync("fleet", "config", "edge-2", "--set", $"telemetry={Sensors}", "--set", """monitors=[{"dataset":"pumps"}]""");
+        // The other tests' agent must not hear this device: three silent devices have one alarm together.
+        var sensors = Sensors.Replace("plant/", "cellar/", StringComparison.Ordinal);
+        var set = await fleet.AskAsync("fleet", "config", "edge-2", "--set", $"telemetry={sensors}", "--set", """monitors=[{"dataset":"pumps"}]""");
         Assert.True(set.Code == 0, set.Error);
         await UntilAsync(async () =>
         {
-            await session.PublishAsync("plant/pump-3/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
+            await session.PublishAsync("cellar/pump-3/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
             return paused.IsCompleted;
         });
         await paused;

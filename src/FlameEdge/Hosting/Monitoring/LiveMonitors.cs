@@ -20,8 +20,8 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
     private const int LongestCommand = 1024;
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
 
-    // Who has not looked for so long cannot say that a device was silent meanwhile.
-    private static readonly TimeSpan Absent = TimeSpan.FromSeconds(5);
+    // After a longer stall of this loop, missing messages do not count as silence.
+    private static readonly TimeSpan LongestStall = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMinutes(1);
     private readonly MonitorStore store = new(host.State);
@@ -150,7 +150,7 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
             {
                 foreach (var monitor in monitors)
                 {
-                    if (!host.IsListening() || host.Time.GetElapsedTime(turnedAt) > Absent)
+                    if (!host.IsListening() || host.Time.GetElapsedTime(turnedAt) > LongestStall)
                     {
                         monitor.Monitor.Excuse();
                     }

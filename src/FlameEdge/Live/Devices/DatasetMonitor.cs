@@ -21,6 +21,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly DeviceCommands commands;
     private readonly AnswerReader answers;
     private TimeSpan savedAt;
+    private TimeSpan turnedAt;
     private long windows;
     private readonly ModelInUse model = new();
     private readonly Questioner questions;
@@ -266,15 +267,18 @@ internal sealed class DatasetMonitor : IWindowObserver
         Hurry();
     }
 
-    /// <summary>Nothing could be heard until now.</summary>
+    /// <summary>The agent could not listen after the last turn, so this time does not count as silence.</summary>
     public void Excuse()
     {
         lock (gate)
         {
+            var now = Now;
             foreach (var device in devices.All)
             {
-                device.Excuse(Now);
+                device.Excuse(turnedAt, now);
             }
+
+            turnedAt = now;
         }
     }
 
@@ -300,6 +304,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (gate)
         {
             var (now, utc) = (Now, time.GetUtcNow());
+            turnedAt = now;
             var rows = new List<(string, HistoryRow)>();
             foreach (var device in devices.All.ToList())
             {

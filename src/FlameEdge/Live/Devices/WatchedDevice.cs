@@ -211,11 +211,17 @@ internal sealed class WatchedDevice
         fitAt = isFitDue ? now : fitAt;
     }
 
-    /// <summary>Nothing could be heard until now: silence is counted anew.</summary>
-    public void Excuse(TimeSpan now)
+    /// <summary>The agent could not listen from one time until now. That time does not count as silence; the time before it does.</summary>
+    public void Excuse(TimeSpan from, TimeSpan now)
     {
-        SilentBefore = IsSilent ? SilentFor(now) : TimeSpan.Zero;
-        heardAt = now;
+        var quiet = heardAt < from ? from - heardAt : TimeSpan.Zero;
+        if (IsSilent)
+        {
+            SilentBefore = SilentFor(now);
+            quiet = TimeSpan.Zero;
+        }
+
+        heardAt = now - quiet;
     }
 
     /// <summary>Holds alarms and learning until then.</summary>

@@ -32,6 +32,24 @@ public sealed class DatasetMonitorTests
     }
 
     [Fact]
+    public void Silence_stands_still_while_the_agent_cannot_listen_and_then_goes_on()
+    {
+        var played = new PlayedMonitor(Quick);
+        played.Play(Seconds(5), ("press-1", Usual));
+        for (var stall = 0; stall < 4; stall++)
+        {
+            played.Play(Seconds(5));
+            played.Time.Advance(Seconds(60));
+            played.Monitor.Excuse();
+            played.Turn();
+        }
+
+        Assert.Null(played.Alarm("press-1"));
+        played.Play(Seconds(1));
+        Assert.Equal("press-1: silent for 21 s", played.Alarm("press-1")?.Text);
+    }
+
+    [Fact]
     public void Devices_and_their_alarms_are_counted_for_the_agents_metrics()
     {
         var played = new PlayedMonitor(Quick);
