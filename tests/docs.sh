@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the slow commands of README, docs and samples as they stand there, and compares what they write with what the pages show. ./test runs the fast ones.
+# Runs the slow commands of README, docs and samples as they stand there, and compares what they write with what the pages show. ./test all runs the fast ones.
 #   tests/docs.sh
 # Needs mosquitto and its clients (apt-get install -y mosquitto mosquitto-clients).
 set -u

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A year of live Canoe sites on a clock that does not wait: they restart, come and go, sensors are replaced, people answer late. ./test has five sites and 90 days.
+# A year of live Canoe sites on a clock that does not wait: they restart, come and go, sensors are replaced, people answer late. ./test has five sites and 60 days.
 #   tests/live-year.sh [SITES]
 # Thirty sites by default. With ten, each of the five seeds takes about ten minutes on a busy core; more sites take longer.
 # Prints what a site needs in each month, and how much better it is than without neighbours. Exit code 1 where a month needs 5 % more than the first, or where a site is worse than alone by more than 0.01.

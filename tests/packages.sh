@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the packages further than ./test does: each one built into each of the SDK's templates, and projects that still have packages of 0.1.0.
+# Tests the packages further than ./test all does: each one built into each of the SDK's templates, and projects that still have packages of 0.1.0.
 #   tests/packages.sh
 # Needs the whole history of the repository. Exit code 0 only where all is well.
 set -eu

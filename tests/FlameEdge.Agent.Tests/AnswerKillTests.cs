@@ -11,6 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Agent.Tests;
 
 /// <summary>An agent that is killed as soon as a question has disappeared: people answered, so their answer must be on its disk.</summary>
+[Trait("group", "all")]
 public sealed class AnswerKillTests : IDisposable
 {
     private const string Configuration = """

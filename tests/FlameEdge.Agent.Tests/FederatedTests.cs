@@ -6,6 +6,7 @@ namespace FlameEdge.Agent.Tests;
 
 /// <summary>Two programs learn together: the device's native agent, and a program of a user's own with the role only it has.</summary>
 [Collection("native")]
+[Trait("group", "all")]
 public sealed class FederatedTests : IDisposable
 {
     // A guard against growth: 23 to 25 MB were measured, with small and with large caches, for which the collector lets more garbage pile up.

@@ -5,6 +5,7 @@ namespace FlameEdge.Agent.Tests;
 
 /// <summary>What a publish for a device makes: small, quiet, and nothing beside what runs.</summary>
 [Collection("native")]
+[Trait("group", "all")]
 public class PublishTests
 {
     // A tenth above its size in docs/agent.md: a library that comes aboard by mistake is larger.

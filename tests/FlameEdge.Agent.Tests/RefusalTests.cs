@@ -4,6 +4,7 @@ namespace FlameEdge.Agent.Tests;
 
 /// <summary>What the native program does with what cannot work: one line, and the code the page says.</summary>
 [Collection("native")]
+[Trait("group", "all")]
 public sealed class RefusalTests : IDisposable
 {
     private readonly TemporaryFolder folder = new();

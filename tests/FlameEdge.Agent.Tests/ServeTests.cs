@@ -9,6 +9,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Agent.Tests;
 
 /// <summary>The agent as a process of its own, seen by another client of its broker.</summary>
+[Trait("group", "all")]
 public sealed class ServeTests : IDisposable
 {
     private static readonly TimeSpan Bound = TimeSpan.FromSeconds(30);

@@ -13,6 +13,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Agent.Tests;
 
 /// <summary>An agent that collects telemetry and is killed: what stood on its disk is there again, and no window counts twice.</summary>
+[Trait("group", "all")]
 public sealed class TelemetryKillTests : IDisposable
 {
     private const int Before = 600;

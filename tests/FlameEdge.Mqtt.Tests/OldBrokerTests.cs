@@ -14,6 +14,7 @@ public sealed class MosquittoOldVersionTests : ChannelContract
 
 /// <summary>The channel contract over NATS, which takes MQTT 3.1.1 only and few subscriptions.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "all")]
 public sealed class NatsChannelTests : ChannelContract
 {
     protected override async ValueTask<IChannelBench> SetUpAsync() =>
@@ -22,6 +23,7 @@ public sealed class NatsChannelTests : ChannelContract
 
 /// <summary>The channel contract over RabbitMQ, which brings no retained messages for filters with wildcards.</summary>
 [Collection(nameof(SharedRabbitMq))]
+[Trait("group", "all")]
 public sealed class RabbitMqChannelTests(SharedRabbitMq rabbit) : ChannelContract
 {
     protected override ValueTask<IChannelBench> SetUpAsync()

@@ -6,7 +6,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Packages.Tests;
 
-/// <summary>What <c>./pack</c> writes, once for all tests. <c>./test</c> has had it written.</summary>
+/// <summary>What <c>./pack</c> writes, once for all tests. <c>./test all</c> has had it written.</summary>
 public sealed class PackedFolder : IAsyncLifetime
 {
     private const string Core = "FlameEdge.Core.";

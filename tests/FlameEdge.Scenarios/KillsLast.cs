@@ -5,7 +5,7 @@ using Xunit.v3;
 
 namespace FlameEdge.Scenarios;
 
-/// <summary>Runs the tests first that do without the native agent, which <c>./test</c> is still publishing when they begin.</summary>
+/// <summary>Runs the tests first that do without the native agent, which <c>./test all</c> is still publishing when they begin.</summary>
 public sealed class KillsLast : ITestCollectionOrderer
 {
     private static readonly string[] First = [".Samples.", ".Curves.", ".Learning.", ".Fleet."];

@@ -1,6 +1,7 @@
 namespace FlameEdge.Cli.Tests.BadInput;
 
 /// <summary>The same through the operating system: what a script or a service manager sees.</summary>
+[Trait("group", "all")]
 public class RealProcessTests
 {
     [Fact]

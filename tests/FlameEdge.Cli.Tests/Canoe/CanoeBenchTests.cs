@@ -11,6 +11,7 @@ public sealed class CanoeBenchTests : IDisposable
     public void Dispose() => folder.Dispose();
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_bench_writes_a_report_with_pictures_and_says_the_same_in_json()
     {
         var outcome = await BenchAsync("W3", "--seeds", "2", "--methods", "canoe", "full_replace");

@@ -5,6 +5,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Cli.Tests.Canoe;
 
 /// <summary>The same workload over a broker with separate processes.</summary>
+[Trait("group", "all")]
 public sealed class CanoeBrokerTests : IDisposable
 {
     private readonly TemporaryFolder folder = new();

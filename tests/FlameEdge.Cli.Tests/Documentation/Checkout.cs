@@ -10,7 +10,7 @@ internal sealed partial class Checkout : IDisposable
 {
     // What a page's commands change must not be the repository's; the sources are only read.
     private static readonly string[] Copied = ["samples", "brokers", "firmware-profiles"];
-    private static readonly string[] Linked = ["src", "docs", "README.md"];
+    private static readonly string[] Linked = ["src", "docs", "README.md", "flame-edge"];
     private readonly TemporaryFolder home = new();
     private readonly string plain = FreePort.Find().ToString(CultureInfo.InvariantCulture);
     private readonly string secured = FreePort.Find().ToString(CultureInfo.InvariantCulture);

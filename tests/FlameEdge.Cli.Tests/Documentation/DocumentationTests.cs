@@ -62,6 +62,7 @@ public sealed partial class DocumentationTests
 
     [Theory]
     [MemberData(nameof(PagesThatRun))]
+    [Trait("group", "all")]
     public Task Commands_do_what_the_page_shows(string name) => RunAsync(name, isSlow: false, Fast);
 
     [Theory(Explicit = true)]

@@ -25,9 +25,11 @@ public class SenderMatrixTests
     public async Task On_mosquitto() => await RunAsync(await RuledFleet.StartAsync(await Mosquitto.StartAsync()));
 
     [Fact]
+    [Trait("group", "all")]
     public async Task On_RabbitMQ() => await RunAsync(await RuledFleet.StartAsync(await RabbitMq.StartAsync(), "rabbitmq"));
 
     [Fact]
+    [Trait("group", "all")]
     public async Task On_NATS() => await RunAsync(await RuledFleet.StartAsync(await NatsServer.StartAsync(), "nats"));
 
     private static async Task RunAsync(RuledFleet fleet)

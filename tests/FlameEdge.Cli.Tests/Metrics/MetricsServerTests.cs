@@ -59,6 +59,7 @@ public sealed class MetricsServerTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Prometheus_own_checker_reads_the_text()
     {
         Assert.SkipUnless(File.Exists(Promtool), "promtool is missing: apt-get install prometheus");

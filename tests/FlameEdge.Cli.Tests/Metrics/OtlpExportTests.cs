@@ -7,6 +7,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Metrics;
 
 /// <summary>What the tool sends to OpenTelemetry, in a process of its own: its environment says where.</summary>
+[Trait("group", "all")]
 public sealed class OtlpExportTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Samples;
 
 /// <summary>A user's own program with a role of its own: alone, and beside the plain tool.</summary>
+[Trait("group", "all")]
 public sealed class MyOwnRoleTests : IDisposable
 {
     // samples/my-own-role/job.yaml: a softmax starts at zero, so that no model can be further away than a clipped step a round.

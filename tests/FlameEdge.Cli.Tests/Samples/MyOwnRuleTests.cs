@@ -4,6 +4,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Samples;
 
 /// <summary>A user's own program with a robust rule of its own: alone, and beside the plain tool.</summary>
+[Trait("group", "all")]
 public sealed class MyOwnRuleTests : IDisposable
 {
     private static readonly string Job = Path.Combine(SharedData.RepositoryRoot, "samples", "my-own-rule", "job.yaml");

@@ -250,6 +250,7 @@ public sealed class EmbeddedPasswordTests : AccessContract
 
 /// <summary>The rights given to a running RabbitMQ by its management plugin, to users that show certificates.</summary>
 [Collection(nameof(SharedRabbitMq))]
+[Trait("group", "all")]
 public sealed class RabbitMqAccessTests(SharedRabbitMq rabbit) : AccessContract
 {
     private protected override TestIdentities Identities => rabbit.Identities;
@@ -319,6 +320,7 @@ public sealed class RabbitMqAccessTests(SharedRabbitMq rabbit) : AccessContract
 }
 
 /// <summary>The rights read by a running NATS server, whose users are certificates' subjects.</summary>
+[Trait("group", "all")]
 public sealed class NatsAccessTests : AccessContract
 {
     private NatsServer? broker;

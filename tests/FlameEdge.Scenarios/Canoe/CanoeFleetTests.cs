@@ -10,6 +10,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Scenarios.Canoe;
 
 /// <summary>Sites on the devices of a fleet.</summary>
+[Trait("group", "all")]
 public class CanoeFleetTests
 {
     private const string Name = "canoe-beside";

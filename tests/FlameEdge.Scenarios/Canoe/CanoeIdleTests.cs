@@ -9,6 +9,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Canoe;
 
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class CanoeIdleTests
 {
     private const int Sites = 5;

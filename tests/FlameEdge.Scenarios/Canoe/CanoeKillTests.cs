@@ -5,6 +5,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Canoe;
 
 [Trait("kill", "short")]
+[Trait("group", "all")]
 public class CanoeKillTests
 {
     [Fact]

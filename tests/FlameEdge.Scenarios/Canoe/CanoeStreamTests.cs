@@ -8,6 +8,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Canoe;
 
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class CanoeStreamTests
 {
     [Fact]

@@ -5,6 +5,7 @@ namespace FlameEdge.Scenarios.Curves;
 
 /// <summary>Another graph over the same data is another <c>topology:</c> section and nothing else, and learns the same: sums are exact at every level.</summary>
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class ChangedTopologyTests
 {
     // A sum that is not the same bends the curve from its first round on; the flat jobs follow it to its end.

@@ -31,6 +31,7 @@ public class ExactCurveTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Thirty_phone_users_follow_the_reference()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -41,6 +42,7 @@ public class ExactCurveTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Nine_air_stations_follow_the_reference()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -54,6 +56,7 @@ public class ExactCurveTests
     [InlineData("blocks", "iid")]
     [InlineData("modulo", "mod10")]
     [InlineData("shards", "noniid_2shards")]
+    [Trait("group", "all")]
     public async Task A_tenth_of_mnist_follows_the_reference(string partition, string name)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -66,6 +69,7 @@ public class ExactCurveTests
     [Theory]
     [InlineData("blocks", "iid")]
     [InlineData("shards", "noniid_2shards")]
+    [Trait("group", "all")]
     public async Task All_of_mnist_follows_the_reference(string partition, string name)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

@@ -4,6 +4,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Fleet;
 
 /// <summary><c>topology acl --apply</c> at a running mosquitto, as its owner calls it.</summary>
+[Trait("group", "all")]
 public sealed class AppliedRightsTests
 {
     // What mosquitto_ctrl dynsec init leaves behind, and a user of somebody else.

@@ -4,6 +4,7 @@ namespace FlameEdge.Scenarios.Fleet;
 
 /// <summary>The short form of <c>tests/fleet-kills.sh</c>.</summary>
 [Trait("kill", "fleet")]
+[Trait("group", "all")]
 public class FleetKillTests
 {
     /// <summary>One job outlives them all, so it has rounds left for each.</summary>

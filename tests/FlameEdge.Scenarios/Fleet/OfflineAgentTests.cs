@@ -7,6 +7,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Fleet;
 
 /// <summary>A device behind a bad line: the broker has forgotten it when it comes back, the job has not.</summary>
+[Trait("group", "all")]
 public class OfflineAgentTests
 {
     private const string Offline = "gw-1";

@@ -6,6 +6,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Fleet;
 
 /// <summary>The same fleet at brokers that know MQTT 3.1.1 only, each with a quirk of its own: by certificate, with no more than the generated rights, and with a controller that dies in the middle.</summary>
+[Trait("group", "all")]
 public sealed class OtherBrokerTests : IDisposable
 {
     private static readonly string[] Agents = ["gw-0", "gw-1", "gw-2"];

@@ -5,6 +5,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Fleet;
 
 /// <summary>With identities, TLS and generated rights a fleet does its work, and nobody can do anything else.</summary>
+[Trait("group", "all")]
 public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
 {
     private int clients;

@@ -5,6 +5,7 @@ namespace FlameEdge.Scenarios.Kill;
 
 /// <summary>Workers die while they agree on what their files hold: the first model is that of an undisturbed run.</summary>
 [Trait("kill", "short")]
+[Trait("group", "all")]
 public sealed class AgreementKillTests : IDisposable
 {
     private readonly TemporaryFolder folder = new();

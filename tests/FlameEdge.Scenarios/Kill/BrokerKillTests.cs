@@ -4,6 +4,7 @@ namespace FlameEdge.Scenarios.Kill;
 
 /// <summary>The broker dies while updates of several chunks are under way and comes back, with what it had saved or with nothing.</summary>
 [Trait("kill", "broker")]
+[Trait("group", "all")]
 public class BrokerKillTests
 {
     [Theory(Explicit = true)]

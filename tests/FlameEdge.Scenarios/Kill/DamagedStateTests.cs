@@ -4,6 +4,7 @@ namespace FlameEdge.Scenarios.Kill;
 
 /// <summary>While the aggregator is down its disk is attacked; it comes back and still ends with the undisturbed bits.</summary>
 [Trait("kill", "damage")]
+[Trait("group", "all")]
 public class DamagedStateTests
 {
     public enum Damage

@@ -4,6 +4,7 @@ namespace FlameEdge.Scenarios.Kill;
 
 /// <summary>A worker dies at a named point of its work, comes back, dies there again, comes back: the job's bits and verdicts are those of a job nobody disturbed.</summary>
 [Trait("kill", "labelled")]
+[Trait("group", "all")]
 public class LabelledKillTests
 {
     public static TheoryData<string, string> Points { get; } = new(KillPoints.All.Select(point => (point.Worker, point.Label)));

@@ -5,6 +5,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Kill;
 
 /// <summary>Every way of learning survives the death of any of its workers.</summary>
+[Trait("group", "all")]
 public class ModeKillTests
 {
     private const int KillsPerMode = 12;

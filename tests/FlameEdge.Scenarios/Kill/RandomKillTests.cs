@@ -4,6 +4,7 @@ namespace FlameEdge.Scenarios.Kill;
 
 /// <summary>Workers die at random moments, alone, two at once, the aggregator together with a trainer.</summary>
 [Trait("kill", "random")]
+[Trait("group", "all")]
 public class RandomKillTests
 {
     [Theory(Explicit = true)]

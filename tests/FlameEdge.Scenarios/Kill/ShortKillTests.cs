@@ -4,6 +4,7 @@ namespace FlameEdge.Scenarios.Kill;
 
 /// <summary>The kill tests that run every time: one job in which each role dies once at a point, then two at once; one whose broker dies and comes back empty.</summary>
 [Trait("kill", "short")]
+[Trait("group", "all")]
 public class ShortKillTests
 {
     [Fact]

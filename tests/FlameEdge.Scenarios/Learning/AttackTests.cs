@@ -10,6 +10,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Scenarios.Learning;
 
 /// <summary>What hostile trainers do to a job over the broker, with and without a rule against them.</summary>
+[Trait("group", "all")]
 public class AttackTests(ITestOutputHelper output)
 {
     private const int Trainers = 10;

@@ -8,6 +8,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Scenarios.Learning;
 
 /// <summary>Trainers of both runtimes in one job: the tool with ONNX Runtime, and beside it a device's program that trains with TorchSharp.</summary>
+[Trait("group", "all")]
 public class RuntimeTests(ITestOutputHelper output)
 {
     private const double Agreement = 1e-4;

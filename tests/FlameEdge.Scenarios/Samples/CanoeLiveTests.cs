@@ -3,6 +3,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Scenarios.Samples;
 
 /// <summary>samples/canoe-live shows what its README shows.</summary>
+[Trait("group", "all")]
 public sealed class CanoeLiveTests
 {
     [Fact]

@@ -4,6 +4,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Scenarios.Samples;
 
 /// <summary>samples/live-pump shows what its README shows.</summary>
+[Trait("group", "all")]
 public sealed class LivePumpTests
 {
     [Fact]

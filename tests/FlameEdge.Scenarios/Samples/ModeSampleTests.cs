@@ -6,6 +6,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Scenarios.Samples;
 
 /// <summary>The same learning under every mode: another graph, and nothing else.</summary>
+[Trait("group", "all")]
 public class ModeSampleTests
 {
     private static readonly string Folder = Command.Repository("samples", "federated-mnist", "modes");

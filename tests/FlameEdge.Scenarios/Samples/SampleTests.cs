@@ -6,6 +6,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Scenarios.Samples;
 
 /// <summary>Every sample runs as its README says and shows what its README says.</summary>
+[Trait("group", "all")]
 public class SampleTests
 {
     public static TheoryData<string> Jobs => [.. Directory.EnumerateFiles(Command.Repository("samples"), "job.yaml", SearchOption.AllDirectories)

@@ -6,6 +6,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Sdk.Tests.Hosting;
 
 /// <summary>samples/press-host as a program, which a service manager starts and stops.</summary>
+[Trait("group", "all")]
 public sealed class PressHostTests : IDisposable
 {
     private static readonly string Program = Path.Combine(AppContext.BaseDirectory, "press-host.dll");

@@ -7,6 +7,7 @@ using static FlameEdge.View.Tests.Browsing.WatchedFleet;
 namespace FlameEdge.View.Tests.Browsing;
 
 /// <summary>Every text can be read, by day and by night: its colour differs from its ground by the ratio that WCAG 2 asks for.</summary>
+[Trait("group", "all")]
 public class ContrastTests(Chromium chromium)
 {
     // Lists texts that differ too little: by less than 4.5, or 3 where they are large.

@@ -8,6 +8,7 @@ using static FlameEdge.View.Tests.Browsing.WatchedFleet;
 namespace FlameEdge.View.Tests.Browsing;
 
 /// <summary>A device's own page in a real browser: its chart, what it saves, and what people say about a marked time.</summary>
+[Trait("group", "all")]
 public class DevicePageTests(Chromium chromium)
 {
     private const string Signal = "=heat, mean";

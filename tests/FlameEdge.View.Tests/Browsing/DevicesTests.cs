@@ -6,6 +6,7 @@ using static FlameEdge.View.Tests.Browsing.WatchedFleet;
 namespace FlameEdge.View.Tests.Browsing;
 
 /// <summary>The list of devices in a real browser at a real broker.</summary>
+[Trait("group", "all")]
 public class DevicesTests(Chromium chromium)
 {
     private const string Rows = "document.querySelectorAll('#devices .device').length";

@@ -8,6 +8,7 @@ using static FlameEdge.View.Tests.Browsing.WatchedFleet;
 namespace FlameEdge.View.Tests.Browsing;
 
 /// <summary>Jobs in a real browser at a real broker, with a simulated controller.</summary>
+[Trait("group", "all")]
 public class JobsTests(Chromium chromium)
 {
     [Fact]

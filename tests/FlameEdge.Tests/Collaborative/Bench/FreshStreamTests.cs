@@ -7,6 +7,7 @@ namespace FlameEdge.Tests.Collaborative.Bench;
 
 /// <summary>Fresh streams are made as the stored ones: the same sites, sizes, shares and phases, other rows.</summary>
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class FreshStreamTests
 {
     private const int FirstSeed = 1000;

@@ -9,6 +9,7 @@ namespace FlameEdge.Tests.Collaborative.Bench;
 /// (docs/reports/canoe-bands.md), are in the script alone.
 /// </summary>
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class GoldenStreamTests
 {
     private static readonly StreamBench s_bench = new(Streams, Data);
