@@ -1,23 +1,30 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
-using FlameEdge.Live;
 using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>The keys that answer a question: a digit for each class, in the question's order.</summary>
+/// <summary>The keys that answer an alarm or a question: a digit for each class, in their order.</summary>
 internal static class AnswerKeys
 {
     private const int Digits = 9;
     private const int Between = 2;
 
+    /// <summary>What the digits answer for a device: its alarm, else its question. Null for nothing.</summary>
+    public static (string Id, IReadOnlyList<string> Classes)? Asked(DeviceReading? device) => device switch
+    {
+        { Alarm.Value: { Id: { } id, Classes: { } classes } } when classes.All(static name => name is not null) => (id, classes),
+        { Question.Value: var question } => (question.Id, question.Classes),
+        _ => null,
+    };
+
     /// <summary>The keys and what they mean, in columns.</summary>
-    /// <param name="question">What is asked.</param>
+    /// <param name="classes">What can be answered.</param>
     /// <param name="width">No line is longer.</param>
     /// <param name="lines">At most so many lines: texts are cut until they fit.</param>
-    public static IReadOnlyList<string> Lines(LiveQuestion question, int width, int lines)
+    public static IReadOnlyList<string> Lines(IReadOnlyList<string> classes, int width, int lines)
     {
-        string[] choices = [.. question.Classes.Take(Digits).Select(static (name, index) => $"{index + 1}: {PlainText.Of(name)}"), "u: usual"];
+        string[] choices = [.. classes.Take(Digits).Select(static (name, index) => $"{index + 1}: {PlainText.Of(name)}"), "u: usual"];
         var widest = choices.Max(static choice => choice.Length) + Between;
         for (var count = 1; ; count++)
         {
@@ -31,7 +38,15 @@ internal static class AnswerKeys
     }
 
     /// <summary>The answer that a key gives; null for a key without a class.</summary>
-    public static DeviceRequest? Press(char key, DeviceReading device, LiveQuestion question) => key - '1' is var index and >= 0 and < Digits && index < question.Classes.Count
-        ? new(device, LiveKind.Answer, new JsonObject { ["id"] = question.Id, ["class"] = question.Classes[index] }.ToJsonString()) { Words = question.Classes[index] }
-        : null;
+    public static DeviceRequest? Press(char key, DeviceReading device)
+    {
+        var index = key - '1';
+        if (index is < 0 or >= Digits || Asked(device) is not var (id, classes) || index >= classes.Count)
+        {
+            return null;
+        }
+
+        var answer = new JsonObject { ["id"] = id, ["class"] = classes[index] };
+        return new(device, LiveKind.Answer, answer.ToJsonString()) { Words = classes[index] };
+    }
 }

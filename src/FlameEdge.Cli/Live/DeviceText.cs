@@ -55,6 +55,10 @@ internal sealed class DeviceText(TimeProvider time)
     public string Question(LiveQuestion question) =>
         string.Create(CultureInfo.InvariantCulture, $"What was it at {Clock(question.Time)}? The model's guess is {PlainText.Of(question.Guess)}, {question.Confidence * 100:0} % sure.");
 
+    /// <summary>Confirms the last answer.</summary>
+    public string Answer(LiveAnswer answer) =>
+        $"Kept at {Clock(answer.Time)}: {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {PlainText.Of(answer.Class)}.";
+
     /// <summary>A value that led to an alarm.</summary>
     public static string Reason(LiveReason reason) => string.Create(
         CultureInfo.InvariantCulture,

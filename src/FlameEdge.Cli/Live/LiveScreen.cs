@@ -83,12 +83,15 @@ internal sealed class LiveScreen(DeviceText text)
     private string[] Details(DeviceReading? device, int width, int lines)
     {
         var (alarm, question) = (device?.Alarm?.Value, device?.Question?.Value);
-        askedId = question?.Id;
+        var asked = AnswerKeys.Asked(device);
+        askedId = asked?.Id;
         return
         [
             .. alarm is null ? [] : new[] { PlainText.Of(alarm.Text) },
             .. (alarm?.Because ?? question?.Because ?? []).Take(lines).Select(DeviceText.Reason),
-            .. question is null ? [] : AnswerKeys.Lines(question, width, lines).Prepend(text.Question(question)),
+            .. question is not null && question.Id == askedId ? new[] { text.Question(question) } : [],
+            .. asked is var (_, classes) ? AnswerKeys.Lines(classes, width, lines) : [],
+            .. device?.State?.Value.Answer is { Class: not null } kept ? new[] { text.Answer(kept) } : [],
         ];
     }
 
@@ -119,7 +122,7 @@ internal sealed class LiveScreen(DeviceText text)
             return null;
         }
 
-        if (char.IsAsciiDigit(letter) && device.Question?.Value.Id != askedId)
+        if (char.IsAsciiDigit(letter) && AnswerKeys.Asked(device)?.Id != askedId)
         {
             // The same digit may mean another class there.
             Notice = $"this is a new question; press {letter} again";
@@ -142,6 +145,6 @@ internal sealed class LiveScreen(DeviceText text)
         'p' => new(device, LiveKind.Command, "pause 8h"),
         'r' => new(device, LiveKind.Command, "resume"),
         'f' => new(device, LiveKind.Command, "forget"),
-        _ => device.Question is { Value: var question } ? AnswerKeys.Press(letter, device, question) : null,
+        _ => AnswerKeys.Press(letter, device),
     };
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using FlameEdge.View.Serving;
 using Microsoft.AspNetCore.Http;
 
@@ -11,6 +12,14 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
     {
         if (await PageRequests.ReadAsync(context, DeviceJson.Default.DeviceRequest) is not { } request)
         {
+            return;
+        }
+
+        if (request.Alarm is { } alarm)
+        {
+            // With its id the answer is about this alarm, also if it has ended meanwhile.
+            await PostAsync(context, request.Id, request.Answer, (device, answer, token) =>
+                client.AnswerAsync(device with { Question = null }, new JsonObject { ["id"] = alarm, ["class"] = answer }.ToJsonString(), token));
             return;
         }
 

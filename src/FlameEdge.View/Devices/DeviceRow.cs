@@ -34,6 +34,8 @@ internal sealed record DeviceRow
 
     public LiveQuestion? Question { get; init; }
 
+    public LiveAnswer? Answer { get; init; }
+
     /// <summary>The name of a device's row, the same as long as the device is there.</summary>
     public static string IdOf(LiveDevice device) => $"{device.Agent}/{device.Dataset}/{device.Id}";
 
@@ -53,7 +55,8 @@ internal sealed record DeviceRow
         Time = device.State.Time,
         Numbers = device.State.Numbers,
         Alarm = device.Alarm,
-        Question = device.Question,
+        Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question, // Older agents ask during an alarm too.
+        Answer = device.State.Answer,
     };
 
     private static string ConditionOf(LiveDevice device) => device switch

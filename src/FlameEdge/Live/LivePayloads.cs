@@ -33,6 +33,9 @@ public sealed record LiveState
     /// <summary>The alarm in words.</summary>
     public string Text { get; init; } = string.Empty;
 
+    /// <summary>The last answer that the agent has kept since its start.</summary>
+    public LiveAnswer? Answer { get; init; }
+
     /// <summary>Time since when all this holds.</summary>
     public required DateTimeOffset Since { get; init; }
 
@@ -42,6 +45,12 @@ public sealed record LiveState
     /// <summary>Time of this message.</summary>
     public DateTimeOffset Time { get; init; }
 }
+
+/// <summary>Confirms an answer.</summary>
+/// <param name="Class">The answer: a class, <c>usual</c> or <c>unusual</c>.</param>
+/// <param name="Rows">Number of windows that count for it. For a class these are the rows to learn from, at most 200.</param>
+/// <param name="Time">When the agent kept it.</param>
+public sealed record LiveAnswer(string Class, int Rows, DateTimeOffset Time);
 
 /// <summary>A measured value beside what a model predicts.</summary>
 public sealed record LiveNumber
@@ -69,6 +78,12 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
 {
     /// <summary>What an alarm can be about, the most important first; a device has one at a time.</summary>
     public static readonly IReadOnlyList<string> Kinds = ["silent", "class", "unusual", "test"];
+
+    /// <summary>Mark of an alarm for a class or for unusual behaviour, for the answer.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>Classes that can be answered to such an alarm.</summary>
+    public IReadOnlyList<string>? Classes { get; init; }
 }
 
 /// <summary>A value that led to an alarm or a question.</summary>

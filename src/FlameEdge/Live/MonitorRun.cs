@@ -107,8 +107,13 @@ internal sealed class MonitorRun
         var now = host.Time.GetUtcNow();
         if (monitor.FitDue() is { } level)
         {
-            var rows = monitor.Compared.Recall(level, await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken));
-            monitor.Fit(level, Few([.. rows.Where(static row => !row.IsUnusual).Select(static row => row.Values)]));
+            var stored = await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
+            var isYoung = stored.Count(static row => !row.IsUnusual) < UsualWatch.FewestForRange;
+
+            // In its first half hour a device has too few minutes for a range.
+            var known = isYoung ? monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
+            HistoryRow[] usual = [.. monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
+            monitor.Fit(level, Few([.. (isYoung ? TimeSpread.Of(usual, UsualWatch.FewestForRange) : usual).Select(static row => row.Values)]));
         }
     }
 
@@ -136,6 +141,11 @@ internal sealed class MonitorRun
         await store.SaveAsync(monitor.Terms.Dataset, output.Memories, cancellationToken);
         known.UnionWith(output.Memories.Where(static entry => entry.Memory is not null).Select(static entry => entry.Level));
         await history.AddAsync(output.Rows, cancellationToken);
+        foreach (var (level, from, to) in output.Causes)
+        {
+            await history.MarkAsync(level, from, to, isUnusual: true, cancellationToken);
+        }
+
         await shown.AddAsync(output.Posts.Where(static post => post.Shown is not null).Select(static post => (post.Level, post.Shown!)), cancellationToken);
         foreach (var (level, _) in output.Memories.Where(static entry => entry.Memory is null))
         {

@@ -29,6 +29,30 @@ public class DevicesTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task The_buttons_under_an_alarm_answer_that_alarm_and_the_page_confirms_the_rows()
+    {
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        var state = new LiveState { Device = "press-1", Alarm = true, Since = OpenPage.Noon };
+        var alarm = new LiveAlarm("press-1: bearing for 30 s", "major", OpenPage.Noon, "class", []) { Id = "a7", Classes = ["ok", "bearing"] };
+        await PostAsync(agent, "press-1", state);
+        await AskAsync(agent, "press-1", new("w81", OpenPage.Noon, "ok", 0.5, ["ok", "bearing"], []));
+        var json = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm);
+        await agent.Live.PostAsync(new(agent.Agent, "presses", "press-1", LiveKind.Alarm), json, TestContext.Current.CancellationToken);
+        var posted = await NextMessage.ListenAsync(agent, "press-1", LiveKind.Answer);
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/press-1"));
+        await tab.UntilAsync("document.querySelectorAll('.alarm button').length === 3 && !document.querySelector('.question button')");
+
+        // A button that has just moved does nothing.
+        await tab.UntilAsync("document.querySelector('.details .report').textContent.startsWith('Sen')"
+            + " || document.querySelectorAll('.alarm button')[1].click()");
+        Assert.Equal("""{"id":"a7","class":"bearing"}""", await posted);
+
+        await PostAsync(agent, "press-1", state with { Answer = new("bearing", 58, OpenPage.Noon) });
+        await tab.UntilAsync("document.querySelector('.details .report').textContent === 'Kept: 58 rows of bearing.'");
+    }
+
+    [Fact]
     public async Task Another_site_presses_no_button()
     {
         await using var fleet = await StartAsync();

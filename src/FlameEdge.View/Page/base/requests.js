@@ -1,8 +1,9 @@
 // An agent may be behind a slow line; the server itself answers earlier.
 const longestWait = 20_000;
 
-/** Answers what a device showed: its question, or without one its alarm. Returns what went wrong, in words; null if nothing did. */
-export const answer = (id, text, question = null) => send("/api/answer", { id, answer: text, question: question?.id ?? null });
+/** Answers a device's question or its alarm. Returns what went wrong, in words; null if nothing did. */
+export const answer = (id, text, { question, alarm }) =>
+  send("/api/answer", { id, answer: text, question: question?.id ?? null, alarm: alarm?.id ?? null });
 
 /** Says what a device showed from one time to another. Returns what went wrong, in words; null if nothing did. */
 export const label = (id, from, to, text) => send("/api/label", { id, from, to, label: text });

@@ -36,6 +36,7 @@ export class Past {
     this.element.append(
       element("div", { class: "range-of-chart" }, this.#spans, this.#signals.element), this.chart.element,
       element("div", { class: "reading" }, element("p", {}, this.#readAt, this.#note), this.#again), this.#period.element);
+    this.#period.confirm(row.answer);
     this.follow();
   }
 
@@ -43,6 +44,7 @@ export class Past {
   update(row) {
     const isNews = row.alarm?.time !== this.row.alarm?.time || (row.condition === "lost") !== (this.row.condition === "lost");
     this.row = row;
+    this.#period.confirm(row.answer);
     if (isNews) {
       this.#read();
     }
@@ -97,7 +99,7 @@ export class Past {
     this.#note.classList.toggle("problem", problem !== null);
     write(this.#readAt, problem === null && answer?.times.length > 0 ? `Read at ${clock(new Date(readAt).toISOString())}` : "");
     write(this.#note, problem ?? (answer === null ? "Asking the agent…"
-      : answer.times.length === 0 ? "The agent remembers nothing of this time. It keeps a window of each minute, the first one after a minute."
+      : answer.times.length === 0 ? "The agent has no window of this time."
       : ""));
   }
 }

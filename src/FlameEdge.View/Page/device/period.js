@@ -52,8 +52,14 @@ export class Period {
     }
   }
 
+  /** Takes the last answer that the agent has kept. */
+  confirm(kept) {
+    this.#actions.confirm(kept);
+  }
+
   #button(id, text, effect) {
-    return this.#actions.button(text, effect, () => this.#send(id, text), () => `Sent: ${text}, from ${this.#marked.map(at => times.format(at)).join(" to ")}.`);
+    const done = () => `Sent: ${text}, from ${this.#marked.map(at => times.format(at)).join(" to ")}.`;
+    return this.#actions.answer(text, effect, text, () => this.#send(id, text), done);
   }
 
   async #send(id, text) {

@@ -7,6 +7,9 @@ import { clock, digits, isAll, measured, nameOf, percent } from "../base/words.j
 
 const movesOthers = ["question", "alarm"];
 
+// The chart marks so many milliseconds before and after a question's window.
+const aroundQuestion = 10_000;
+
 /** The opened part of a row: why there is an alarm, figures, the open question, and what people can do. */
 export class Details {
   #parts = new Map();
@@ -18,7 +21,7 @@ export class Details {
     this.id = row.id;
     this.element = element("div", { class: "details", role: "group", tabindex: "-1", "aria-label": nameOf(row) });
     this.element.append(
-      element("div", { class: "needs" }, this.#add("question"), this.#add("alarm")),
+      element("div", { class: "needs" }, this.#add("alarm"), this.#add("question")),
       element("div", { class: "facts" }, this.#add("numbers"), this.#add("place")),
       this.#add("commands"),
       this.#actions.report);
@@ -32,6 +35,7 @@ export class Details {
     this.#show("numbers", row.numbers, numbers => this.#numbers(numbers));
     this.#show("place", [row.agent, row.dataset, row.name, clock(row.time), row.class, row.confidence, row.unusual], () => this.#place(row));
     this.#show("commands", isAll(row), all => this.#commands(all));
+    this.#actions.confirm(row.answer);
   }
 
   #add(name) {
@@ -64,25 +68,30 @@ export class Details {
     return [
       element("h3", {}, `What was it at ${clock(question.time)}?`),
       element("p", {}, `The model is not sure${question.guess ? `. Its guess is ${question.guess}` : ""}. Your answer teaches it.`),
+      reasonTable(question.because ?? []),
+      element("p", {}, element("a", { href: this.#chartAt(question.time) }, "Show this time in the chart")),
       element("div", { class: "buttons" }, ...(question.classes ?? []).map(name =>
-        this.#actions.button(name, null, () => answer(this.id, name, question), `Sent: it was ${name}.`))),
+        this.#actions.answer(name, null, name, () => answer(this.id, name, { question }), `Sent: it was ${name}.`))),
     ];
   }
 
+  #chartAt(time) {
+    const [from, to] = [-aroundQuestion, aroundQuestion].map(shift => new Date((Date.parse(time) || 0) + shift).toISOString());
+    return linkTo({ device: this.id, hours: 1, from, to });
+  }
+
   #alarm(alarm) {
-    const reasons = alarm.because ?? [];
-    const canBeUsual = alarm.kind === "class" || alarm.kind === "unusual";
+    const canBeAnswered = alarm.kind === "class" || alarm.kind === "unusual";
+    const button = (label, effect, text) => this.#actions.answer(label, effect, text, () => answer(this.id, text, { alarm }), `Sent: this is ${text}.`);
     return [
       element("h3", {}, alarm.text),
       element("p", {}, `Severity ${alarm.severity}, since ${clock(alarm.time)}.`),
-      reasons.length === 0 ? "" : table(["Value", "Is", "Usually", "Alarm"], reasons.map(reason => [
-        element("div", {}, reason.value, range(reason)),
-        measured(reason.is),
-        reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${digits(reason.usual[1])}` : "–",
-        [["below", reason.alarmBelow], ["above", reason.alarmAbove]].filter(([, limit]) => typeof limit === "number").map(([side, limit]) => `${side} ${digits(limit)}`).join(", ") || "–",
-      ])),
-      canBeUsual
-        ? element("div", { class: "buttons" }, this.#actions.button("This is usual", "Behaviour like this raises no more alarms.", () => answer(this.id, "usual"), "Sent: this is usual."))
+      reasonTable(alarm.because ?? []),
+      canBeAnswered && alarm.classes?.length > 0 ? element("p", {}, "What is it? Your answer labels the windows of this alarm.") : "",
+      canBeAnswered
+        ? element("div", { class: "buttons" },
+          ...(alarm.classes ?? []).map(name => button(name, null, name)),
+          button("This is usual", "Behaviour like this raises no more alarms.", "usual"))
         : "",
     ];
   }
@@ -113,6 +122,17 @@ export class Details {
       one("Resume", "Ends a pause at once.", "resume"),
       one("Test alarm", "Raises an alarm for a short time.", "test"))];
   }
+}
+
+function reasonTable(reasons) {
+  return reasons.length === 0 ? "" : table(["Value", "Is", "Usually", "Alarm"], reasons.map(reason => [
+    element("div", {}, reason.value, range(reason)),
+    measured(reason.is),
+    reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${digits(reason.usual[1])}` : "–",
+    [["below", reason.alarmBelow], ["above", reason.alarmAbove]]
+      .filter(([, limit]) => typeof limit === "number")
+      .map(([side, limit]) => `${side} ${digits(limit)}`).join(", ") || "–",
+  ]));
 }
 
 function table(heads, rows) {

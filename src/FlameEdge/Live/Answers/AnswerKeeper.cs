@@ -41,18 +41,20 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, 
     private async Task<string?> KeepAsync(GivenAnswer answer, CancellationToken cancellationToken)
     {
         var known = await history.ReadAsync(answer.Level, answer.From, answer.To, cancellationToken);
-        HistoryRow[] shown = [.. answer.Windows.Concat(known).DistinctBy(static row => row.Time.ToUnixTimeMilliseconds())];
-        if (shown.Length == 0)
+        var shown = monitor.Recent.With(answer.Windows.Concat(known), answer.Level, answer.From, answer.To);
+        if (shown.Count == 0)
         {
-            return "nothing is known of the device at that time; its history has a window of each minute of the last 7 days";
+            return "nothing is known of the device at that time; "
+                + "the agent has every window of the last hours since its start, and one of each minute of the last 7 days";
         }
 
-        await rows.PutAsync(answer, shown, cancellationToken);
+        var kept = await rows.PutAsync(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass), cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
         // Only what was unusual becomes a mode of its own: one mode for a whole day would hold everything.
-        var judged = answer.IsUsual == true ? shown.Where(row => row.IsUnusual || answer.Windows.Contains(row)) : shown;
-        monitor.Judge(answer, await ComparedAsync(answer, [.. judged.OrderBy(static row => row.Time)], cancellationToken), isMarked);
+        var meant = answer.Windows.Select(static row => row.Time).ToHashSet();
+        var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
+        monitor.Judge(answer, await ComparedAsync(answer, judged, cancellationToken), isMarked, answer.Class is null ? shown.Count : kept);
         return null;
     }
 

@@ -42,16 +42,19 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
                 : $"{ReceivedText.Quote(written.Class)} is none of the classes {names.All}{names.Hint(written.Class)}; write one of them, usual or unusual";
         }
 
-        var (answers, why) = About(meant, level, written, utc);
+        var (answers, why) = About(meant, level, written, isUsual == true, utc);
         return answers.Count == 0 ? why
             : Given.TryAdd([.. answers.Select(answer => answer with { Class = found, IsUsual = isUsual })]) ? null : "too many answers came at once; answer again in a moment";
     }
 
-    private static (IReadOnlyList<GivenAnswer> Answers, string Why) About(List<WatchedDevice> meant, string level, AnswerText written, DateTimeOffset utc)
+    private static (IReadOnlyList<GivenAnswer> Answers, string Why) About(
+        List<WatchedDevice> meant, string level, AnswerText written, bool isUsual, DateTimeOffset utc)
     {
         if (written.Id is { } id)
         {
-            return ([.. meant.Select(device => device.Asked(id)).OfType<GivenAnswer>()], $"no question {ReceivedText.Quote(id)} is open; name a time with 'from' and 'to'");
+            return (
+                [.. meant.Select(device => device.Asked(id, isUsual, utc)).OfType<GivenAnswer>()],
+                $"no question {ReceivedText.Quote(id)} is open, and the last alarm has another id; name a time with 'from' and 'to'");
         }
 
         if (written.HasPeriod)
@@ -62,6 +65,6 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
         }
 
         // Of all together, those are meant that have an alarm.
-        return ([.. meant.Where(device => device.Level == level || device.HasBehaviourAlarm).Select(device => device.Present(utc))], "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'");
+        return ([.. meant.Where(device => device.Level == level || device.HasBehaviourAlarm).Select(device => device.Present(isUsual, utc))], "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'");
     }
 }

@@ -13,7 +13,7 @@ internal sealed record AnswerText
     /// <summary>A class of the dataset, <c>usual</c> or <c>unusual</c>.</summary>
     public required string Class { get; init; }
 
-    /// <summary>Mark of the question.</summary>
+    /// <summary>Mark of the question or of the alarm.</summary>
     public string? Id { get; init; }
 
     /// <summary>Beginning of the time that the answer is about, such as <c>2026-11-23T14:00:00Z</c>.</summary>

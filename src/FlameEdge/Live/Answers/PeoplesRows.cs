@@ -37,14 +37,15 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     /// <param name="answer">The answer. Without a class it only takes the place of others.</param>
     /// <param name="rows">What the device showed at that time.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public async Task PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> rows, CancellationToken cancellationToken)
+    /// <returns>How many of the rows are kept: the answers of a class share its room.</returns>
+    public async Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> rows, CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
         var (from, to) = (answer.From.ToUnixTimeMilliseconds(), answer.To.ToUnixTimeMilliseconds());
         var replaced = stored.Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant)).ToList();
         if (answer.Class is null && replaced.Count == 0)
         {
-            return;
+            return 0;
         }
 
         var answers = stored.Answers.Select(earlier => replaced.Contains(earlier) ? earlier.Only([.. earlier.Times.Index().Where(row => !IsMeant(row.Item)).Select(static row => row.Index)]) : earlier)
@@ -58,18 +59,20 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
             answers.Add(new(answer.Level, name, number, isHeldAside, form.Key(), [.. rows.Select(static row => row.Time.ToUnixTimeMilliseconds())], [.. rows.SelectMany(static row => MemoryMarshal.AsBytes(row.Values.AsSpan()).ToArray())]));
         }
 
-        await SaveAsync(stored, answers, cancellationToken);
+        var saved = await SaveAsync(stored, answers, cancellationToken);
+        return saved.FindLast(kept => kept.Class == answer.Class)?.Times.Length ?? 0;
 
         bool IsMeant(long time) => time >= from && time <= to;
     }
 
-    private async Task SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
+    private async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
     {
         var classes = answers.Select(static answer => answer.Class).Distinct().Count();
         var most = Math.Clamp(MostBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MostOfClass);
         answers = [.. answers.GroupBy(static answer => answer.Class, StringComparer.Ordinal).SelectMany(one => Fit([.. one], most))];
         var forms = stored.Forms.Append(new(form.Key(), form)).DistinctBy(static entry => entry.Key).Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
         await state.CommitAsync([new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(new(forms, answers), StoredAnswerJson.Default.StoredAnswers))], cancellationToken);
+        return answers;
     }
 
     // The answers with the most rows give some, so that each keeps a part; only then the oldest go.

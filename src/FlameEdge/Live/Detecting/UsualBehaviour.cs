@@ -27,6 +27,9 @@ internal sealed class UsualBehaviour
     /// <summary>The score above which a window is unusual; null on the first day: there is no such alarm then.</summary>
     public double? Limit => _limit.Value;
 
+    /// <summary>The windows that the modes were made from.</summary>
+    public int Windows => _modes.Sum(static mode => mode.Windows);
+
     /// <summary>Windows have other values from now on.</summary>
     /// <param name="kept">The first of them are the same as before.</param>
     /// <param name="valueCount">Their number.</param>

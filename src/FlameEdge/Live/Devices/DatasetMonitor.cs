@@ -33,7 +33,8 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         (this.terms, this.time, start) = (terms, time, time.GetTimestamp());
         posts = new(terms, time.GetUtcNow()) { Announcement = announcement };
-        devices = new(terms, posts);
+        Recent = new(terms.Values.Count);
+        devices = new(terms, posts, Recent);
         commands = new(devices, posts);
         answers = new(devices, terms);
         questions = new(terms, devices);
@@ -48,6 +49,9 @@ internal sealed class DatasetMonitor : IWindowObserver
 
     /// <summary>Called when something is to be posted at once.</summary>
     public Action Hurry { get; set; } = static () => { };
+
+    /// <summary>Every window of the last hours.</summary>
+    public RecentWindows Recent { get; }
 
     /// <summary>Compares what devices have shown with what a model expects.</summary>
     public ComparedHistory Compared { get; }
@@ -178,7 +182,11 @@ internal sealed class DatasetMonitor : IWindowObserver
             if (devices.Meet(device, Now, utc) is { } sender)
             {
                 sender.Use(model.Numbers, Now);
-                sender.Take(features, named, model.SureAbove, Now, utc);
+                if (sender.Take(features, named, model.SureAbove, Now, utc) is { } row)
+                {
+                    Recent.Add(sender.Level, row, Now);
+                }
+
                 questions.Offer(sender, features, named, Classes, utc);
             }
         }
@@ -226,14 +234,17 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <param name="answer">The answer.</param>
     /// <param name="windows">What the device showed at that time.</param>
     /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
-    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
+    /// <param name="rows">How many rows were kept for the answer.</param>
+    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0)
     {
         lock (gate)
         {
             (AnsweredAt, model.IsUnjudged) = (time.GetUtcNow().Ticks, true);
             if (devices.At(answer.Level) is { } device)
             {
+                devices.Mark(device, answer.From, answer.To, isUnusual: answer.IsUsual == false);
                 device.Judge(answer, windows, isFitDue, Now);
+                device.Answer = new(answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual"), rows, time.GetUtcNow());
                 devices.Note(device);
             }
         }
@@ -306,6 +317,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             var (now, utc) = (Now, time.GetUtcNow());
             turnedAt = now;
             var rows = new List<(string, HistoryRow)>();
+            var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();
             foreach (var device in devices.All.ToList())
             {
                 if (device.TakeRow(utc) is { } row)
@@ -313,14 +325,22 @@ internal sealed class DatasetMonitor : IWindowObserver
                     rows.Add((device.Level, row));
                 }
 
+                var before = device.Alarm?.Time;
                 if (device.Tick(now, utc))
                 {
                     devices.Note(device);
                 }
 
+                // The windows that led to an alarm for a class are not usual either.
+                if (device.Alarm is { Kind: "class" } alarm && alarm.Time != before)
+                {
+                    devices.Mark(device, alarm.Time - terms.RaiseAfter, utc, isUnusual: true);
+                    causes.Add((device.Level, alarm.Time - terms.RaiseAfter, utc));
+                }
+
                 if (device.IsAcceptDue(now))
                 {
-                    Answers.TryAdd(device.Present(utc) with { IsUsual = true });
+                    Answers.TryAdd(device.Present(isUsual: true, utc) with { IsUsual = true });
                 }
 
                 if (device.IsSilent && device.SilentFor(now) > ForgottenAfter)
@@ -337,7 +357,11 @@ internal sealed class DatasetMonitor : IWindowObserver
             posts.Update(devices.All, now, utc);
             var isAll = isEnding || now - savedAt >= SavedEvery;
             savedAt = isAll ? now : savedAt;
-            return new(devices.TakeMemories(isAll, now, utc), rows, posts.TakeDue()) { Questions = questions.TakeMemory() };
+            return new(devices.TakeMemories(isAll, now, utc), rows, posts.TakeDue())
+            {
+                Questions = questions.TakeMemory(),
+                Causes = causes,
+            };
         }
     }
 }

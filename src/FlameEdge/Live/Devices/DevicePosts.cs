@@ -153,12 +153,19 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         if (alarms.GetValueOrDefault(device.Level) != shown)
         {
             alarms[device.Level] = shown;
-            due.Add(new(device.Level, LiveKind.Alarm, shown is null ? null : LivePost.Of(shown)));
+            due.Add(new(device.Level, LiveKind.Alarm, shown is null ? null : LivePost.Of(WithAnswers(shown))));
         }
     }
 
-    // A pause holds questions too.
-    private static OpenQuestion? ShownQuestion(WatchedDevice device) => device.IsPaused ? null : device.Question;
+    private LiveAlarm WithAnswers(LiveAlarm alarm)
+    {
+        var classes = terms.Classes.Count > 0 ? terms.Classes : outputs.Classes;
+        return AlarmPeriod.IdOf(alarm) is { } id ? alarm with { Id = id, Classes = classes.Count > 0 ? classes : null } : alarm;
+    }
+
+    // A question waits during a pause. It also waits during an alarm, because people would take its answers for the alarm's.
+    private static OpenQuestion? ShownQuestion(WatchedDevice device) =>
+        device.IsPaused || device.HasBehaviourAlarm ? null : device.Question;
 
     private void PostQuestion(WatchedDevice device)
     {

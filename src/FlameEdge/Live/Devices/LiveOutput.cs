@@ -13,6 +13,9 @@ internal sealed record LiveOutput(IReadOnlyList<(string Level, DeviceMemory? Mem
 {
     /// <summary>What must be known of questions before one is posted; null where nothing has changed.</summary>
     public QuestionMemory? Questions { get; init; }
+
+    /// <summary>Times that have led to an alarm for a class: the history must not count them as usual.</summary>
+    public IReadOnlyList<(string Level, DateTimeOffset From, DateTimeOffset To)> Causes { get; init; } = [];
 }
 
 /// <summary>A message to post.</summary>
@@ -40,10 +43,20 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
             : Of(state with { Numbers = numbers.Take(numbers.Count - 1).ToDictionary(StringComparer.Ordinal) });
     }
 
-    /// <summary>Reasons are left out from the end until the message fits.</summary>
+    /// <summary>Reasons and then classes are left out from the end until the message fits.</summary>
     public static byte[] Of(LiveAlarm alarm)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm);
-        return json.Length <= BulletinTopic.MaximumRetainedBytes || alarm.Because.Count == 0 ? json : Of(alarm with { Because = [.. alarm.Because.Take(alarm.Because.Count * 3 / 4)] });
+        if (json.Length <= BulletinTopic.MaximumRetainedBytes)
+        {
+            return json;
+        }
+
+        if (alarm.Because.Count > 0)
+        {
+            return Of(alarm with { Because = [.. alarm.Because.Take(alarm.Because.Count * 3 / 4)] });
+        }
+
+        return alarm.Classes is { Count: > 0 } classes ? Of(alarm with { Classes = [.. classes.Take(classes.Count * 3 / 4)] }) : json;
     }
 }

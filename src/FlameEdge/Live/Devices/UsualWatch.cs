@@ -6,6 +6,9 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Whether a device behaves as it usually does.</summary>
 internal sealed class UsualWatch(MonitorTerms terms, UsualMemory? memory, TimeSpan? unusualSince)
 {
+    /// <summary>A range of fewer windows is far too narrow.</summary>
+    public const int FewestForRange = 30;
+
     private const int MostReasons = 3;
     private readonly UsualBehaviour usual = new(new() { FalseAlarmsPerWeek = terms.FalseAlarmsPerWeek, RaiseAfter = terms.RaiseAfter }, terms.Values.Count + (memory?.Differences?.Length ?? 0), memory);
     private readonly HeldState unusual = new(terms.RaiseAfter, terms.ClearAfter, unusualSince);
@@ -36,11 +39,12 @@ internal sealed class UsualWatch(MonitorTerms terms, UsualMemory? memory, TimeSp
     /// <summary>Judges a window.</summary>
     /// <param name="features">Its values.</param>
     /// <param name="age">How long the device has been watched.</param>
-    public void Take(float[] features, TimeSpan age)
+    /// <param name="hasClassAlarm">True under an alarm for a class: such a window does not raise the limit.</param>
+    public void Take(float[] features, TimeSpan age, bool hasClassAlarm)
     {
         window = features;
         judged = usual.Judge(features);
-        if (judged is { } found)
+        if (judged is { } found && !hasClassAlarm)
         {
             usual.Count(found.Score, age, unusual.IsOn);
         }
@@ -78,14 +82,15 @@ internal sealed class UsualWatch(MonitorTerms terms, UsualMemory? memory, TimeSp
     }
 
     /// <summary>What is usual for each value, in the mode that the last window was in.</summary>
-    public IReadOnlyList<UsualRange> Ranges() => usual.Ranges(window);
+    /// <remarks>None on the first day, before <see cref="FewestForRange"/> windows are learned.</remarks>
+    public IReadOnlyList<UsualRange> Ranges() => usual.Limit is null && usual.Windows < FewestForRange ? [] : usual.Ranges(window);
 
     /// <summary>The values that are furthest from what is usual, the furthest first.</summary>
     public IReadOnlyList<LiveReason> Reasons() =>
-        [.. usual.Ranges(window).Where(static range => range.Is < range.Low || range.Is > range.High).OrderByDescending(DistanceOf).Take(MostReasons).Select(ReasonOf)];
+        [.. Ranges().Where(static range => range.Is < range.Low || range.Is > range.High).OrderByDescending(DistanceOf).Take(MostReasons).Select(ReasonOf)];
 
     /// <summary>What is usual for each value, and what would raise an alarm now.</summary>
-    public IReadOnlyList<LiveReason> Limits() => [.. usual.Ranges(window).Select(ReasonOf)];
+    public IReadOnlyList<LiveReason> Limits() => [.. Ranges().Select(ReasonOf)];
 
     /// <summary>A value outside what is usual, in words.</summary>
     public static string Words(LiveReason reason) =>

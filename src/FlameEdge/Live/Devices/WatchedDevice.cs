@@ -14,7 +14,7 @@ internal sealed class WatchedDevice
     private const double MostShown = 999;
     private const int LongestShown = 100;
 
-    // The history has one of each minute only, and an alarm may be younger.
+    // An answer to an alarm is about its newest windows for sure, also about those from before it was raised.
     private const int MostRecent = 16;
 
     // Below an hour's rows each few minutes add much.
@@ -41,6 +41,7 @@ internal sealed class WatchedDevice
     private readonly Queue<HistoryRow> recent = [];
     private HistoryRow? last;
     private string? shownClass;
+    private AlarmPeriod? period;
 
     /// <param name="name">Its own name; empty for the only one of a dataset.</param>
     /// <param name="terms">What it is watched for.</param>
@@ -57,6 +58,7 @@ internal sealed class WatchedDevice
         classes = new(terms, Alarm?.Kind == "class" ? memory?.AlarmClass : null, memory?.CorrectedClass, now);
         alarmClass = classes.Alarmed;
         judgedAlarm = memory?.IsJudged == true ? Alarm?.Time : null;
+        period = AlarmPeriod.Of(Alarm, terms.RaiseAfter, utc);
         (begunAt, heardAt) = (now, now);
         minute = new(Level);
         fitAt = now + FirstFits;
@@ -91,6 +93,9 @@ internal sealed class WatchedDevice
 
     /// <summary>What people are asked about it; null for nothing.</summary>
     public OpenQuestion? Question { get; private set; }
+
+    /// <summary>The last answer that was kept; null for none.</summary>
+    public LiveAnswer? Answer { get; set; }
 
     /// <summary>How long it has sent nothing in all, earlier runs included.</summary>
     public TimeSpan SilentFor(TimeSpan now) => SilentBefore + (now - heardAt);
@@ -133,19 +138,35 @@ internal sealed class WatchedDevice
     /// <param name="sureAbove">The confidence above which its class counts.</param>
     /// <param name="now">Now.</param>
     /// <param name="utc">The same as a date.</param>
-    public void Take(float[] features, NamedClass? named, double sureAbove, TimeSpan now, DateTimeOffset utc)
+    /// <returns>The window as it is remembered; null during a pause.</returns>
+    public HistoryRow? Take(float[] features, NamedClass? named, double sureAbove, TimeSpan now, DateTimeOffset utc)
     {
         classes.Take(named, sureAbove);
         var compared = numbers.Take(features, now);
-        last = new(utc, features, Alarm?.Kind == "unusual");
+        last = new(utc, features, HasBehaviourAlarm);
         recent.Enqueue(last);
-        _ = recent.Count > MostRecent ? recent.Dequeue() : null;
-        if (pausedUntil is null)
+        if (recent.Count > MostRecent)
         {
-            usual.Take(compared, WatchedFor(now));
-            minute.Offer(last);
+            recent.Dequeue();
         }
+
+        if (pausedUntil is not null)
+        {
+            return null;
+        }
+
+        usual.Take(compared, WatchedFor(now), hasClassAlarm: Alarm?.Kind == "class");
+        minute.Offer(last);
+        if (period is not null && ShowsCause)
+        {
+            period = period with { To = utc };
+        }
+
+        return last;
     }
+
+    /// <summary>Lets the window that waits for the history count as unusual, or as usual, if it is of this time.</summary>
+    public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => minute.Mark(from, to, isUnusual);
 
     /// <summary>The window that stands for the last minute; null where none is due.</summary>
     public HistoryRow? TakeRow(DateTimeOffset utc) => minute.TakeDue(utc);
@@ -175,22 +196,31 @@ internal sealed class WatchedDevice
     /// <summary>Asks people about it.</summary>
     public void Ask(OpenQuestion question) => Question = question;
 
-    /// <summary>What an answer to its question is about; null where it has no such question.</summary>
-    /// <param name="id">The question's mark; null for any.</param>
-    public GivenAnswer? Asked(string? id) => Question is { } open && (id is null || id == open.Text.Id)
-        ? new(Level, open.Text.Time, open.Text.Time, [new(open.Text.Time, open.Window, false)])
-        : null;
-
-    /// <summary>What an answer without a time is about: the alarm, else the open question, else the last window.</summary>
-    public GivenAnswer Present(DateTimeOffset utc)
+    /// <summary>What an answer with a mark is about: the open question or the last alarm. Null if neither has this mark.</summary>
+    /// <param name="id">The mark.</param>
+    /// <param name="isUsual">True for the answer <c>usual</c>.</param>
+    /// <param name="utc">The present date.</param>
+    public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc)
     {
-        if (HasBehaviourAlarm)
+        if (Question is { } open && id == open.Text.Id)
         {
-            var since = Alarm!.Time - terms.RaiseAfter; // not null: it has one
-            return new(Level, since, utc, [.. recent.Where(row => row.Time >= since)]);
+            return About(open);
         }
 
-        return Asked(null) ?? new(Level, last?.Time ?? utc, utc, last is null ? [] : [last]);
+        return id == period?.Id ? About(period, isUsual, utc) : null;
+    }
+
+    /// <summary>What an answer without a time is about: the alarm, else the open question, else the last window.</summary>
+    /// <param name="isUsual">True for the answer <c>usual</c>.</param>
+    /// <param name="utc">The present date.</param>
+    public GivenAnswer Present(bool isUsual, DateTimeOffset utc)
+    {
+        if (HasBehaviourAlarm && period is not null)
+        {
+            return About(period, isUsual, utc);
+        }
+
+        return Question is { } open ? About(open) : new(Level, last?.Time ?? utc, utc, last is null ? [] : [last]);
     }
 
     /// <summary>People, or the time that was set, have judged what it showed.</summary>
@@ -276,6 +306,7 @@ internal sealed class WatchedDevice
         Silent = IsSilent,
         Alarm = Alarm is not null,
         Text = Alarm is null ? string.Empty : Alarm.Text[(Shown.Length + 2)..],
+        Answer = Answer,
         Since = since,
         Paused = pausedUntil is { } until ? utc + (until - now) : null,
     };
@@ -304,6 +335,17 @@ internal sealed class WatchedDevice
 
     private TimeSpan WatchedFor(TimeSpan now) => watchedBefore + (now - begunAt);
 
+    private bool ShowsCause => Alarm?.Kind == "class" ? classes.Class == alarmClass : Alarm?.Kind == "unusual" && usual.OfLimit > 1;
+
+    private GivenAnswer About(OpenQuestion open) => new(Level, open.Text.Time, open.Text.Time, [new(open.Text.Time, open.Window, false)]);
+
+    // An alarm outlasts its cause. Those healthy windows must not get a fault's label, but they are usual.
+    private GivenAnswer About(AlarmPeriod alarm, bool isUsual, DateTimeOffset utc)
+    {
+        var to = isUsual && HasBehaviourAlarm ? utc : alarm.To;
+        return new(Level, alarm.From, to, [.. recent.Where(row => row.Time >= alarm.From && row.Time <= to)]);
+    }
+
     private void Judge(TimeSpan now, DateTimeOffset utc)
     {
         var named = classes.Alarmed;
@@ -328,5 +370,6 @@ internal sealed class WatchedDevice
         };
         alarmClass = kind == "class" ? named : null;
         (Alarm, AlarmAt) = (kind is null ? null : new($"{Shown}: {text}", severity, utc, kind, because), now);
+        period = AlarmPeriod.Of(Alarm, terms.RaiseAfter, utc) ?? period;
     }
 }

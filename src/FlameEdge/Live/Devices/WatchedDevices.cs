@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Live.History;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
@@ -6,7 +7,8 @@ namespace FlameEdge.Live.Devices;
 /// <summary>The devices of a dataset, and which of them have changed since they were written. Not thread-safe.</summary>
 /// <param name="terms">What is watched.</param>
 /// <param name="posts">Announces new devices, and takes down what stands of forgotten ones.</param>
-internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts)
+/// <param name="recent">Their last windows.</param>
+internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, RecentWindows recent)
 {
     /// <summary>Further ones are not watched.</summary>
     public const int Most = 256;
@@ -63,6 +65,14 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts)
         byName.Remove(device.Name);
         forgotten.Add(device.Level);
         posts.Forget(device.Level);
+        recent.Forget(device.Level);
+    }
+
+    /// <summary>Lets a device's windows of a time count as unusual, or as usual, as far as they are in memory.</summary>
+    public void Mark(WatchedDevice device, DateTimeOffset from, DateTimeOffset to, bool isUnusual)
+    {
+        device.Mark(from, to, isUnusual);
+        recent.Mark(device.Level, from, to, isUnusual);
     }
 
     /// <summary>A device has changed.</summary>

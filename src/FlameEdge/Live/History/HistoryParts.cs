@@ -30,7 +30,7 @@ internal static class HistoryParts
         var ranges = usual.ToDictionary(static range => range.Value, static range => new JsonArray(Number(range.Low), Number(range.High)));
         var names = new JsonArray([.. values.Select(static value => JsonValue.Create(value))]);
         var limits = new JsonArray([.. values.Select((_, value) => ranges.GetValueOrDefault(value))]);
-        List<JsonObject> parts = [.. Share([.. Spread(rows).Select(RowOf)], LengthOf(names) + LengthOf(limits)).Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) })];
+        List<JsonObject> parts = [.. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits)).Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) })];
         (parts[0]["values"], parts[0]["usual"]) = (names, limits);
         if (states is { Count: > 0 })
         {
@@ -58,10 +58,6 @@ internal static class HistoryParts
 
         return Encoding.UTF8.GetBytes(message.ToJsonString());
     }
-
-    // The first and the last row are among them.
-    private static IEnumerable<HistoryRow> Spread(IReadOnlyList<HistoryRow> rows) =>
-        rows.Count <= MostRows ? rows : Enumerable.Range(0, MostRows).Select(index => rows[index * (rows.Count - 1) / (MostRows - 1)]);
 
     // A row that is longer than a message has one of its own.
     private static List<List<JsonNode>> Share(IReadOnlyList<JsonNode> rows, int taken)

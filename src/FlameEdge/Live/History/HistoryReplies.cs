@@ -38,7 +38,8 @@ internal sealed class HistoryReplies(DatasetMonitor monitor, LiveHistory history
         var (now, topic) = (host.Time.GetUtcNow(), new LiveTopic(host.Agent, monitor.Terms.Dataset, request.Level, LiveKind.History));
         try
         {
-            var rows = await history.ReadAsync(request.Level, now - request.Length, now, cancellationToken);
+            var stored = await history.ReadAsync(request.Level, now - request.Length, now, cancellationToken);
+            var rows = monitor.Recent.With(stored, request.Level, now - request.Length, now);
             var states = await shown.ReadAsync(request.Level, now - request.Length, now, cancellationToken);
             foreach (var part in HistoryParts.Of(request.Mark, monitor.Terms.Values, monitor.UsualOf(request.Level), rows, states, monitor.AnswerClasses))
             {

@@ -28,6 +28,15 @@ internal sealed class MinuteChoice(string device)
         }
     }
 
+    /// <summary>Lets the window that is not stored yet count as unusual, or as usual, if it is of this time.</summary>
+    public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual)
+    {
+        if (chosen is { } row && row.Time >= from && row.Time <= to)
+        {
+            chosen = row with { IsUnusual = isUnusual };
+        }
+    }
+
     /// <summary>The window of a minute that is over; null where there is none.</summary>
     public HistoryRow? TakeDue(DateTimeOffset now)
     {

@@ -1,0 +1,18 @@
+using System.Globalization;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>The time in which a device showed the cause of an alarm. It begins before the alarm, and ends before it too.</summary>
+/// <param name="Id">What answers call the alarm.</param>
+/// <param name="From">When the cause began.</param>
+/// <param name="To">The last window that showed it.</param>
+internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffset To)
+{
+    /// <summary>The period of an alarm whose cause has lasted until <paramref name="utc"/>; null for an alarm that people cannot judge.</summary>
+    public static AlarmPeriod? Of(LiveAlarm? alarm, TimeSpan raiseAfter, DateTimeOffset utc) =>
+        alarm is not null && IdOf(alarm) is { } id ? new(id, alarm.Time - raiseAfter, utc) : null;
+
+    /// <summary>What answers call an alarm for a class or for unusual behaviour; null for other kinds.</summary>
+    public static string? IdOf(LiveAlarm alarm) =>
+        alarm.Kind is "class" or "unusual" ? string.Create(CultureInfo.InvariantCulture, $"a{alarm.Time.ToUnixTimeSeconds()}") : null;
+}

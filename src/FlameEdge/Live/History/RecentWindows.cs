@@ -1,0 +1,76 @@
+namespace FlameEdge.Live.History;
+
+/// <summary>Every window of a dataset's last six hours, in memory. The oldest go earlier where 8 MB are full. Thread-safe.</summary>
+/// <param name="valueCount">Values of a window.</param>
+internal sealed class RecentWindows(int valueCount)
+{
+    private const int MostBytes = 8 << 20;
+
+    // The entry, the head of its array, and its place in a queue that may be half empty.
+    private const int BytesBesideValues = 104;
+    private static readonly TimeSpan Kept = TimeSpan.FromHours(6);
+    private readonly Lock _gate = new();
+    private readonly int _most = Math.Max(1, MostBytes / (BytesBesideValues + (valueCount * sizeof(float))));
+    private Queue<Entry> _entries = [];
+
+    /// <summary>Adds a device's newest window.</summary>
+    /// <param name="level">The device as a topic's level.</param>
+    /// <param name="row">The window.</param>
+    /// <param name="now">The time on a clock that is never set.</param>
+    public void Add(string level, HistoryRow row, TimeSpan now)
+    {
+        lock (_gate)
+        {
+            while (_entries.TryPeek(out var oldest) && (_entries.Count >= _most || now - oldest.At > Kept))
+            {
+                _entries.Dequeue();
+            }
+
+            _entries.Enqueue(new(level, row.Time, now, row.Values) { IsUnusual = row.IsUnusual });
+        }
+    }
+
+    /// <summary>These windows together with stored ones of the same time, the oldest first. A window that is in both counts once.</summary>
+    public IReadOnlyList<HistoryRow> With(IEnumerable<HistoryRow> stored, string level, DateTimeOffset from, DateTimeOffset to)
+    {
+        List<HistoryRow> rows;
+        lock (_gate)
+        {
+            rows = [.. Within(level, from, to).Select(static entry => new HistoryRow(entry.Time, entry.Values, entry.IsUnusual))];
+        }
+
+        // The history stores milliseconds. Windows of one message may share a time, so only stored ones are left out.
+        var times = rows.Select(static row => row.Time.ToUnixTimeMilliseconds()).ToHashSet();
+        rows.AddRange(stored.Where(row => times.Add(row.Time.ToUnixTimeMilliseconds())));
+        return [.. rows.OrderBy(static row => row.Time)];
+    }
+
+    /// <summary>Lets a device's windows of a time count as unusual, or as usual.</summary>
+    public void Mark(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual)
+    {
+        lock (_gate)
+        {
+            foreach (var entry in Within(level, from, to))
+            {
+                entry.IsUnusual = isUnusual;
+            }
+        }
+    }
+
+    /// <summary>Removes a device's windows.</summary>
+    public void Forget(string level)
+    {
+        lock (_gate)
+        {
+            _entries = new(_entries.Where(entry => entry.Level != level));
+        }
+    }
+
+    private IEnumerable<Entry> Within(string level, DateTimeOffset from, DateTimeOffset to) =>
+        _entries.Where(entry => entry.Level == level && entry.Time >= from && entry.Time <= to);
+
+    private sealed record Entry(string Level, DateTimeOffset Time, TimeSpan At, float[] Values)
+    {
+        public bool IsUnusual { get; set; }
+    }
+}

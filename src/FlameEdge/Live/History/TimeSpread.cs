@@ -1,0 +1,34 @@
+namespace FlameEdge.Live.History;
+
+/// <summary>Thins windows so that each minute weighs alike: memory has every window of the last hours, the history one of each minute.</summary>
+internal static class TimeSpread
+{
+    /// <summary>At most so many of the rows, which come and stay in the order of their times.</summary>
+    public static IReadOnlyList<HistoryRow> Of(IReadOnlyList<HistoryRow> rows, int most)
+    {
+        if (rows.Count <= most)
+        {
+            return rows;
+        }
+
+        var minutes = rows.GroupBy(static row => row.Time.ToUnixTimeSeconds() / 60).Select(static minute => minute.ToList()).ToList();
+        var share = 1;
+        while (minutes.Sum(minute => Math.Min(minute.Count, share)) < most)
+        {
+            share++;
+        }
+
+        return Evenly([.. minutes.SelectMany(minute => Evenly(minute, share))], most);
+    }
+
+    // The last row is always among them, and the first one if there are two.
+    private static List<HistoryRow> Evenly(List<HistoryRow> rows, int most)
+    {
+        if (rows.Count <= most)
+        {
+            return rows;
+        }
+
+        return most == 1 ? [rows[^1]] : [.. Enumerable.Range(0, most).Select(index => rows[(int)((long)index * (rows.Count - 1) / (most - 1))])];
+    }
+}
