@@ -23,6 +23,9 @@ public sealed record CanoeSettings
     /// <summary>Rows of a class from which those for replay are drawn: its last so many.</summary>
     internal int ReplayAmong { get; init; } = int.MaxValue;
 
+    /// <summary>True for a site on live data: its first class is the healthy one, and its labels are few.</summary>
+    internal bool IsLive { get; init; }
+
     /// <summary>Replayed rows in each step.</summary>
     public int ReplayedRows { get; init; } = 16;
 

@@ -7,10 +7,19 @@ namespace FlameEdge.Collaborative;
 /// <summary>What a job's <c>canoe</c> section means: the preset, with what the job says above it.</summary>
 public static class CanoeTerms
 {
+    // A live site replays rows from the last ones of a class: a season ago it looked different.
+    private const int LiveReplayAmong = 40;
+
     /// <summary>How a site learns, asks and helps.</summary>
     public static CanoeSettings SettingsOf(CanoeSpec spec)
     {
         var basis = Preset(spec.Preset);
+        if (spec.IsLive)
+        {
+            // One answer may be the only batch with its class. Frozen, the class would never be learned.
+            basis = basis with { IsLive = true, ReplayAmong = LiveReplayAmong, FreezeBatches = 0 };
+        }
+
         return basis with
         {
             LearningRate = (float)Number(spec, "learningRate", basis.LearningRate),

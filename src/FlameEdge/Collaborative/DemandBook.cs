@@ -72,7 +72,7 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
             }
         }
 
-        int[] wanted = [.. Enumerable.Range(0, classCount).Where(label => !this.pending.ContainsKey(label) && !isServed(label) && (again.Contains(label) || (this.batch - this.asked[label] >= Hysteresis && IsWanted(label, recent))))];
+        int[] wanted = [.. Askable.Where(label => !this.pending.ContainsKey(label) && !isServed(label) && (again.Contains(label) || (this.batch - this.asked[label] >= Hysteresis && IsWanted(label, recent))))];
         foreach (var label in wanted)
         {
             again.Remove(label);
@@ -86,7 +86,7 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     /// <summary>Classes to ask for where no labels say what is new: those of which next to nothing is stored, once in fifty batches.</summary>
     public IReadOnlyList<int> AskUnseen(Func<int, long> stored)
     {
-        int[] unseen = [.. Enumerable.Range(0, classCount).Where(label => stored(label) < KnownFrom && !this.pending.ContainsKey(label) && this.batch - this.asked[label] >= Hysteresis)];
+        int[] unseen = [.. Askable.Where(label => stored(label) < KnownFrom && !this.pending.ContainsKey(label) && this.batch - this.asked[label] >= Hysteresis)];
         foreach (var label in unseen)
         {
             this.asked[label] = this.batch;
@@ -98,7 +98,7 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     /// <summary>Classes whose specialist should be brought up to date: close to an alarm, recall below one half, and not asked for in the last fifty batches.</summary>
     public IReadOnlyList<int> AskRefresh(RecentBatches recent, Func<int, bool> isServed)
     {
-        int[] stale = [.. Enumerable.Range(0, classCount).Where(label => settings.AsksToRefresh && isServed(label) && this.batch - this.asked[label] >= Hysteresis && this.batch - this.alarm < Window && recent.Seen(label) >= 4 && recent.Recall(label) < 0.5)];
+        int[] stale = [.. Askable.Where(label => settings.AsksToRefresh && isServed(label) && this.batch - this.asked[label] >= Hysteresis && this.batch - this.alarm < Window && recent.Seen(label) >= 4 && recent.Recall(label) < 0.5)];
         foreach (var label in stale)
         {
             this.asked[label] = this.batch;
@@ -139,6 +139,13 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         this.pending.Remove(label);
         refused[label]++;
         tried[label].Add(helper);
+        again.Add(label);
+    }
+
+    /// <summary>Asks for a class again, and any helper may answer.</summary>
+    internal void Repeat(int label)
+    {
+        this.pending.Remove(label);
         again.Add(label);
     }
 
@@ -188,6 +195,9 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         again.UnionWith(reader.Wholes());
         (this.batch, this.alarm, borrowed) = (reader.Long(), reader.Long(), reader.Long());
     }
+
+    // The first class of a live site is its own healthy state, which no neighbour knows better.
+    private IEnumerable<int> Askable => Enumerable.Range(0, classCount).Skip(settings.IsLive ? 1 : 0);
 
     private bool IsWanted(int label, RecentBatches recent)
     {

@@ -91,7 +91,13 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
                     known.Remove((arrival.Origin.Content, arrival.Knowledge.LabelId));
                 }
 
-                verdicts.Add(new Verdict(setup.Name, arrival.Origin.Helper, arrival.Knowledge.LabelId, arrival.Origin.Content, refusal, 0));
+                verdicts.Add(VerdictOn(arrival, refusal));
+            }
+            else if (settings.IsLive && !arrival.IsReported)
+            {
+                // The next label of a live site may be days away, so people must see why the packet waits.
+                arrival.IsReported = true;
+                verdicts.Add(VerdictOn(arrival, refusal));
             }
         }
 
@@ -168,6 +174,9 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
         ensemble.Add(stage);
         return true;
     }
+
+    private Verdict VerdictOn(Arrival arrival, Refusal? refusal) =>
+        new(setup.Name, arrival.Origin.Helper, arrival.Knowledge.LabelId, arrival.Origin.Content, refusal, 0);
 
     private Refusal? Fault(Stage stage)
     {
@@ -267,7 +276,12 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
     private static double Recall(float[] logits, int classes, int label) =>
         Enumerable.Range(0, logits.Length / classes).Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(row * classes, classes)) == label ? 1.0 : 0);
 
-    private List<float[]> Base(int label) => [.. replay.Classes.Where(other => other != label && isBase(other)).SelectMany(replay.Rows)];
+    // At a young live site all classes are new.
+    private List<float[]> Base(int label)
+    {
+        List<float[]> older = [.. replay.Classes.Where(other => other != label && isBase(other)).SelectMany(replay.Rows)];
+        return older.Count == 0 && settings.IsLive ? Others(label) : older;
+    }
 
     private List<float[]> Others(int label) => [.. replay.Classes.Where(other => other != label).SelectMany(replay.Rows)];
 
@@ -375,5 +389,8 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
         return stage;
     }
 
-    private sealed record Arrival(KnowledgePacket Packet, ClassKnowledge Knowledge, PacketOrigin Origin, byte[] Bytes);
+    private sealed record Arrival(KnowledgePacket Packet, ClassKnowledge Knowledge, PacketOrigin Origin, byte[] Bytes)
+    {
+        public bool IsReported { get; set; }
+    }
 }

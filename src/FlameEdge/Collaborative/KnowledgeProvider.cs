@@ -78,7 +78,7 @@ internal sealed class KnowledgeProvider : IRemembered
     /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
     public byte[]? Answer(KnowledgeRequest request)
     {
-        if (this.ensemble.Model.Layers.Count == 0)
+        if (this.ensemble.Model.Layers.Count == 0 || !ClassKnowledge.CanHold(this.ensemble.Model))
         {
             return null;
         }

@@ -118,6 +118,9 @@ public sealed class Site : ISite
     /// <summary>True for a class of which it has had a label.</summary>
     internal bool Knows(int label) => replay.Seen(label) > 0;
 
+    /// <summary>The number of classes of which it has had a label.</summary>
+    internal int KnownClasses => replay.Classes.Count();
+
     /// <summary>Learns stored rows alone, for so many steps.</summary>
     internal void Repeat(int steps)
     {
@@ -352,9 +355,17 @@ public sealed class Site : ISite
         foreach (var verdict in verdicts)
         {
             var label = Array.IndexOf(labelIds, verdict.LabelId);
-            if (label >= 0 && (verdict.IsAccepted || intake.IsHandedOver(label)))
+            if (label >= 0 && (verdict.IsAccepted || verdict.Refusal is Refusal.Untested || intake.IsHandedOver(label)))
             {
                 demand.Close(label);
+            }
+            else if (label >= 0 && this.settings.IsLive && verdict.Refusal is Refusal.Expired)
+            {
+                // It has waited for a label, which is not its helper's fault.
+                if (Knows(label))
+                {
+                    demand.Repeat(label);
+                }
             }
             else if (label >= 0)
             {

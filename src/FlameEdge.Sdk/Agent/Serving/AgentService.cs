@@ -136,7 +136,14 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
     private static AgentFacts FactsOf(AgentParts parts, TopicConfiguration present, AgentDatasets datasets)
     {
         var facts = parts.FactsOf(present.Configuration.Settings, present.Report, datasets.Collected);
-        return datasets.Figures.Count == 0 ? facts : facts with { Birth = facts.Birth with { Telemetry = datasets.Figures } };
+        string[] unlabelled =
+        [
+            .. from source in present.Configuration.Settings.Telemetry.Sources
+               where source.Classes.Count > 0 && datasets.Figures.ContainsKey(source.Name) && !facts.Collected.Contains(new(source.Name))
+               select source.Name,
+        ];
+        var birth = facts.Birth with { Telemetry = datasets.Figures, Unlabelled = unlabelled.Length > 0 ? unlabelled : null };
+        return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth };
     }
 
     // A broker that is not there, or refuses, may be there or let us in tomorrow: a device has nobody to start it again.

@@ -68,11 +68,13 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     // Where sites come and go for years, each under a new name.
     private void ForgetBefore(DateTimeOffset time)
     {
-        foreach (var gone in this.records.Values.Where(record => record.At < time).Select(static record => record.Site).ToList())
+        foreach (var gone in this.records.Values.Where(IsGone).Select(static record => record.Site).ToList())
         {
             Leave(gone);
             trust.Forget(gone);
         }
+
+        bool IsGone(SiteRecord record) => record.At < time && isPresent?.Invoke(record.Site) != true;
     }
 
     // Who knows one of two new classes may be there first: the other is waited for all the same.

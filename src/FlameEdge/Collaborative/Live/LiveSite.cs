@@ -47,7 +47,10 @@ internal sealed class LiveSite(SiteSetup setup, Site site)
         var own = Shares(site.Predict(row));
         var theirs = lent is null ? null : Shares(lent.Network, row);
         var former = conditions is { } like && PastFor(like) is { } network ? Shares(network, row) : null;
-        var (ofOwn, ofTheirs, ofFormer) = shares.Of(site.Batches < Young, theirs is not null, former is not null);
+
+        // An unproven model must not silence a class that labels or a specialist stand for.
+        var mayLead = site.Batches < Young && !CanName(BestOf(own));
+        var (ofOwn, ofTheirs, ofFormer) = shares.Of(mayLead, theirs is not null, former is not null);
         var all = new float[own.Length];
         for (var label = 0; label < all.Length; label++)
         {
@@ -59,7 +62,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site)
         {
             IsNew = theirs is not null && !site.Knows(BestOf(theirs)),
             From = ofTheirs > ofOwn && ofTheirs > ofFormer ? lent?.Helper : null,
-            IsGuess = ofTheirs > 0 && !shares.AreProven,
+            IsGuess = ofTheirs > 0 ? !shares.AreProven : !CanName(best),
             BorrowedConfidence = theirs?.Max() ?? 0,
         };
     }
@@ -158,6 +161,9 @@ internal sealed class LiveSite(SiteSetup setup, Site site)
     }
 
     private IRemembered[] Parts => [present, past, borrowed, shares, search, tried];
+
+    // A network names any class before its first label, and after labels of one fault only it sees this fault everywhere.
+    private bool CanName(int label) => site.Ensemble.Serves(label) || (site.Knows(label) && (label == 0 || site.KnownClasses > 1));
 
     private static int BestOf(ReadOnlySpan<float> shares) => System.Numerics.Tensors.TensorPrimitives.IndexOfMax(shares);
 

@@ -13,7 +13,7 @@ internal readonly record struct Naming(int Class, float Confidence, (int Own, in
     /// <summary>The neighbour whose model counted most; null for the site's own.</summary>
     public string? From { get; init; }
 
-    /// <summary>True where no label has shown yet that this neighbour is right here.</summary>
+    /// <summary>True where no label supports the class yet: it comes from an unproven neighbour, or from a network that cannot know it.</summary>
     public bool IsGuess { get; init; }
 
     /// <summary>How sure the borrowed model is of its class, in [0, 1].</summary>

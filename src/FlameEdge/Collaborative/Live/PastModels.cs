@@ -41,6 +41,11 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
         }
 
         last = reached + stored.Rows;
+        if (!ClassKnowledge.CanHold(model))
+        {
+            return;
+        }
+
         models.Add(new(then, ModelPacket.Of(model, 0, setup.InputContract, labelIds)));
         if (models.Count > Most)
         {

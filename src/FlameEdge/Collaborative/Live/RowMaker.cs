@@ -8,6 +8,8 @@ namespace FlameEdge.Collaborative.Live;
 /// <summary>Makes of a telemetry window the row that all sites of a job understand: the common features in their order, on the common scale.</summary>
 internal sealed class RowMaker
 {
+    // The scale comes from healthy windows. A fault hundreds of deviations away would make the network's values infinite.
+    private const double MostDeviations = 8;
     private readonly DataDescription description;
     private readonly FeatureStatistics scale;
     private int[]? places;
@@ -48,6 +50,6 @@ internal sealed class RowMaker
         }
 
         scale.Standardize(row);
-        return Array.ConvertAll(row, static value => (float)value);
+        return Array.ConvertAll(row, static value => (float)Math.Clamp(value, -MostDeviations, MostDeviations));
     }
 }

@@ -68,6 +68,11 @@ public sealed record ClassKnowledge
         };
     }
 
+    /// <summary>False for a network whose training has run away: a packet of it could not be read.</summary>
+    internal static bool CanHold(ISiteModel network) =>
+        System.Numerics.Tensors.TensorPrimitives.IsFiniteAll(network.Parameters)
+        && Math.Abs(System.Numerics.Tensors.TensorPrimitives.MaxMagnitude(network.Parameters)) <= sbyte.MaxValue * (float)Half.MaxValue;
+
     /// <summary>Quantizes a region's specialist [inputs, units…, 2]: score and value.</summary>
     public static ClassKnowledge OfRegion(ulong regionId, DenseNetwork specialist, IReadOnlyList<UnitChoice> units)
     {

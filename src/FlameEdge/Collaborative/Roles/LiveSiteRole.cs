@@ -17,8 +17,6 @@ namespace FlameEdge.Collaborative.Roles;
 /// </summary>
 internal sealed class LiveSiteRole(RoleContext context) : IRole
 {
-    // Rows of a class for replay are drawn from the last of them: a season ago it looked otherwise.
-    private const int ReplayAmong = 40;
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Answers = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Save = TimeSpan.FromHours(1);
@@ -87,7 +85,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             Seed = Seeds.Derive(job.Seed, context.Worker.Id.Value, 0),
         };
         network = DenseNetwork.Drawn(job.Seed, [description.Width, .. job.Model!.Hidden, classes.All.Count], weightDecay: (float)context.Training.WeightDecay); // Checked when the job was read.
-        site = new SharedSite(setup, new Site(setup, network, CanoeTerms.SettingsOf(job.Canoe) with { ReplayAmong = ReplayAmong }, context.Time)) { Classes = classes };
+        site = new SharedSite(setup, new Site(setup, network, CanoeTerms.SettingsOf(job.Canoe), context.Time)) { Classes = classes };
         story = new SiteEvents(context, classes.Known);
         mail = new SiteMessages(context, site, setup, story, null, static (_, _) => Task.CompletedTask, KeepAsync) { WarmUp = 0 };
         var learner = new LiveRows(job.Name.Value, maker, site, context.Time) { BytesToday = () => mail.BytesToday, NameOf = NameOf };

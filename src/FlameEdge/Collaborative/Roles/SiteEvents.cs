@@ -68,7 +68,12 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
                 Peer = verdict.Helper, Classes = Names([verdict.LabelId]), Content = Hex(verdict.Content), Source = source == 0 ? null : Hex(source),
                 Accepted = verdict.IsAccepted, Reason = verdict.Refusal?.ToString(), Gain = Math.Round(verdict.Gain, 4),
             },
-            verdict.IsAccepted ? $"uses what {verdict.Helper} knows of {Name(verdict.LabelId)}" : $"does not use what {verdict.Helper} sent for {Name(verdict.LabelId)}: {verdict.Refusal}");
+            verdict.Refusal switch
+            {
+                null => $"uses what {verdict.Helper} knows of {Name(verdict.LabelId)}",
+                Refusal.Untested => $"waits for rows to test what {verdict.Helper} sent for {Name(verdict.LabelId)}",
+                _ => $"does not use what {verdict.Helper} sent for {Name(verdict.LabelId)}: {verdict.Refusal}",
+            });
     }
 
     public void Recalled(long batch, IEnumerable<ulong> labels) => Tell(Event("recalled", batch) with { Classes = Names(labels) }, $"brings back {string.Join(", ", Names(labels))} without asking");

@@ -34,6 +34,11 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         var mask = settings.ScatteredWeights > 0 ? WeightSelection.Mask(stage, rows, settings.ScatteredWeights) : null;
         Repair(stage, rows, mask, random);
         Calibrate(stage, rows);
+        if (!ClassKnowledge.CanHold(stage.Network))
+        {
+            return null;
+        }
+
         var knowledge = mask is null ? ClassKnowledge.Of(labelId, cut.Network, cut.Units, cut.Front, cut.Channels) : ClassKnowledge.OfScattered(labelId, cut.Network, cut.Front, cut.Channels);
         return knowledge with { Origin = known?.Origin.ModelHash ?? 0, Claims = Test(knowledge, rows, averaging) };
     }

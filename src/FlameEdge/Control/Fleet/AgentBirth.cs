@@ -42,6 +42,9 @@ public sealed record AgentBirth
     /// <summary>Number of datasets on the device.</summary>
     public int DatasetCount { get; init; }
 
+    /// <summary>Telemetry datasets that have classes but no labelled row yet. Only live jobs can use them.</summary>
+    public IReadOnlyList<string>? Unlabelled { get; init; }
+
     /// <summary>Labels from its configuration.</summary>
     public IReadOnlyDictionary<string, string> Labels { get; init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal); } = new Dictionary<string, string>(StringComparer.Ordinal);
 
@@ -50,6 +53,10 @@ public sealed record AgentBirth
 
     /// <summary>Models of jobs that it uses on live data, such as <c>machines</c>.</summary>
     public IReadOnlyList<string>? Uses { get; init; }
+
+    /// <summary>The datasets that a job can use.</summary>
+    internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) =>
+        Datasets.Concat((isLive ? Unlabelled ?? [] : []).OfType<string>().Select(static name => new DatasetOnBoard(name, 0)));
 }
 
 /// <summary>A device, as its agent measured it.</summary>

@@ -16,11 +16,13 @@ internal static class BoardMembers
     {
         var joined = record.Joined.Select(dataset => Marked(dataset, record, fleet)).Where(dataset => !HasLeft(dataset, record, fleet)).ToList();
         var names = new DatasetNames(JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id)));
-        return Join(joined, names, patterns, fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!)); // not null: it is a candidate
+        var births = fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!); // not null: it is a candidate
+        return Join(joined, names, patterns, JobText.IsLive(record.Text), births);
     }
 
     /// <summary>Adds what agents have on board.</summary>
-    public static (List<JoinedDataset> Joined, List<string> LeftOut) Join(List<JoinedDataset> joined, DatasetNames names, IReadOnlyList<string> patterns, IEnumerable<AgentBirth> agents)
+    public static (List<JoinedDataset> Joined, List<string> LeftOut) Join(
+        List<JoinedDataset> joined, DatasetNames names, IReadOnlyList<string> patterns, bool isLive, IEnumerable<AgentBirth> agents)
     {
         var known = joined.Select(dataset => (dataset.Agent, dataset.Name)).ToHashSet();
         List<string> leftOut = [];
@@ -28,7 +30,7 @@ internal static class BoardMembers
         // Agents of the first release come first: they need the plain name.
         foreach (var birth in agents.OrderBy(birth => birth.Supports.Contains(DatasetNames.Support)).ThenBy(birth => birth.Agent, StringComparer.Ordinal))
         {
-            foreach (var dataset in birth.Datasets.Where(dataset => SafeName.IsSafe(dataset.Name) && !known.Contains((birth.Agent, dataset.Name)) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset.Name))))
+            foreach (var dataset in birth.DatasetsFor(isLive).Where(dataset => SafeName.IsSafe(dataset.Name) && !known.Contains((birth.Agent, dataset.Name)) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset.Name))))
             {
                 if (names.For(dataset.Name, birth) is { } id)
                 {
@@ -72,6 +74,7 @@ internal static class BoardMembers
             return !agent.IsUp || record.Round > round || !record.HasRun || record.Phase != JobPhase.Running;
         }
 
-        return agent.IsUp && agent.Birth is { } birth && birth.DatasetCount <= birth.Datasets.Count && !agent.Announces(dataset.Name);
+        return agent.IsUp && agent.Birth is { } birth && birth.DatasetCount <= birth.Datasets.Count
+            && birth.DatasetsFor(JobText.IsLive(record.Text)).All(known => known.Name != dataset.Name);
     }
 }

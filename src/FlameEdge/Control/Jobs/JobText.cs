@@ -27,6 +27,14 @@ internal static class JobText
     public static IReadOnlyList<string> Patterns(JsonElement text) =>
         [.. (JsonObject.Create(text)?["datasets"] as JsonArray)?.OfType<JsonObject>().Select(entry => entry["onBoard"]?.ToString()).OfType<string>() ?? []];
 
+    /// <summary>True for a Canoe job on live data.</summary>
+    public static bool IsLive(JsonElement text) =>
+        text.ValueKind == JsonValueKind.Object
+        && text.TryGetProperty("canoe", out var canoe)
+        && canoe.ValueKind == JsonValueKind.Object
+        && canoe.TryGetProperty("live", out var live)
+        && string.Equals(live.ToString(), bool.TrueString, StringComparison.OrdinalIgnoreCase);
+
     /// <summary>The names of its other datasets.</summary>
     public static IEnumerable<string> OwnDatasets(JsonElement text) =>
         (JsonObject.Create(text)?["datasets"] as JsonArray)?.OfType<JsonObject>().Where(entry => entry["onBoard"] is null).Select(entry => entry["name"]?.ToString()).OfType<string>() ?? [];

@@ -103,7 +103,8 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return TooMany;
         }
 
-        if (agent.Birth?.Incarnation != birth.Incarnation || !agent.Birth.Datasets.Select(dataset => (dataset.Name, dataset.Rows)).SequenceEqual(birth.Datasets.Select(dataset => (dataset.Name, dataset.Rows))))
+        static IEnumerable<(string, long?)> Data(AgentBirth of) => of.DatasetsFor(isLive: true).Select(dataset => (dataset.Name, dataset.Rows));
+        if (agent.Birth?.Incarnation != birth.Incarnation || !Data(agent.Birth).SequenceEqual(Data(birth)))
         {
             foreach (var life in core.Lives.Values)
             {

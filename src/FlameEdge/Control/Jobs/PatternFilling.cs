@@ -29,5 +29,5 @@ public static class PatternFilling
     public static JobSpec? Example(JsonElement text) => JobText.Check(text, [], new());
 
     private static (List<JoinedDataset> Joined, List<string> LeftOut) Join(JsonElement text, IEnumerable<AgentBirth> agents) =>
-        BoardMembers.Join([], new DatasetNames(JobText.OwnDatasets(text)), JobText.Patterns(text), agents);
+        BoardMembers.Join([], new DatasetNames(JobText.OwnDatasets(text)), JobText.Patterns(text), JobText.IsLive(text), agents);
 }

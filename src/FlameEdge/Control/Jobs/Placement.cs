@@ -51,7 +51,7 @@ public static class Placement
         }
         else if (homes.Count == 0)
         {
-            homes = [.. offers.Where(offer => offer.Birth.Datasets.Any(known => known.Name == id.Value)).Union(named)];
+            homes = [.. offers.Where(offer => offer.Birth.DatasetsFor(dataset.IsLive).Any(known => known.Name == id.Value)).Union(named)];
         }
 
         if (homes.Count > 0 || (dataset.Agent is null && dataset.Source is not null))

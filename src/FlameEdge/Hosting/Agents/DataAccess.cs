@@ -17,7 +17,7 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
     public DataFolder Folder { get; } = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
 
     /// <summary>True for a dataset the job only names and the device has not got.</summary>
-    public bool IsAbsent(DatasetSpec dataset) => dataset.Source is null && OwnOf(dataset) is var own && facts().Datasets.GetValueOrDefault(own)?.Source is null && !facts().Collected.Contains(own);
+    public bool IsAbsent(DatasetSpec dataset) => dataset.Source is null && OwnOf(dataset) is var own && facts().Datasets.GetValueOrDefault(own)?.Source is null && !IsCollected(own, dataset);
 
     /// <summary>The dataset as it can be read here; without a source where it is collected on board.</summary>
     /// <exception cref="TopologyException">It names a file it may not read; the message names it.</exception>
@@ -34,7 +34,7 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
                 IsScored = dataset.IsScored,
                 ReportsSums = dataset.ReportsSums,
             }
-                : facts().Collected.Contains(id) ? dataset with { Id = id, Standardize = Pooled(dataset) }
+                : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
                 : throw new DatasetException($"dataset '{id}' is not on this device; declare it under datasets or telemetry in the agent's configuration");
         }
 
@@ -78,6 +78,9 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
 
         return root.Length > 1 ? text.Replace(root, string.Empty, StringComparison.Ordinal) : text;
     }
+
+    private bool IsCollected(DatasetId own, DatasetSpec dataset) =>
+        facts().Collected.Contains(own) || (dataset.IsLive && facts().Birth.Unlabelled?.Contains(own.Value, StringComparer.Ordinal) == true);
 
     private DatasetId OwnOf(DatasetSpec dataset) => names?.GetValueOrDefault(dataset.Id.Value) is { } own ? new(own) : dataset.Id;
 

@@ -46,7 +46,7 @@ internal sealed class TelemetryIntake
     /// <summary>Who learns from them while they come; null for nobody.</summary>
     public IWindowLearner? Learner { get; set; }
 
-    /// <summary>The latest windows, whatever they show. They are remembered from the first call on.</summary>
+    /// <summary>The latest windows, whatever they show. Without a monitor they are remembered from the first call on.</summary>
     public IReadOnlyCollection<float[]> Latest()
     {
         remembersLatest = true;
@@ -183,10 +183,14 @@ internal sealed class TelemetryIntake
 
             var features = WindowFeatures.Of(settings, window);
 
-            if (remembersLatest)
+            // A live job then finds the windows for its scale at once.
+            if (remembersLatest || (Observer is not null && settings.Classes.Count > 0))
             {
                 latest.Enqueue(features);
-                _ = latest.Count > MostLatest ? latest.Dequeue() : null;
+                if (latest.Count > MostLatest)
+                {
+                    latest.Dequeue();
+                }
             }
 
             var measured = numbers?.Take(device, samples, window, features);

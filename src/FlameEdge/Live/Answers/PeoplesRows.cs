@@ -26,11 +26,12 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     /// <summary>Rows that nothing learns from: they judge models.</summary>
     public Task<IReadOnlyList<LabelledRow>> HeldAsideAsync(CancellationToken cancellationToken) => ReadAsync(isHeldAside: true, cancellationToken);
 
-    /// <summary>Answers to learn from that came after those of these numbers, by class; the oldest first.</summary>
+    /// <summary>Answers that came after those of these numbers, by class; the oldest first.</summary>
+    /// <remarks>Those held aside are among them: a live site is judged on what it named before the label came.</remarks>
     public async Task<IReadOnlyList<(string Class, int Number, IReadOnlyList<float[]> Windows)>> SinceAsync(IReadOnlyDictionary<string, int> numbers, CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
-        return [.. stored.Answers.Where(answer => !answer.IsHeldAside && answer.Number > numbers.GetValueOrDefault(answer.Class)).Select(answer => (answer.Class, answer.Number, RowsOf(answer, stored)))];
+        return [.. stored.Answers.Where(answer => answer.Number > numbers.GetValueOrDefault(answer.Class)).Select(answer => (answer.Class, answer.Number, RowsOf(answer, stored)))];
     }
 
     /// <summary>Keeps an answer in the place of earlier ones for the same time; durable on completion.</summary>
@@ -52,7 +53,7 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
             .Where(static earlier => earlier.Times.Length > 0).ToList();
         if (answer.Class is { } name)
         {
-            var number = stored.Answers.Where(earlier => earlier.Class == name).Select(static earlier => earlier.Number).DefaultIfEmpty().Max() + 1;
+            var number = stored.LastNumber(name) + 1;
 
             // What was learned must not judge, so it stays on its side.
             var isHeldAside = replaced.Count > 0 ? replaced.TrueForAll(static earlier => earlier.IsHeldAside) : number % HeldAside == 0;
@@ -71,7 +72,7 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
         var most = Math.Clamp(MostBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MostOfClass);
         answers = [.. answers.GroupBy(static answer => answer.Class, StringComparer.Ordinal).SelectMany(one => Fit([.. one], most))];
         var forms = stored.Forms.Append(new(form.Key(), form)).DistinctBy(static entry => entry.Key).Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
-        await state.CommitAsync([new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(new(forms, answers), StoredAnswerJson.Default.StoredAnswers))], cancellationToken);
+        await state.CommitAsync([new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers))], cancellationToken);
         return answers;
     }
 

@@ -7,7 +7,23 @@ namespace FlameEdge.Live.Answers;
 /// <summary>All answers for a dataset on disk.</summary>
 /// <param name="Forms">What the rows' numbers stand for, by a key.</param>
 /// <param name="Answers">The answers, the oldest first.</param>
-internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnlyList<StoredAnswer> Answers);
+internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnlyList<StoredAnswer> Answers)
+{
+    /// <summary>The highest number given to an answer of each class, also if that answer was replaced. Null in older states.</summary>
+    public Dictionary<string, int>? Numbers { get; init; }
+
+    /// <summary>The highest number of a class so far. A live site would skip an answer whose number it has learned before.</summary>
+    public int LastNumber(string name) =>
+        Answers.Where(answer => answer.Class == name).Select(static answer => answer.Number).Append(Numbers?.GetValueOrDefault(name) ?? 0).Max();
+
+    /// <summary>Other answers in the place of these.</summary>
+    public StoredAnswers With(Dictionary<string, RowForm> forms, IReadOnlyList<StoredAnswer> answers)
+    {
+        var all = this with { Answers = [.. Answers, .. answers] };
+        var names = all.Answers.Select(static answer => answer.Class).Union(Numbers?.Keys.AsEnumerable() ?? [], StringComparer.Ordinal);
+        return new(forms, answers) { Numbers = names.ToDictionary(static name => name, all.LastNumber, StringComparer.Ordinal) };
+    }
+}
 
 /// <summary>An answer with its rows.</summary>
 /// <param name="Device">The device as a topic's level.</param>

@@ -35,7 +35,9 @@ internal sealed class ModelInUse
     public void Judge(IReadOnlyList<LabelledRow> heldAside)
     {
         var answers = new List<(bool IsRight, double Confidence)>();
-        foreach (var row in heldAside)
+
+        // A live site learns these rows too, so they cannot judge it.
+        foreach (var row in classifier is LearnerClassifier ? [] : heldAside)
         {
             if (ClassOf(row.Values) is { } named)
             {

@@ -18,6 +18,9 @@ internal static class CanoeReader
         ("alignedDeltas", 0, 1e5, true), ("scatteredWeights", 0, 1e5, true), ("refreshedValues", 1, 65535, true), ("leastCount", 1, 1e6, false), ("leastRecall", 0, 1, false),
     ];
 
+    // A live site sends its record after labels only, and may get none for months. The record counts while the site is there.
+    private static readonly TimeSpan s_liveOldestRecord = TimeSpan.FromDays(3650);
+
     private static readonly string[] s_flags = ["keepsTwin", "asksForDipped", "asksToRefresh", "collaborates"];
 
     /// <summary>The section; its defaults where there is none.</summary>
@@ -40,10 +43,11 @@ internal static class CanoeReader
             problems.Add(offers, "canoe: offers are of a stored stream that is played in step; add lockstep, or remove it");
         }
 
+        var isLive = fields.Flag("live");
         return new CanoeSpec
         {
             Preset = fields.OneOf("preset", Presets) ?? basis.Preset,
-            IsLive = fields.Flag("live"),
+            IsLive = isLive,
             Inputs = fields.Text("inputs"),
             Classes = Distinct(fields, "classes"),
             WarmUp = fields.Whole("warmUp", 0) ?? basis.WarmUp,
@@ -61,7 +65,7 @@ internal static class CanoeReader
             Numbers = Numbers(fields),
             Units = Units(fields),
             Significance = fields.OneOf("significance", ["taylor", "fisher", "activation", "magnitude"]) ?? basis.Significance,
-            OldestRecord = fields.Duration("oldestRecord") ?? basis.OldestRecord,
+            OldestRecord = fields.Duration("oldestRecord") ?? (isLive ? s_liveOldestRecord : basis.OldestRecord),
         };
     }
 
