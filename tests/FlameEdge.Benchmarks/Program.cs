@@ -2,6 +2,7 @@ using System.Globalization;
 using BenchmarkDotNet.Running;
 using FlameEdge.Benchmarks.Algorithms;
 using FlameEdge.Benchmarks.Canoe;
+using FlameEdge.Benchmarks.Canoe.Real;
 using FlameEdge.Benchmarks.Codecs;
 using FlameEdge.Benchmarks.Crowd;
 using FlameEdge.Benchmarks.Engines;
@@ -23,6 +24,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   canoe-live FILE                              sites whose labels come late, alone and with neighbours (live-learning.sh)
 //   canoe-machines                               whether a neighbour's model recognises a fault that is new here (live-learning.sh)
 //   canoe-mixed STREAMS DATA DATASET             helper and target on different engines (canoe-mixed.sh)
+//   canoe-real CASES                             a fault that one real machine knows, named on the next (canoe-machines.sh)
 //   canoe-regression STREAMS DATA DATASET        a number in place of classes (canoe-regression.sh)
 //   codecs DATA FOLDER                           accuracy against bytes for each codec (codec-curves.sh)
 //   crowd BROKER FIRST COUNT FOLDER              many agents in one process (fleet-figures.sh)
@@ -113,6 +115,8 @@ switch (args)
     case ["canoe-machines"]:
         NewFaults.Run(Console.Out);
         return 0;
+    case ["canoe-real", var cases]:
+        return RealMachines.Run(cases, Console.Out);
     case ["canoe-mixed", var streams, var data, var dataset]:
         return MixedRuntimes.Run(Console.Out, streams, data, dataset);
     case ["canoe-difficulty", .. var noises]:

@@ -53,6 +53,9 @@ public static class CanoeTerms
         };
     }
 
+    /// <summary>True if the sites cut and use relative specialists.</summary>
+    internal static bool IsRelative(CanoeSpec spec) => spec.IsLive && Number(spec, "relative", 1) != 0;
+
     /// <summary>Who may help whom.</summary>
     public static DirectorySettings DirectoryOf(CanoeSpec spec)
     {

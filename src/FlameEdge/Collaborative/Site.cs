@@ -118,6 +118,12 @@ public sealed class Site : ISite
     /// <summary>True for a class of which it has had a label.</summary>
     internal bool Knows(int label) => replay.Seen(label) > 0;
 
+    /// <summary>How many labelled rows of a class it has had.</summary>
+    internal long RowsOf(int label) => replay.Seen(label);
+
+    /// <summary>Classes whose packets wait for rows that can test them.</summary>
+    internal IEnumerable<int> Untested => intake.Waiting;
+
     /// <summary>The number of classes of which it has had a label.</summary>
     internal int KnownClasses => replay.Classes.Count();
 
@@ -403,7 +409,8 @@ public sealed class Site : ISite
         return requests;
     }
 
-    private KnowledgeRequest Request(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) => new()
+    /// <summary>A request of this site for classes.</summary>
+    internal KnowledgeRequest Request(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) => new()
     {
         Target = this.setup.Name,
         Classes = classes,

@@ -20,6 +20,7 @@ internal sealed class MonitorRun
     private readonly MonitorModel model;
     private readonly HistoryReplies replies;
     private readonly AnswerKeeper answers;
+    private readonly UsualFeed usual;
     private readonly PeoplesRows labelled;
     private readonly QuestionStore questions;
 
@@ -38,7 +39,8 @@ internal sealed class MonitorRun
         labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
         model = new(monitor, history, labelled, host);
         replies = new(monitor, history, shown, host);
-        answers = new(monitor, history, labelled, host);
+        usual = new(monitor, history, host);
+        answers = new(monitor, history, labelled, usual, host);
         questions = new(host.State, monitor.Terms.Dataset);
     }
 
@@ -61,6 +63,7 @@ internal sealed class MonitorRun
             // On disk first: after a kill, the agent must know what is retained at the broker.
             await KeepAsync(output, cancellationToken);
             await LearnAsync(cancellationToken);
+            await usual.TurnAsync(cancellationToken);
             await AskAsync(cancellationToken);
         }
         catch (StateException exception)

@@ -126,21 +126,19 @@ public sealed class FollowedTelemetryTests : ITopicFeed
 
         public string Job => "job";
 
-        public IReadOnlyDictionary<string, int> Answered { get; } = new Dictionary<string, int>();
-
         public IReadOnlyList<string> Classes => ["good", "bad"];
 
         public LearnerFigures? Figures => null;
 
         public void Begin(RowForm form) => Note($"begin {string.Join(", ", form.Values)}");
 
-        public void See(float[] window) => Note($"see {string.Join(' ', window)}");
+        public void See(string device, float[] window) => Note($"see {string.Join(' ', window)}");
 
-        public NamedClass? Name(ReadOnlySpan<float> window) => null;
+        public NamedClass? Name(string? device, ReadOnlySpan<float> window) => null;
 
-        public void Learn(float[] window, string name) => Note($"learn {name} {string.Join(' ', window)}");
+        public void Learn(string? device, float[] window, string name) => Note($"learn {name} {string.Join(' ', window)}");
 
-        public void Learn(string name, int number, IReadOnlyList<float[]> windows) => Note($"answer {number}: {name}");
+        public void Learn(IReadOnlyList<AnsweredWindows> answers) => Note($"{answers.Count} answers");
 
         public async Task UntilAsync(string line)
         {

@@ -11,4 +11,7 @@ public sealed record Verdict(string Target, string Helper, ulong LabelId, ulong 
 {
     /// <summary>True where it is in use.</summary>
     public bool IsAccepted => Refusal is null;
+
+    /// <summary>True if it is about a relative specialist.</summary>
+    internal bool IsRelative { get; init; }
 }

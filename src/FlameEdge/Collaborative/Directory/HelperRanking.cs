@@ -7,10 +7,14 @@ public static class HelperRanking
     public static IReadOnlyList<RankedHelper> Rank(KnowledgeRequest request, IEnumerable<SiteRecord> records, Func<string, double> trust, DateTimeOffset now, DirectorySettings settings) =>
         [.. records
             .Where(record => MayHelp(request, record, now, settings))
-            .Select(record => new RankedHelper(record.Site, Covered(request, record, settings), Score(request, record, trust(record.Site), now, settings)))
-            .Where(helper => helper.Classes.Count > 0)
-            .OrderByDescending(helper => helper.Score)
-            .ThenBy(helper => helper.Site, StringComparer.Ordinal)];
+            .Select(record => (
+                IsFirst: IsRelative(request, record),
+                Helper: new RankedHelper(record.Site, Covered(request, record, settings), Score(request, record, trust(record.Site), now, settings))))
+            .Where(ranked => ranked.Helper.Classes.Count > 0)
+            .OrderByDescending(ranked => ranked.IsFirst)
+            .ThenByDescending(ranked => ranked.Helper.Score)
+            .ThenBy(ranked => ranked.Helper.Site, StringComparer.Ordinal)
+            .Select(ranked => ranked.Helper)];
 
     /// <summary>The best helper, and a second one that is good and unlike the first (0.7 · score − 0.3 · likeness), for a fall-back with other knowledge.</summary>
     public static IReadOnlyList<RankedHelper> Pair(IReadOnlyList<RankedHelper> ranked, IEnumerable<SiteRecord> records)
@@ -30,7 +34,23 @@ public static class HelperRanking
         && !settings.Denied.Contains(record.Site) && !request.Excluded.Contains(record.Site);
 
     private static IReadOnlyList<ulong> Covered(KnowledgeRequest request, SiteRecord record, DirectorySettings settings) =>
-        [.. request.Classes.Select(demand => demand.LabelId).Where(label => record.Classes.Any(known => known.LabelId == label && known.Count >= settings.LeastCount * 0.95 && known.Recall >= settings.LeastRecall))];
+        [.. from demand in request.Classes
+            where record.Classes.Any(known => known.LabelId == demand.LabelId && Covers(request, demand, record, known, settings))
+            select demand.LabelId];
+
+    // The recall in a record is that of the site's network, and says nothing about a relative specialist.
+    private static bool IsRelative(KnowledgeRequest request, SiteRecord record) => request.IsRelative && record.HasRelative;
+
+    private static bool Covers(KnowledgeRequest request, ClassDemand demand, SiteRecord record, ClassRecord known, DirectorySettings settings)
+    {
+        if (IsRelative(request, record))
+        {
+            return RelativeHelp.Covers(known, demand);
+        }
+
+        var takesCommonScale = !request.IsRelative || demand.Held == 0;
+        return takesCommonScale && known.Count >= settings.LeastCount * 0.95 && known.Recall >= settings.LeastRecall;
+    }
 
     private static double Score(KnowledgeRequest request, SiteRecord record, double trust, DateTimeOffset now, DirectorySettings settings)
     {
@@ -46,7 +66,7 @@ public static class HelperRanking
         foreach (var demand in request.Classes)
         {
             var known = record.Classes.FirstOrDefault(known => known.LabelId == demand.LabelId);
-            covered += known is null ? 0 : demand.Weight * known.Recall * Math.Min(1, known.Count / 80);
+            covered += known is null ? 0 : demand.Weight * (IsRelative(request, record) ? 1 : known.Recall) * Math.Min(1, known.Count / 80);
         }
 
         return covered / request.Classes.Sum(demand => demand.Weight);

@@ -15,6 +15,9 @@ public sealed record KnowledgeRequest
     /// <summary>True where the whole model is wanted, because everything has shifted.</summary>
     public bool WantsModel { get; init; }
 
+    /// <summary>True if the target takes relative specialists, and prefers them.</summary>
+    internal bool IsRelative { get; init; }
+
     /// <summary>Labelled rows by label id that the target has, for the divergence to helpers.</summary>
     public required IReadOnlyDictionary<ulong, double> Counts { get; init; }
 

@@ -11,11 +11,14 @@ public sealed class RecordPublisher(TimeProvider clock)
     private SiteRecord? last;
     private DateTimeOffset at;
 
+    /// <summary>Until a class has so many rows, each new count is sent: a live site can then help as soon as it has the rows.</summary>
+    internal double CountedUpTo { get; init; }
+
     /// <summary>True where <paramref name="record"/> differs enough from the last that was sent, which it then is: classes spread differently by JS / ln 2 above 0.05, a recall moved by more than 0.2, its willingness or lineage changed, or ten minutes passed.</summary>
     public bool IsDue(SiteRecord record)
     {
         var now = clock.GetUtcNow();
-        if (this.last is not null && now - at < s_longest && !Differs(this.last, record))
+        if (this.last is not null && now - at < s_longest && !Differs(this.last, record) && !HasGrown(this.last, record))
         {
             return false;
         }
@@ -23,6 +26,11 @@ public sealed class RecordPublisher(TimeProvider clock)
         (this.last, at) = (record, now);
         return true;
     }
+
+    private bool HasGrown(SiteRecord last, SiteRecord record) => last.HasRelative != record.HasRelative || record.Classes.Any(known =>
+        (last.Classes.FirstOrDefault(former => former.LabelId == known.LabelId)?.Count ?? 0) is var before
+        && before < CountedUpTo
+        && known.Count > before);
 
     private static bool Differs(SiteRecord last, SiteRecord record)
     {

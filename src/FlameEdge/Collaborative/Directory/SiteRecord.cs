@@ -30,6 +30,9 @@ public sealed record SiteRecord
     /// <summary>False while it does not want to help.</summary>
     public bool IsWilling { get; init; } = true;
 
+    /// <summary>True if it has relative specialists of its own.</summary>
+    internal bool HasRelative { get; init; }
+
     /// <summary>When it said so, by the reader's clock.</summary>
     public DateTimeOffset At { get; init; }
 }

@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Models.Telemetry;
 
@@ -25,7 +27,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     private long enqueued;
     private int hurried;
     private string? unknown;
-    private (float[] Window, Naming Naming)? last;
+    private (string Device, float[] Window, Naming Naming)? last;
 
     /// <inheritdoc/>
     public string Job => job;
@@ -36,23 +38,14 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <summary>Why windows cannot be used; null where all is well.</summary>
     public string? Fault => rows.Fault ?? unknown;
 
-    /// <summary>What people call a neighbour.</summary>
+    /// <summary>A neighbour's dataset, as messages name it.</summary>
     public Func<string, string> NameOf { get; init; } = static worker => worker;
+
+    /// <summary>A neighbour's agent, as texts name it.</summary>
+    public Func<string, string> AgentOf { get; init; } = static worker => worker;
 
     /// <summary>Bytes that came from neighbours today.</summary>
     public Func<long> BytesToday { get; init; } = static () => 0;
-
-    /// <inheritdoc/>
-    public IReadOnlyDictionary<string, int> Answered
-    {
-        get
-        {
-            lock (gate)
-            {
-                return new Dictionary<string, int>(answered, StringComparer.Ordinal);
-            }
-        }
-    }
 
     /// <summary>The number of the last answer of which all rows have been taken, by class. After a restart the later ones come again.</summary>
     public IReadOnlyDictionary<string, int> Learned
@@ -142,66 +135,133 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     }
 
     /// <inheritdoc/>
-    public void See(float[] window)
+    public void See(string device, float[] window)
     {
         if (RowOf(window) is { } row)
         {
-            var naming = site.See(row);
+            var naming = site.See(row, Measured(device, window));
             lock (gate)
             {
-                last = (window, naming);
+                last = (device, window, naming);
             }
         }
     }
 
     /// <inheritdoc/>
-    public NamedClass? Name(ReadOnlySpan<float> window)
+    public NamedClass? Name(string? device, ReadOnlySpan<float> window)
     {
-        (float[] Window, Naming Naming)? seen;
+        (string Device, float[] Window, Naming Naming)? seen;
         lock (gate)
         {
             seen = last;
         }
 
         // Bit by bit: a missing value is equal to nothing.
-        if (seen is { } known && MemoryMarshal.AsBytes(window).SequenceEqual(MemoryMarshal.AsBytes(known.Window.AsSpan())))
+        if (seen is { } known && known.Device == device
+            && MemoryMarshal.AsBytes(window).SequenceEqual(MemoryMarshal.AsBytes(known.Window.AsSpan())))
         {
             return Shown(known.Naming);
         }
 
-        return RowOf(window) is { } row ? Shown(site.Look(row)) : null;
+        return RowOf(window) is { } row ? Shown(site.Look(row, Measured(device, window))) : null;
     }
 
     /// <inheritdoc/>
-    public void Learn(float[] window, string name)
+    public void Learn(string? device, float[] window, string name)
     {
         lock (gate)
         {
             Wait(window, name);
         }
-    }
 
-    /// <inheritdoc/>
-    public void Learn(string name, int number, IReadOnlyList<float[]> windows)
-    {
-        lock (gate)
+        if (site.Classes.Find(name) is { } label && Measured(device, window) is { } row)
         {
-            answered[name] = Math.Max(number, answered.GetValueOrDefault(name));
-            foreach (var window in windows)
-            {
-                hurried += Wait(window, name) ? 1 : 0;
-            }
-
-            hurried = Math.Min(hurried, waiting.Count);
-            unlearned.Enqueue((name, number, enqueued));
+            site.WithRelative(relative => relative.Add(label, row));
         }
     }
 
-    // A spare output means nothing.
-    private NamedClass? Shown(Naming naming) => site.Classes.NameOf(naming.Class) is not { } name ? null : new(name, naming.Confidence, naming.From is { } neighbour ? NameOf(neighbour) : null, naming.IsGuess || (naming.IsNew && naming.Class == naming.By.Borrowed))
+    /// <inheritdoc/>
+    public void Learn(IReadOnlyList<AnsweredWindows> answers)
     {
-        Hint = naming is { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } helper } && site.Classes.NameOf(naming.By.Borrowed) is { } hinted ? new(hinted, naming.BorrowedConfidence, NameOf(helper)) : null,
-    };
+        lock (gate)
+        {
+            foreach (var answer in answers.Where(answer => answer.Number > answered.GetValueOrDefault(answer.Class)))
+            {
+                answered[answer.Class] = answer.Number;
+                hurried += answer.Windows.Count(window => Wait(window, answer.Class));
+                hurried = Math.Min(hurried, waiting.Count);
+                unlearned.Enqueue((answer.Class, answer.Number, enqueued));
+            }
+        }
+
+        var all = from answer in answers
+                  let label = site.Classes.Find(answer.Class) ?? -1
+                  from row in Measured(answer.Device, answer.Windows)
+                  select (Label: label, Row: row);
+        var byClass = all.ToLookup(static one => one.Label, static one => one.Row);
+        site.WithRelative(relative => relative.SetAnswers(byClass));
+    }
+
+    /// <inheritdoc/>
+    public void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
+    {
+        List<UsualWindow>? usual = windows is null ? null :
+        [
+            .. from window in windows
+               let row = Measured(device, window.Values)
+               where row is not null
+               select window with { Values = row.Values },
+        ];
+        site.WithRelative(relative => relative.SetUsual(device, usual));
+    }
+
+    /// <inheritdoc/>
+    public void Judge(string device, string name, ClassJudgement judgement, IReadOnlyList<float[]> windows)
+    {
+        if (site.Classes.Find(name) is { } label and > 0)
+        {
+            float[][] values = [.. Measured(device, windows).Select(static row => row.Values)];
+            site.WithRelative(relative => relative.Judge(device, label, judgement, values));
+        }
+    }
+
+    private NamedClass? Shown(Naming naming)
+    {
+        // A spare output means nothing.
+        if (site.Classes.NameOf(naming.Class) is not { } name)
+        {
+            return null;
+        }
+
+        var isLent = naming.IsNew && naming.Class == naming.By.Borrowed && naming.Relative?.Decides.Contains(true) != true;
+        return new(name, naming.Confidence, naming.From is { } neighbour ? NameOf(neighbour) : null, naming.IsGuess || isLent)
+        {
+            Hint = HintOf(naming),
+            Resemblance = naming is { KnownFrom: { } helper, Relative.Row: var row } ? new(AgentOf(helper), MovedValues.Of(rows.Names, row)) : null,
+        };
+    }
+
+    private NeighbourHint? HintOf(Naming naming)
+    {
+        var hint = naming switch
+        {
+            { Relative.Hint: var (label, answer, from) } => (label, Logits.Sigmoid(answer), from),
+            { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } lender } => (naming.By.Borrowed, naming.BorrowedConfidence, lender),
+            _ => default((int Label, float Confidence, string Helper)?),
+        };
+        return hint is { } found && site.Classes.NameOf(found.Label) is { } name ? new(name, found.Confidence, AgentOf(found.Helper)) : null;
+    }
+
+    private DeviceRow? Measured(string? device, ReadOnlySpan<float> window)
+    {
+        lock (gate)
+        {
+            return rows.ValuesOf(window) is { } values ? new(device, values) : null;
+        }
+    }
+
+    private IEnumerable<DeviceRow> Measured(string device, IReadOnlyList<float[]> windows) =>
+        windows.Select(window => Measured(device, window.AsSpan())).OfType<DeviceRow>();
 
     private float[]? RowOf(ReadOnlySpan<float> window)
     {

@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
@@ -10,7 +11,8 @@ namespace FlameEdge.Collaborative.Live;
 /// <remarks>Not thread-safe; sends and waits for nothing itself.</remarks>
 /// <param name="setup">Who it is.</param>
 /// <param name="site">The site that learns.</param>
-internal sealed class LiveSite(SiteSetup setup, Site site)
+/// <param name="contest">Compares the network with the relative specialists; null without them.</param>
+internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? contest = null)
 {
     private const double Closer = 0.8;
     private const int RowsOfStep = 16;
@@ -32,15 +34,15 @@ internal sealed class LiveSite(SiteSetup setup, Site site)
     public IReadOnlyList<string> Lenders => borrowed.Helpers;
 
     /// <summary>Names a row that has just come.</summary>
-    public Naming Name(ReadOnlyMemory<float> row)
+    public Naming Name(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
     {
         Rows++;
         present.Add(row.Span);
-        return Look(row);
+        return Look(row, relative);
     }
 
     /// <summary>Names any row.</summary>
-    public Naming Look(ReadOnlyMemory<float> row)
+    public Naming Look(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
     {
         var conditions = present.Now;
         var lent = conditions is { } now ? borrowed.Closest(now) : null;
@@ -49,7 +51,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site)
         var former = conditions is { } like && PastFor(like) is { } network ? Shares(network, row) : null;
 
         // An unproven model must not silence a class that labels or a specialist stand for.
-        var mayLead = site.Batches < Young && !CanName(BestOf(own));
+        var mayLead = site.Batches < Young && relative is null && !CanName(BestOf(own));
         var (ofOwn, ofTheirs, ofFormer) = shares.Of(mayLead, theirs is not null, former is not null);
         var all = new float[own.Length];
         for (var label = 0; label < all.Length; label++)
@@ -58,13 +60,14 @@ internal sealed class LiveSite(SiteSetup setup, Site site)
         }
 
         var best = BestOf(all);
-        return new(best, all[best], (BestOf(own), theirs is null ? -1 : BestOf(theirs), former is null ? -1 : BestOf(former)), lent?.Helper)
+        var naming = new Naming(best, all[best], (BestOf(own), theirs is null ? -1 : BestOf(theirs), former is null ? -1 : BestOf(former)), lent?.Helper)
         {
             IsNew = theirs is not null && !site.Knows(BestOf(theirs)),
             From = ofTheirs > ofOwn && ofTheirs > ofFormer ? lent?.Helper : null,
             IsGuess = ofTheirs > 0 ? !shares.AreProven : !CanName(best),
             BorrowedConfidence = theirs?.Max() ?? 0,
         };
+        return relative is null ? naming : RelativeAnswer.Of(naming, all, relative, CanName);
     }
 
     /// <summary>Learns rows [rows, features] whose labels have come.</summary>
@@ -81,6 +84,14 @@ internal sealed class LiveSite(SiteSetup setup, Site site)
             // A row from before the site came is named when it is learned: that too shows who is right.
             var (naming, at) = named[row].Row == 0 ? (Look(samples.Slice(row * setup.RowSize, setup.RowSize)), Rows) : named[row];
             shares.Judge(labels[row], naming);
+
+            // Rows of one answer are near copies of each other, so they count only if they were named before it came.
+            // Stored rows of a label, which a site learns before it asks, count in their order.
+            if (named[row].Row > 0 || !site.IsAsking)
+            {
+                contest?.Judge(labels[row], naming.ByNetwork, naming.BySpecialists);
+            }
+
             if (naming.Helper is { } helper)
             {
                 borrowed.Judge(helper, naming.By.Borrowed == labels[row], shares.Trivial, at, Rows);

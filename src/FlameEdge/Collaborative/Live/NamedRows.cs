@@ -17,7 +17,7 @@ internal sealed class NamedRows
     public void Add(ReadOnlySpan<float> row, Naming naming, long number)
     {
         var key = KeyOf(row);
-        if (!named.TryAdd(key, new((short)naming.Class, (short)naming.By.Own, (short)naming.By.Borrowed, (short)naming.By.Past, naming.Helper, number)))
+        if (!named.TryAdd(key, new(naming, number)))
         {
             return;
         }
@@ -31,10 +31,29 @@ internal sealed class NamedRows
 
     /// <summary>Takes out what was made of a row: the classes and the helper; number 0 where the row is not known.</summary>
     public (Naming Naming, long Row) Take(ReadOnlySpan<float> row) =>
-        named.Remove(KeyOf(row), out var entry) ? (new(entry.Class, 0, (entry.Own, entry.Borrowed, entry.Past), entry.Helper), entry.Row) : default;
+        named.Remove(KeyOf(row), out var entry) ? (entry.Naming, entry.Row) : default;
 
     private static ulong KeyOf(ReadOnlySpan<float> row) => XxHash3.HashToUInt64(MemoryMarshal.AsBytes(row));
 
     // A naming as a whole would take three times as much.
-    private readonly record struct Entry(short Class, short Own, short Borrowed, short Past, string? Helper, long Row);
+    private readonly struct Entry(Naming naming, long row)
+    {
+        private readonly string? _helper = naming.Helper;
+        private readonly short _class = (short)naming.Class;
+        private readonly short _own = (short)naming.By.Own;
+        private readonly short _borrowed = (short)naming.By.Borrowed;
+        private readonly short _past = (short)naming.By.Past;
+        private readonly short _network = (short)naming.ByNetwork;
+        private readonly short _specialists = (short)naming.BySpecialists;
+        private readonly short _alone = (short)naming.Alone;
+
+        public long Row { get; } = row;
+
+        public Naming Naming => new(_class, 0, (_own, _borrowed, _past), _helper)
+        {
+            ByNetwork = _network,
+            BySpecialists = _specialists,
+            Alone = _alone,
+        };
+    }
 }

@@ -1,3 +1,5 @@
+using FlameEdge.Collaborative.Relative;
+
 namespace FlameEdge.Collaborative.Live;
 
 /// <summary>What a live site makes of a row. It is given back with the label, hours later too.</summary>
@@ -15,6 +17,21 @@ internal readonly record struct Naming(int Class, float Confidence, (int Own, in
 
     /// <summary>True where no label supports the class yet: it comes from an unproven neighbour, or from a network that cannot know it.</summary>
     public bool IsGuess { get; init; }
+
+    /// <summary>The class by the network and the lent models, without relative specialists.</summary>
+    public int ByNetwork { get; init; } = Class;
+
+    /// <summary>The class by the relative specialists; −1 for none.</summary>
+    public int BySpecialists { get; init; } = -1;
+
+    /// <summary>The class that the site would name without any neighbour.</summary>
+    public int Alone { get; init; } = By.Own;
+
+    /// <summary>What the relative specialists make of the row; null if none looked at it.</summary>
+    public RelativeNaming? Relative { get; init; }
+
+    /// <summary>The neighbour from which the class is known, while no label here has confirmed it; else null.</summary>
+    public string? KnownFrom { get; init; }
 
     /// <summary>How sure the borrowed model is of its class, in [0, 1].</summary>
     public float BorrowedConfidence { get; init; }

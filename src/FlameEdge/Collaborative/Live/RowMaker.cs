@@ -35,20 +35,36 @@ internal sealed class RowMaker
         places = Fault is null ? found : null;
     }
 
-    /// <summary>The row; null where windows cannot be used. A value that is missing, or that is not measured here, counts as the mean.</summary>
-    public float[]? Of(ReadOnlySpan<float> window)
+    /// <summary>The names of a row's values, such as <c>motor.amps mean</c>.</summary>
+    public IReadOnlyList<string> Names => field ??= [.. description.Features.Select(static feature => feature.Column)];
+
+    /// <summary>The job's values of a window as they were measured, NaN where one is missing; null where windows cannot be used.</summary>
+    public float[]? ValuesOf(ReadOnlySpan<float> window)
     {
         if (places is not { } known)
         {
             return null;
         }
 
-        var row = new double[known.Length];
-        for (var feature = 0; feature < row.Length; feature++)
+        var values = new float[known.Length];
+        for (var feature = 0; feature < values.Length; feature++)
         {
-            row[feature] = known[feature] < 0 ? double.NaN : window[known[feature]];
+            // A monitor may still have windows of the settings before.
+            values[feature] = known[feature] < 0 || known[feature] >= window.Length ? float.NaN : window[known[feature]];
         }
 
+        return values;
+    }
+
+    /// <summary>The row; null where windows cannot be used. A value that is missing, or that is not measured here, counts as the mean.</summary>
+    public float[]? Of(ReadOnlySpan<float> window)
+    {
+        if (ValuesOf(window) is not { } values)
+        {
+            return null;
+        }
+
+        var row = Array.ConvertAll(values, static value => (double)value);
         scale.Standardize(row);
         return Array.ConvertAll(row, static value => (float)Math.Clamp(value, -MostDeviations, MostDeviations));
     }

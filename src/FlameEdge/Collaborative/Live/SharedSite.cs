@@ -1,20 +1,65 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Collaborative.Streams;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Live;
 
 /// <summary>A live site as its job and the telemetry use it side by side: it names windows as they come, and learns them when their labels do. Thread-safe.</summary>
 /// <param name="setup">Who it is.</param>
 /// <param name="site">The site that learns; nobody else uses it.</param>
-internal sealed class SharedSite(SiteSetup setup, Site site) : ISite
+/// <param name="relative">Its relative specialists; null for a job without them.</param>
+internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists? relative = null) : ISite
 {
     private readonly Lock gate = new();
     private readonly ISite inner = site;
-    private readonly LiveSite live = new(setup, site);
+    private readonly LiveSite live = new(setup, site, relative?.Contest);
     private readonly NamedRows named = new();
+    private readonly RelativeRequests? requests = relative is null ? null : new(setup, site, relative);
     private (long Of, long Right, long Alone) judged;
+    private bool hasPacket;
+
+    /// <summary>A new site of a live job.</summary>
+    /// <param name="job">The job.</param>
+    /// <param name="name">The worker.</param>
+    /// <param name="description">What the sites agreed on.</param>
+    /// <param name="weightDecay">Pull of the network's parameters to zero.</param>
+    /// <param name="time">The clock.</param>
+    public static SharedSite Of(JobSpec job, string name, DataDescription description, float weightDecay, TimeProvider time)
+    {
+        var classes = new LiveClasses(description.Classes);
+        var setup = new SiteSetup
+        {
+            Name = name,
+            Classes = classes.All,
+            LabelIds = classes.LabelIds,
+            SampleShape = [description.Width],
+            Inputs = job.Canoe.Inputs ?? job.Name.Value,
+            Seed = Seeds.Derive(job.Seed, name, 0),
+        };
+        var hidden = job.Model!.Hidden; // not null: checked when the job was read
+        var settings = CanoeTerms.SettingsOf(job.Canoe);
+        var network = DenseNetwork.Drawn(job.Seed, [description.Width, .. hidden, classes.All.Count], weightDecay: weightDecay);
+        var relative = CanoeTerms.IsRelative(job.Canoe) ? new RelativeSpecialists(setup, new(hidden, settings.Extraction), time) : null;
+        return new(setup, new Site(setup, network, settings, time), relative) { Classes = classes, Collaborates = settings.Collaborates };
+    }
+
+    /// <summary>Who it is.</summary>
+    public SiteSetup Setup => setup;
+
+    /// <summary>False for a site that asks no neighbour for classes.</summary>
+    public bool Collaborates { get; init; } = true;
+
+    /// <summary>True if a packet on the common scale has come. It is looked at in the next batch.</summary>
+    public bool HasPacket => Locked(() => hasPacket);
+
+    /// <summary>True if the relative specialists need a <see cref="Review"/>.</summary>
+    public bool IsReviewDue => Locked(() => relative?.IsDue == true);
 
     /// <inheritdoc/>
     public string Name => setup.Name;
@@ -29,7 +74,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site) : ISite
     }
 
     /// <inheritdoc/>
-    public IEnumerable<(int Label, PacketOrigin Origin)> Specialists => Locked(() => inner.Specialists.ToList());
+    public IEnumerable<(int Label, PacketOrigin Origin)> Specialists => Locked(() => inner.Specialists.Concat(relative?.Borrowed ?? []).ToList());
 
     /// <inheritdoc/>
     public IReadOnlyCollection<ulong> Revoked => Locked(() => inner.Revoked.ToList());
@@ -50,16 +95,44 @@ internal sealed class SharedSite(SiteSetup setup, Site site) : ISite
     public IReadOnlyDictionary<string, int> Answered { get; set; } = new Dictionary<string, int>(StringComparer.Ordinal);
 
     /// <summary>Names a row that has just come.</summary>
-    public Naming See(float[] row) => Locked(() =>
+    /// <param name="row">The row on the common scale.</param>
+    /// <param name="measured">The same as it was measured, with its device.</param>
+    public Naming See(float[] row, DeviceRow? measured = null) => Locked(() =>
     {
-        var naming = live.Name(row);
+        if (measured?.Device is { } device)
+        {
+            relative?.Meet(device);
+        }
+
+        var naming = live.Name(row, NameRelative(measured));
         named.Add(row, naming, live.Rows);
-        From = naming.From;
+        From = naming.KnownFrom is null ? naming.From : null;
         return naming;
     });
 
     /// <summary>Names any row.</summary>
-    public Naming Look(float[] row) => Locked(() => live.Look(row));
+    public Naming Look(float[] row, DeviceRow? measured = null) => Locked(() => live.Look(row, NameRelative(measured)));
+
+    /// <summary>Works on the relative specialists; does nothing in a job without them.</summary>
+    public void WithRelative(Action<RelativeSpecialists> work)
+    {
+        if (relative is not null)
+        {
+            Locked(() => work(relative));
+        }
+    }
+
+    /// <summary>Brings the relative specialists up to date, and returns what was decided on borrowed ones.</summary>
+    public IReadOnlyList<Verdict> Review() => Locked(() => relative?.Review() ?? []);
+
+    /// <summary>The requests for relative specialists that are due.</summary>
+    public IReadOnlyList<KnowledgeRequest> TakeRequests() => Locked(() => Collaborates ? requests?.TakeDue(Classes.Known.Count) ?? [] : []);
+
+    /// <summary>A helper has answered a request for relative specialists, with whatever it had.</summary>
+    public void NoteAnswer(KnowledgeRequest request, string helper) => Locked(() => requests?.NoteAnswer(request, helper));
+
+    /// <summary>True if the bytes claim to be a packet of relative specialists.</summary>
+    public bool IsRelative(ReadOnlySpan<byte> packet) => relative?.Packets.IsRelative(packet) == true;
 
     /// <summary>The neighbour to ask for a model, and what to tell it; null where none is needed.</summary>
     public (string Helper, ModelWish Wish)? Ask(IReadOnlyList<string> helpers) => Locked(() => live.Ask(helpers));
@@ -84,28 +157,37 @@ internal sealed class SharedSite(SiteSetup setup, Site site) : ISite
             if (known[row].Row > 0)
             {
                 var label = batch.Labels.Span[row];
-                judged = (judged.Of + 1, judged.Right + (known[row].Naming.Class == label ? 1 : 0), judged.Alone + (known[row].Naming.By.Own == label ? 1 : 0));
+                judged = (judged.Of + 1, judged.Right + (known[row].Naming.Class == label ? 1 : 0), judged.Alone + (known[row].Naming.Alone == label ? 1 : 0));
             }
         }
 
-        return live.Learn(batch.Samples, batch.Labels.Span, known);
+        hasPacket = false;
+        var step = live.Learn(batch.Samples, batch.Labels.Span, known);
+        return requests is null ? step : step with { Requests = requests.Widen(step.Requests) };
     });
 
     /// <inheritdoc/>
     public SiteScore Score(TestRows rows) => Locked(() => inner.Score(rows));
 
     /// <inheritdoc/>
-    public SiteRecord Record() => Locked(inner.Record);
+    public SiteRecord Record() => Locked(() => inner.Record() with { HasRelative = relative?.HasOwn == true });
 
     /// <inheritdoc/>
-    public byte[]? Help(KnowledgeRequest request) => Locked(() => inner.Help(request));
+    public byte[]? Help(KnowledgeRequest request) => Locked(() => request.IsRelative ? HelpRelative(request) : inner.Help(request));
 
     /// <inheritdoc/>
     public void Deliver(ReadOnlySpan<byte> packet, string helper)
     {
         lock (gate)
         {
+            if (IsRelative(packet))
+            {
+                relative!.Deliver(packet, helper, inner.Revoked); // not null: it has recognised the packet
+                return;
+            }
+
             inner.Deliver(packet, helper);
+            hasPacket = true;
         }
     }
 
@@ -116,10 +198,15 @@ internal sealed class SharedSite(SiteSetup setup, Site site) : ISite
     public void Pass(ulong labelId, string helper) => Locked(() => inner.Pass(labelId, helper));
 
     /// <inheritdoc/>
-    public bool Descends(ulong modelHash, string helper) => Locked(() => inner.Descends(modelHash, helper));
+    public bool Descends(ulong modelHash, string helper) => Locked(() => inner.Descends(modelHash, helper)
+        || relative?.Borrowed.Any(held => held.Origin.ModelHash == modelHash && held.Origin.Helper == helper) == true);
 
     /// <inheritdoc/>
-    public void Revoke(ulong modelHash) => Locked(() => inner.Revoke(modelHash));
+    public void Revoke(ulong modelHash) => Locked(() =>
+    {
+        inner.Revoke(modelHash);
+        relative?.Revoke(modelHash);
+    });
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer) => Locked(() =>
@@ -147,6 +234,15 @@ internal sealed class SharedSite(SiteSetup setup, Site site) : ISite
         live.Read(reader);
         inner.Read(reader);
     });
+
+    private RelativeNaming? NameRelative(DeviceRow? measured) => measured is null ? null : relative?.Name(measured.Device, measured.Values);
+
+    // A packet on the common scale is of use only to a site with local labels.
+    private byte[]? HelpRelative(KnowledgeRequest request)
+    {
+        ClassDemand[] labelled = [.. request.Classes.Where(static demand => demand.Held == 0)];
+        return relative?.Help(request, inner.Revoked) ?? (labelled.Length == 0 ? null : inner.Help(request with { Classes = labelled }));
+    }
 
     private void Locked(Action work)
     {

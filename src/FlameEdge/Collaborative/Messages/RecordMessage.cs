@@ -3,16 +3,18 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>A site's record on the wire: version, flags (1 willing), model hash 8, lineage 4, input contract 8, batches 4, link 1, classes 1, and 10 bytes a class.</summary>
+/// <summary>A site's record on the wire: version, flags (1 willing, 2 has relative specialists), model hash 8, lineage 4, input contract 8, batches 4, link 1, classes 1, and 10 bytes a class.</summary>
 internal static class RecordMessage
 {
     /// <summary>Most classes of a site that takes part in a job.</summary>
     public const int MostClasses = 255;
 
     private const byte Version = 1;
+    private const int Willing = 1;
+    private const int HasRelative = 2;
 
     public static byte[] Write(SiteRecord record) => new WireWriter()
-        .Byte(Version).Byte((byte)(record.IsWilling ? 1 : 0))
+        .Byte(Version).Byte((byte)((record.IsWilling ? Willing : 0) | (record.HasRelative ? HasRelative : 0)))
         .Long(record.ModelHash).Int(record.Lineage).Long(record.InputContract).Int((uint)Math.Min(record.Batches, uint.MaxValue))
         .Byte((byte)Math.Round(255 * Math.Clamp(record.Link, 0, 1)))
         .Items(record.Classes, static (writer, known) => writer.Long(known.LabelId).Byte(known.CountStep).Byte(known.RecallStep))
@@ -38,7 +40,19 @@ internal static class RecordMessage
 
         reader.End();
         return classes.DistinctBy(known => known.LabelId).Count() == classes.Length
-            ? new() { Site = site, Incarnation = (ulong)incarnation, ModelHash = model, Lineage = lineage, InputContract = contract, Batches = batches, Link = link / 255.0, IsWilling = (flags & 1) != 0, Classes = classes }
+            ? new()
+            {
+                Site = site,
+                Incarnation = (ulong)incarnation,
+                ModelHash = model,
+                Lineage = lineage,
+                InputContract = contract,
+                Batches = batches,
+                Link = link / 255.0,
+                IsWilling = (flags & Willing) != 0,
+                HasRelative = (flags & HasRelative) != 0,
+                Classes = classes,
+            }
             : throw reader.Fault("a class occurs twice");
     }
 }

@@ -4,21 +4,25 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Collaborative.Messages;
 
 /// <summary>
-/// A request on the wire, to a directory and to a helper alike: version, number 4, flags (1 whole model, 2 with what is held), input contract 8, lineage 4, averaging 1, budget 4;
+/// A request on the wire, to a directory and to a helper alike: version, number 4, flags (1 whole model, 2 with what is held, 4 relative), input contract 8, lineage 4, averaging 1, budget 4;
 /// classes wanted (label 8, weight 4, with flag 2 what is held 8), counts (label 8, rows 4), workers excluded (length, name).
 /// </summary>
 internal static class RequestMessage
 {
+    /// <summary>Most classes of one request.</summary>
+    public const int MostWanted = 64;
+
     private const byte Version = 1;
     private const int WholeModel = 1;
     private const int WithHeld = 2;
-    private const int MostWanted = 64;
+    private const int Relative = 4;
     private const int MostExcluded = 64;
     private const int LeastBudget = 64;
     private const int MostBudget = 1 << 20;
 
     public static byte[] Write(KnowledgeRequest request) => new WireWriter()
-        .Byte(Version).Int(request.Number).Byte((byte)((request.WantsModel ? WholeModel : 0) | (Holds(request) ? WithHeld : 0)))
+        .Byte(Version).Int(request.Number)
+        .Byte((byte)((request.WantsModel ? WholeModel : 0) | (Holds(request) ? WithHeld : 0) | (request.IsRelative ? Relative : 0)))
         .Long(request.InputContract).Int(request.Lineage).Byte((byte)request.AveragingFactor).Int((uint)request.BudgetBytes)
         .Items([.. request.Classes.Take(MostWanted)], Holds(request)
             ? static (writer, demand) => writer.Long(demand.LabelId).Number(demand.Weight).Long(demand.Held)
@@ -65,7 +69,20 @@ internal static class RequestMessage
         reader.End();
         var wantsModel = (flags & WholeModel) != 0;
         return classes.Length > 0 && classes.DistinctBy(demand => demand.LabelId).Count() == classes.Length
-            ? new() { Number = number, Target = target, Classes = classes, WantsModel = wantsModel, Counts = counts, InputContract = contract, Lineage = lineage, AveragingFactor = factor, BudgetBytes = (int)budget, Excluded = excluded }
+            ? new()
+            {
+                Number = number,
+                Target = target,
+                Classes = classes,
+                WantsModel = wantsModel,
+                IsRelative = (flags & Relative) != 0 && !wantsModel,
+                Counts = counts,
+                InputContract = contract,
+                Lineage = lineage,
+                AveragingFactor = factor,
+                BudgetBytes = (int)budget,
+                Excluded = excluded,
+            }
             : throw reader.Fault("it asks for nothing, or for a class twice");
     }
 

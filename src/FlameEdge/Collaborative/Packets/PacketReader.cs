@@ -50,6 +50,16 @@ public ref partial struct PacketReader
         return reader.rest.IsEmpty ? packet : throw Fault($"{reader.rest.Length} bytes follow the packet's end");
     }
 
+    /// <summary>The input contract that a packet of specialists claims, unchecked; null for other bytes.</summary>
+    internal static ulong? InputContractOf(ReadOnlySpan<byte> bytes)
+    {
+        // Behind the head, the model's hash, the lineage and the cut.
+        const int Place = 4 + sizeof(ulong) + sizeof(uint) + sizeof(ushort);
+        return bytes.Length >= Place + sizeof(ulong) && bytes[2] == PacketWriter.SpecialistKind
+            ? BinaryPrimitives.ReadUInt64LittleEndian(bytes[Place..])
+            : null;
+    }
+
     private static PayloadException Fault(string message) => new($"knowledge packet refused: {message}");
 
     private KnowledgePacket Knowledge()

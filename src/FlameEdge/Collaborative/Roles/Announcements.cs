@@ -6,9 +6,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative.Roles;
 
 /// <summary>What a site says of itself on the metadata channel: its record when it has changed, to whoever joins, and on demand; and that its stream is over.</summary>
-internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox, TimeProvider time)
+internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox, RecordPublisher publisher)
 {
-    private readonly RecordPublisher publisher = new(time);
     private readonly HashSet<(WorkerId Worker, long Incarnation)> heard = [];
 
     /// <summary>True once the site's stream is over.</summary>

@@ -27,6 +27,9 @@ public sealed record CanoeEvent
     /// <summary><c>true</c> if a whole model is meant.</summary>
     public bool? WholeModel { get; init; }
 
+    /// <summary><c>true</c> if it is about specialists that see values relative to each device's usual windows.</summary>
+    public bool? Relative { get; init; }
+
     /// <summary>Sites that can help, the best first.</summary>
     public IReadOnlyList<Offer>? Helpers { get; init; }
 

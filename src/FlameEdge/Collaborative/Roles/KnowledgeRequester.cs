@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Diagnostics;
@@ -96,7 +97,8 @@ internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadO
         if (packet.Length > 0)
         {
             CrashPoint.Reach("packet-received");
-            story.Received(batch, number, helper.Value, packet.Length, SiteEvents.Hex(PacketWriter.ContentHash(packet)));
+            var isRelative = site is SharedSite live && live.IsRelative(packet);
+            story.Received(batch, number, helper.Value, packet.Length, SiteEvents.Hex(PacketWriter.ContentHash(packet)), isRelative);
         }
     }
 
@@ -143,6 +145,11 @@ internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadO
 
     private void Deliver(Part part, long batch)
     {
+        if (part is { Request.IsRelative: true, Helper: { } asked } && site is SharedSite live)
+        {
+            live.NoteAnswer(part.Request, asked);
+        }
+
         if (part.Helper is not { } helper || part.Packet.IsEmpty)
         {
             foreach (var demand in part.Request.Classes)

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Stored;
@@ -43,6 +44,7 @@ internal sealed class KnowledgeResponder(RoleContext context, ISite site, SiteEv
         }
 
         outbox.Send(packets, target, MessageKind.Packet, new WireWriter().Int(request.Number).Bytes, batch, packet);
-        story.Sent(here(), request.Number, target.Value, packet?.Length ?? 0, packet is null ? null : SiteEvents.Hex(PacketWriter.ContentHash(packet)));
+        var content = packet is null ? null : SiteEvents.Hex(PacketWriter.ContentHash(packet));
+        story.Sent(here(), request.Number, target.Value, packet?.Length ?? 0, content, site is SharedSite live && live.IsRelative(packet));
     }
 }

@@ -1,10 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Live;
-using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models;
-using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -23,9 +20,9 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
     private static readonly Batch? s_nothing = new(Array.Empty<float>(), Array.Empty<int>());
     private readonly SiteMemory memory = new(context.State, context.Worker.Id);
+    private readonly RelativeMemory relativeMemory = new(context.State, context.Worker.Id);
     private DatasetSpec? dataset;
     private IFollowedDatasets? followed;
-    private DenseNetwork? network;
     private SharedSite? site;
     private LiveRows? rows;
     private SiteEvents? story;
@@ -63,8 +60,6 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         }
 
         await (mail?.DisposeAsync() ?? ValueTask.CompletedTask);
-
-        (network as IDisposable)?.Dispose();
     }
 
     private async Task OpenAsync(CancellationToken cancellationToken)
@@ -74,24 +69,20 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         followed = context.Followed ?? throw new DatasetException($"job '{job.Name}' learns from live data, which agents collect: submit it to a fleet (flame-edge job submit)");
         var description = context.Description ?? throw new DatasetException("the sites have not agreed on their data");
         var maker = new RowMaker(description);
-        var classes = new LiveClasses(description.Classes);
-        var setup = new SiteSetup
-        {
-            Name = context.Worker.Id.Value,
-            Classes = classes.All,
-            LabelIds = classes.LabelIds,
-            SampleShape = [description.Width],
-            Inputs = job.Canoe.Inputs ?? job.Name.Value,
-            Seed = Seeds.Derive(job.Seed, context.Worker.Id.Value, 0),
-        };
-        network = DenseNetwork.Drawn(job.Seed, [description.Width, .. job.Model!.Hidden, classes.All.Count], weightDecay: (float)context.Training.WeightDecay); // Checked when the job was read.
-        site = new SharedSite(setup, new Site(setup, network, CanoeTerms.SettingsOf(job.Canoe), context.Time)) { Classes = classes };
+        site = SharedSite.Of(job, context.Worker.Id.Value, description, (float)context.Training.WeightDecay, context.Time);
+        var classes = site.Classes;
         story = new SiteEvents(context, classes.Known);
-        mail = new SiteMessages(context, site, setup, story, null, static (_, _) => Task.CompletedTask, KeepAsync) { WarmUp = 0 };
-        var learner = new LiveRows(job.Name.Value, maker, site, context.Time) { BytesToday = () => mail.BytesToday, NameOf = NameOf };
+        mail = new SiteMessages(context, site, site.Setup, story, null, static (_, _) => Task.CompletedTask, KeepAsync) { WarmUp = 0 };
+        var learner = new LiveRows(job.Name.Value, maker, site, context.Time)
+        {
+            BytesToday = () => mail.BytesToday,
+            NameOf = NameOf,
+            AgentOf = worker => SiteNames.AgentOf(context, worker),
+        };
         var isRestored = await memory.RecallAsync(site, mail.Own, cancellationToken);
         if (isRestored)
         {
+            await relativeMemory.RecallAsync(site, cancellationToken);
             learner.Restore(site.Answered);
             story.Restored(site.Batches, site.Specialists.Select(held => classes.LabelIds[held.Label]));
         }
@@ -111,7 +102,9 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private async Task HearAsync(CancellationToken cancellationToken)
     {
         var start = context.Time.GetTimestamp();
-        await mail!.TakeUntilAsync(() => rows!.IsDue || mail.HasHelp ? TimeSpan.Zero : Look - context.Time.GetElapsedTime(start), cancellationToken);
+        await mail!.TakeUntilAsync(
+            () => rows!.IsDue || mail.HasAnswers || site!.IsReviewDue ? TimeSpan.Zero : Look - context.Time.GetElapsedTime(start),
+            cancellationToken);
         if (context.Time.GetElapsedTime(askedAt) >= Answers)
         {
             askedAt = context.Time.GetTimestamp();
@@ -130,29 +123,48 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
 
     private async Task LearnAsync(CancellationToken cancellationToken)
     {
-        var isDecided = false;
-
-        // Help is looked at when a batch is learned, and the next label may be days away.
-        if ((rows!.Take() ?? (mail!.HasHelp ? s_nothing : null)) is { } batch)
+        var batch = rows!.Take();
+        if (batch is not null || mail!.HasAnswers)
         {
             await mail!.DeliverAsync(site!.Batches, cancellationToken);
-
-            // What it knew before it met the others is no reason to ask them.
-            site.IsAsking = past <= 0;
-            past -= batch.Labels.Length;
-            var step = await context.Compute.RunAsync(1, () => site.Learn(batch), cancellationToken);
-            isDecided = step is { Verdicts.Count: > 0 } or { Recalled.Count: > 0 } or { Retired.Count: > 0 };
-
-            // Before anybody hears of a decision it is durable.
-            await (isDecided ? KeepAsync(cancellationToken) : Task.CompletedTask);
-            mail.Tell(step, site.Batches - 1);
         }
 
+        // Stored rows come in many batches. Specialists are cut once, after the last of them.
+        if (site!.IsReviewDue && (past <= 0 || batch is null))
+        {
+            var verdicts = await context.Compute.RunAsync(1, site.Review, cancellationToken);
+            await ReportAsync(new(Alarm: false, [], verdicts), cancellationToken);
+        }
+
+        // A packet on the common scale is looked at when a batch is learned, and the next label may be days away.
+        if ((batch ?? (site.HasPacket ? s_nothing : null)) is { } due)
+        {
+            // What it knew before it met the others is no reason to ask them.
+            site.IsAsking = past <= 0;
+            past -= due.Labels.Length;
+            await ReportAsync(await context.Compute.RunAsync(1, () => site.Learn(due), cancellationToken), cancellationToken);
+        }
+
+        mail.Ask(site.TakeRequests());
+
         // Nothing learned, nothing to lose: flash wears out.
-        if (!isDecided && site!.Batches != saved && context.Time.GetElapsedTime(savedAt) >= Save)
+        if (site.Batches != saved && context.Time.GetElapsedTime(savedAt) >= Save)
         {
             await KeepAsync(cancellationToken);
         }
+    }
+
+    // A decision is durable before any other worker hears of it.
+    private async Task ReportAsync(SiteStep step, CancellationToken cancellationToken)
+    {
+        var isUnsaved = false;
+        site!.WithRelative(relative => isUnsaved = relative.IsUnsaved);
+        if (isUnsaved || step is { Verdicts.Count: > 0 } or { Recalled.Count: > 0 } or { Retired.Count: > 0 })
+        {
+            await KeepAsync(cancellationToken);
+        }
+
+        mail!.Tell(step, site.Batches - 1);
     }
 
     private async Task KeepAsync(CancellationToken cancellationToken)
@@ -160,6 +172,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         site!.Answered = rows?.Learned ?? site.Answered;
         site.Forget((int)(context.Time.GetUtcNow().ToUnixTimeSeconds() / (24 * 60 * 60)));
         await memory.KeepAsync(site, mail!.Own, cancellationToken);
+        await relativeMemory.KeepAsync(site, cancellationToken);
         (saved, savedAt) = (site.Batches, context.Time.GetTimestamp());
     }
 

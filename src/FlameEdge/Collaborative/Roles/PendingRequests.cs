@@ -19,11 +19,19 @@ internal sealed class PendingRequests(TimeProvider time)
     /// <summary>True where the same was asked less than ten seconds ago and has not been answered: a site that learns fast must not besiege helpers that need a moment.</summary>
     public bool IsUnderWay(KnowledgeRequest request) => open.Exists(errand =>
         !errand.IsComplete && time.GetElapsedTime(errand.Since) < s_courtesy && errand.Request.WantsModel == request.WantsModel
-        && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId)) && errand.Request.Excluded.SequenceEqual(request.Excluded));
+        && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId)) && errand.Request.Excluded.SequenceEqual(request.Excluded)
+        && (!request.IsRelative || errand.Request.Classes.SequenceEqual(request.Classes)));
 
     /// <summary>Begins an errand; the request with its number. Of too many the oldest is forgotten.</summary>
     public KnowledgeRequest Begin(KnowledgeRequest request, long batch)
     {
+        if (request.IsRelative)
+        {
+            // These stay open for months. As in the directory, the newer request for a class replaces the older one.
+            open.ForEach(errand => errand.Withdraw(request.Classes));
+            open.RemoveAll(static errand => errand.IsComplete && !errand.IsStanding && errand.Parts.TrueForAll(static part => part.IsTaken));
+        }
+
         if (open.Count >= MostOpen)
         {
             open.RemoveAt(0);
@@ -50,6 +58,7 @@ internal sealed class PendingRequests(TimeProvider time)
         }
 
         var parts = Split(errand.Unhelped, helpers);
+        parts.ForEach(part => part.Since = time.GetTimestamp());
         errand.Parts = [.. errand.Parts.Where(part => part.Helper is not null), .. parts];
         return [.. parts.Where(part => part.Helper is not null)];
     }
@@ -67,8 +76,18 @@ internal sealed class PendingRequests(TimeProvider time)
         return true;
     }
 
-    /// <summary>True where a packet has come that nobody has looked at.</summary>
-    public bool HasPackets => open.Exists(static errand => errand.Parts.Exists(static part => part is { IsAnswered: true, IsTaken: false, Packet.IsEmpty: false }));
+    /// <summary>True if a helper's answer has come that the site has not taken.</summary>
+    public bool HasAnswers =>
+        open.Exists(static errand => errand.Parts.Exists(static part => part is { IsAnswered: true, IsTaken: false, Helper: not null }));
+
+    /// <summary>Counts a request for relative specialists as answered with nothing if its helper has been silent for so long.</summary>
+    public void GiveUpAfter(TimeSpan patience)
+    {
+        foreach (var part in open.SelectMany(static errand => errand.Parts).Where(static part => part.Request.IsRelative))
+        {
+            part.IsAnswered |= time.GetElapsedTime(part.Since) >= patience;
+        }
+    }
 
     /// <summary>True where an errand begun at <paramref name="batch"/> or before is not at its end.</summary>
     public bool IsWaiting(long batch) => open.Exists(errand => errand.Batch <= batch && !errand.IsComplete);
@@ -131,6 +150,22 @@ internal sealed class PendingRequests(TimeProvider time)
         public bool IsStanding => Parts.Exists(part => part.Helper is null);
 
         public bool IsComplete => IsRanked && Parts.TrueForAll(part => part.IsAnswered);
+
+        /// <summary>Waits no longer for a helper with these classes.</summary>
+        public void Withdraw(IReadOnlyList<ClassDemand> classes)
+        {
+            if (Parts.Find(static part => part.Helper is null) is not { } standing)
+            {
+                return;
+            }
+
+            ClassDemand[] rest = [.. standing.Request.Classes.ExceptBy(classes.Select(static one => one.LabelId), static one => one.LabelId)];
+            Parts.Remove(standing);
+            if (rest.Length > 0)
+            {
+                Parts.Add(new(null, standing.Request with { Classes = rest }) { IsAnswered = true, IsTaken = standing.IsTaken });
+            }
+        }
     }
 }
 
@@ -143,6 +178,9 @@ internal sealed class Part(string? helper, KnowledgeRequest request)
 
     /// <summary>The helper's packet; empty where it has none.</summary>
     public ReadOnlyMemory<byte> Packet { get; set; }
+
+    /// <summary>When the helper was asked, as a timestamp.</summary>
+    public long Since { get; set; }
 
     public bool IsAnswered { get; set; }
 

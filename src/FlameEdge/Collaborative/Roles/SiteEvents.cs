@@ -32,7 +32,12 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     {
         publicScore = batch;
         Tell(
-            Event("request", batch) with { Request = number, Classes = Names(request.Classes.Select(demand => demand.LabelId)), WholeModel = request.WantsModel ? true : null },
+            Event("request", batch, request.IsRelative) with
+            {
+                Request = number,
+                Classes = Names(request.Classes.Select(demand => demand.LabelId)),
+                WholeModel = request.WantsModel ? true : null,
+            },
             request.WantsModel ? "asks for a whole model" : $"asks for {string.Join(", ", Names(request.Classes.Select(demand => demand.LabelId)))}");
     }
 
@@ -53,17 +58,18 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         Event("ranking", batch) with { Request = number, Peer = target, Helpers = [.. helpers.Select(helper => new Offer(helper.Site, Math.Round(helper.Score, 3), Names(helper.Classes)))] },
         helpers.Count == 0 ? $"no site can help {target} yet" : $"{string.Join(", ", helpers.Select(helper => helper.Site))} can help {target}");
 
-    public void Sent(long batch, uint number, string target, int bytes, string? content) => Tell(
-        Event("sent", batch) with { Request = number, Peer = target, Bytes = bytes, Content = content },
+    public void Sent(long batch, uint number, string target, int bytes, string? content, bool isRelative = false) => Tell(
+        Event("sent", batch, isRelative) with { Request = number, Peer = target, Bytes = bytes, Content = content },
         bytes == 0 ? $"cannot help {target}" : $"sends {target} {bytes} bytes");
 
-    public void Received(long batch, uint number, string helper, int bytes, string content) => Tell(Event("received", batch) with { Request = number, Peer = helper, Bytes = bytes, Content = content }, null);
+    public void Received(long batch, uint number, string helper, int bytes, string content, bool isRelative = false) =>
+        Tell(Event("received", batch, isRelative) with { Request = number, Peer = helper, Bytes = bytes, Content = content }, null);
 
     public void Judged(long batch, Verdict verdict, ulong source)
     {
         publicScore = verdict.IsAccepted ? batch + BatchesWithHelp : publicScore;
         Tell(
-            Event("verdict", batch) with
+            Event("verdict", batch, verdict.IsRelative) with
             {
                 Peer = verdict.Helper, Classes = Names([verdict.LabelId]), Content = Hex(verdict.Content), Source = source == 0 ? null : Hex(source),
                 Accepted = verdict.IsAccepted, Reason = verdict.Refusal?.ToString(), Gain = Math.Round(verdict.Gain, 4),
@@ -113,7 +119,8 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     public static string Hex(ulong hash) => hash.ToString("x16", CultureInfo.InvariantCulture);
 
-    private CanoeEvent Event(string kind, long batch) => new() { Event = kind, Site = self, Batch = batch };
+    private CanoeEvent Event(string kind, long batch, bool isRelative = false) =>
+        new() { Event = kind, Site = self, Batch = batch, Relative = isRelative ? true : null };
 
     private string[] Names(IEnumerable<ulong> labels) => [.. labels.Select(Name)];
 

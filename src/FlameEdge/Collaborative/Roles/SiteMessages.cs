@@ -41,7 +41,8 @@ internal sealed class SiteMessages : IAsyncDisposable
         inbox = new Inbox(Channels, context.Time);
         attendance = new ExpectedWorkers(() => context.CohortOf(metadata).Select(worker => worker.Id).Where(worker => worker != context.Worker.Id), context.Time, context.Job.Rounds.Patience);
         Own = requests is null ? new HelperDirectory(site.Name, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, peer => attendance.IsHere(new WorkerId(peer))) : null;
-        announcements = new Announcements(metadata, site, outbox, context.Time);
+        var counted = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MostRows, CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount) : 0;
+        announcements = new Announcements(metadata, site, outbox, new RecordPublisher(context.Time) { CountedUpTo = counted });
         target = new KnowledgeRequester(context, site, setup.LabelIds, story, outbox, requests, packets, Own);
         helper = new KnowledgeResponder(context, site, story, outbox, packets, comeTo, offers);
         revocations = new Revocations(site, story, outbox, packets, keep);
@@ -161,8 +162,15 @@ internal sealed class SiteMessages : IAsyncDisposable
         announcements.Done();
     }
 
-    /// <summary>True where help has come that the site has not looked at.</summary>
-    public bool HasHelp => target.Errands.HasPackets;
+    /// <summary>True if a helper's answer has come that the site has not taken.</summary>
+    public bool HasAnswers => target.Errands.HasAnswers;
+
+    /// <summary>Sends requests for relative specialists, and gives up those whose helper does not answer.</summary>
+    public void Ask(IReadOnlyList<KnowledgeRequest> relative)
+    {
+        target.Errands.GiveUpAfter(context.Job.Rounds.Patience);
+        target.Tell(new(Alarm: false, relative, []), Batch - 1);
+    }
 
     /// <summary>Bytes of models that neighbours have sent today.</summary>
     public long BytesToday => lending?.BytesToday ?? 0;

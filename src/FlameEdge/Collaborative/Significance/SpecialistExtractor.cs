@@ -89,9 +89,12 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         return bytes + SizeBytes(below, [.. counts.Skip(convolutions)]);
     }
 
-    private SpecialistCut Cut(ISiteModel model, HeldOutRows rows, int label, InputAveraging averaging)
+    private SpecialistCut Cut(ISiteModel model, HeldOutRows rows, int label, InputAveraging averaging) =>
+        Cut(model, new ClassSample(label, BinaryTraining.Stack(rows.Positives), BinaryTraining.Stack(rows.Negatives)), averaging);
+
+    /// <summary>The most significant units for a class, as they are in the model.</summary>
+    internal SpecialistCut Cut(ISiteModel model, ClassSample sample, InputAveraging averaging)
     {
-        var sample = new ClassSample(label, BinaryTraining.Stack(rows.Positives), BinaryTraining.Stack(rows.Negatives));
         var counts = settings.ScatteredWeights > 0 ? [.. model.Layers.SkipLast(1).Select((layer, i) => layer.Convolution is null ? layer.Outputs : UnitCounts(model, averaging.Outputs)[i])] : UnitCounts(model, averaging.Outputs);
         UnitChoice[] kept = [.. significance.Score(model, sample).Select((layer, i) => new UnitChoice(layer.Length, Best(layer, counts[i])))];
         return SpecialistCut.Of(model, sample, kept, averaging);

@@ -54,7 +54,7 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
         return counts;
     }
 
-    /// <summary>Hands a learner the answers that it lacks. The disk is read after new answers only.</summary>
+    /// <summary>Hands a learner all answers. The disk is read after new answers only.</summary>
     public async Task TellAsync(IWindowLearner learner, IWindowObserver? observer, CancellationToken cancellationToken)
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
@@ -63,11 +63,7 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
             return;
         }
 
-        foreach (var answer in await people.SinceAsync(learner.Answered, cancellationToken))
-        {
-            learner.Learn(answer.Class, answer.Number, answer.Windows);
-        }
-
+        learner.Learn(await people.AllAsync(cancellationToken));
         told = (learner, answeredAt);
     }
 

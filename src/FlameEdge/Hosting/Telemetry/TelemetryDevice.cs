@@ -1,3 +1,4 @@
+using FlameEdge.Live.Devices;
 using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Hosting.Telemetry;
@@ -8,6 +9,9 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="Latest">The last values of fields that have topics of their own.</param>
 internal sealed record TelemetryDevice(string Name, WindowBuffer Windows, LatestValues Latest)
 {
+    /// <summary>Its name as a topic's level, as answers and learners have it.</summary>
+    public string Level { get; } = DeviceName.LevelOf(Name);
+
     /// <summary>Lets what has come so far make no window with what comes next.</summary>
     public void Cut()
     {

@@ -196,11 +196,11 @@ internal sealed class TelemetryIntake
             var measured = numbers?.Take(device, samples, window, features);
 
             // First: the monitor asks it what it makes of the window.
-            Learner?.See(features);
+            Learner?.See(device.Level, features);
             Observer?.Take(device.Name, features, measured?.Values ?? []);
             if (label is { } known)
             {
-                Learner?.Learn(features, settings.Classes[known]);
+                Learner?.Learn(device.Level, features, settings.Classes[known]);
                 yield return new(features, known);
             }
 

@@ -60,7 +60,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
             learner?.Begin(RowForm.Of(settings));
             foreach (var row in withPast && learner is not null && numbers is null ? reservoir.Rows.OrderBy(static row => row.Number) : Enumerable.Empty<TelemetryRow>())
             {
-                learner!.Learn(row.Features, settings.Classes[row.Label]); // not null: else there are no rows
+                learner!.Learn(null, row.Features, settings.Classes[row.Label]); // not null: else there are no rows
             }
 
             return Task.CompletedTask;

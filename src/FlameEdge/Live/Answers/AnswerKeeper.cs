@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
 
@@ -9,8 +10,9 @@ namespace FlameEdge.Live.Answers;
 /// <param name="monitor">Who is answered.</param>
 /// <param name="history">What the devices showed.</param>
 /// <param name="rows">Where labelled rows are kept.</param>
+/// <param name="usual">Passes answers on to a live site.</param>
 /// <param name="host">Where it runs.</param>
-internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, PeoplesRows rows, MonitorHost host)
+internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, PeoplesRows rows, UsualFeed usual, MonitorHost host)
 {
     // A week of all devices takes long to read, and alarms must not wait for it.
     private static readonly TimeSpan LongestTurn = TimeSpan.FromSeconds(1);
@@ -55,6 +57,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, 
         var meant = answer.Windows.Select(static row => row.Time).ToHashSet();
         var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
         monitor.Judge(answer, await ComparedAsync(answer, judged, cancellationToken), isMarked, answer.Class is null ? shown.Count : kept);
+        usual.Take(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass));
         return null;
     }
 

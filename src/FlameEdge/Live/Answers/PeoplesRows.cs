@@ -26,12 +26,12 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     /// <summary>Rows that nothing learns from: they judge models.</summary>
     public Task<IReadOnlyList<LabelledRow>> HeldAsideAsync(CancellationToken cancellationToken) => ReadAsync(isHeldAside: true, cancellationToken);
 
-    /// <summary>Answers that came after those of these numbers, by class; the oldest first.</summary>
+    /// <summary>All answers, those of a class in their order.</summary>
     /// <remarks>Those held aside are among them: a live site is judged on what it named before the label came.</remarks>
-    public async Task<IReadOnlyList<(string Class, int Number, IReadOnlyList<float[]> Windows)>> SinceAsync(IReadOnlyDictionary<string, int> numbers, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<AnsweredWindows>> AllAsync(CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
-        return [.. stored.Answers.Where(answer => answer.Number > numbers.GetValueOrDefault(answer.Class)).Select(answer => (answer.Class, answer.Number, RowsOf(answer, stored)))];
+        return [.. stored.Answers.Select(answer => new AnsweredWindows(answer.Device, answer.Class, answer.Number, RowsOf(answer, stored)))];
     }
 
     /// <summary>Keeps an answer in the place of earlier ones for the same time; durable on completion.</summary>

@@ -11,6 +11,7 @@ namespace FlameEdge.Live.Devices;
 internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? corrected, TimeSpan now)
 {
     private readonly Dictionary<string, HeldState> states = new[] { alarmed, corrected }.OfType<string>().Distinct().ToDictionary(static name => name, _ => new HeldState(terms.RaiseAfter, terms.ClearAfter, now), StringComparer.Ordinal);
+    private readonly Dictionary<string, Resemblance?> resemblances = new(StringComparer.Ordinal);
 
     /// <summary>The class that people have corrected: it raises no alarm before the device has shown another one. Null for none.</summary>
     public string? Corrected { get; private set; } = corrected;
@@ -39,7 +40,14 @@ internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? co
         Class = named is { IsGuess: false } known && known.Confidence > sureAbove ? known.Class : null;
         Confidence = named?.Confidence;
         Named = named;
+        if (Class is { } name)
+        {
+            resemblances[name] = named?.Resemblance;
+        }
     }
+
+    /// <summary>Why the last window of a class looked like it, while only a neighbour knows the class; else null.</summary>
+    public Resemblance? ResemblanceOf(string name) => resemblances.GetValueOrDefault(name);
 
     /// <summary>People say that the class of the alarm is wrong.</summary>
     public void Correct() => Corrected = Alarmed ?? Corrected;

@@ -178,9 +178,10 @@ internal sealed class DatasetMonitor : IWindowObserver
         features = terms.Join(features, values);
         lock (gate)
         {
-            var (utc, named) = (time.GetUtcNow(), model.ClassOf(features));
+            var utc = time.GetUtcNow();
             if (devices.Meet(device, Now, utc) is { } sender)
             {
+                var named = model.ClassOf(features, sender.Level);
                 sender.Use(model.Numbers, Now);
                 if (sender.Take(features, named, model.SureAbove, Now, utc) is { } row)
                 {
@@ -200,6 +201,24 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (gate)
         {
             return [.. devices.All.Select(static device => device.Level)];
+        }
+    }
+
+    /// <summary>All devices, each with the number of its windows since the start that had no alarm.</summary>
+    public IReadOnlyList<(string Level, long Windows)> QuietWindows()
+    {
+        lock (gate)
+        {
+            return [.. devices.All.Select(static device => (device.Level, device.QuietWindows))];
+        }
+    }
+
+    /// <summary>The class of a device's last alarm, if an answer is about its time and is the first to contradict it; else null.</summary>
+    public string? Contradict(GivenAnswer answer)
+    {
+        lock (gate)
+        {
+            return devices.At(answer.Level)?.Contradict(answer);
         }
     }
 

@@ -49,11 +49,11 @@ internal sealed class ModelInUse
     }
 
     /// <summary>The class of a window. One that the model fails on, or has no number for, has none; the next one may have.</summary>
-    public NamedClass? ClassOf(float[] features)
+    public NamedClass? ClassOf(float[] features, string? level = null)
     {
         try
         {
-            NamedClass? named = classifier is LearnerClassifier learner ? learner.Name(features) : classifier?.Classify(features);
+            NamedClass? named = classifier is LearnerClassifier learner ? learner.Name(level, features) : classifier?.Classify(features);
             return named is { } found && double.IsFinite(found.Confidence) ? found : null;
         }
         catch (ModelMismatchException)

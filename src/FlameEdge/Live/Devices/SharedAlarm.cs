@@ -31,8 +31,9 @@ internal sealed class SharedAlarm(string dataset)
             var needed = Math.Max(Fewest, (devices.Count / 2) + 1);
             if (times.Count >= needed && times.Skip(needed - 1).Zip(times).Any(pair => pair.First - pair.Second <= Together))
             {
-                var one = devices.First(device => device.Alarm?.Kind == kind).Alarm!; // not null: it has this kind
-                Present = new($"{dataset}: {times.Count} of {devices.Count} devices {Words(kind)}", one.Severity, utc, kind, []);
+                var isMajor = devices.Any(device => device.Alarm is { Severity: AlarmWords.Major } alarm && alarm.Kind == kind);
+                var severity = isMajor ? AlarmWords.Major : AlarmWords.Warning;
+                Present = new($"{dataset}: {times.Count} of {devices.Count} devices {Words(kind)}", severity, utc, kind, []);
                 return;
             }
         }

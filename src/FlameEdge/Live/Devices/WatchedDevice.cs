@@ -1,4 +1,3 @@
-using System.Globalization;
 using FlameEdge.Live.Answers;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.History;
@@ -58,7 +57,7 @@ internal sealed class WatchedDevice
         classes = new(terms, Alarm?.Kind == "class" ? memory?.AlarmClass : null, memory?.CorrectedClass, now);
         alarmClass = classes.Alarmed;
         judgedAlarm = memory?.IsJudged == true ? Alarm?.Time : null;
-        period = AlarmPeriod.Of(Alarm, terms.RaiseAfter, utc);
+        period = AlarmPeriod.Of(Alarm, alarmClass, terms.RaiseAfter, utc);
         (begunAt, heardAt) = (now, now);
         minute = new(Level);
         fitAt = now + FirstFits;
@@ -93,6 +92,9 @@ internal sealed class WatchedDevice
 
     /// <summary>What people are asked about it; null for nothing.</summary>
     public OpenQuestion? Question { get; private set; }
+
+    /// <summary>Its windows since the agent's start that had no alarm.</summary>
+    public long QuietWindows { get; private set; }
 
     /// <summary>The last answer that was kept; null for none.</summary>
     public LiveAnswer? Answer { get; set; }
@@ -157,6 +159,7 @@ internal sealed class WatchedDevice
 
         usual.Take(compared, WatchedFor(now), hasClassAlarm: Alarm?.Kind == "class");
         minute.Offer(last);
+        QuietWindows += last.IsUnusual ? 0 : 1;
         if (period is not null && ShowsCause)
         {
             period = period with { To = utc };
@@ -221,6 +224,19 @@ internal sealed class WatchedDevice
         }
 
         return Question is { } open ? About(open) : new(Level, last?.Time ?? utc, utc, last is null ? [] : [last]);
+    }
+
+    /// <summary>The class of its last alarm, if an answer is about that time and is the first to contradict it; else null.</summary>
+    public string? Contradict(GivenAnswer answer)
+    {
+        var isOther = answer.IsUsual == true || (answer.Class is not null && answer.Class != period?.Class);
+        if (!isOther || period is not { Class: { } name } || answer.From > period.To || answer.To < period.From)
+        {
+            return null;
+        }
+
+        period = period with { Class = null };
+        return name;
     }
 
     /// <summary>People, or the time that was set, have judged what it showed.</summary>
@@ -330,9 +346,6 @@ internal sealed class WatchedDevice
         Paused = pausedUntil is { } until ? utc + (until - now) : null,
     };
 
-    // What a neighbour's model makes of it helps who has to find the cause.
-    private string Hint() => classes.Named?.Hint is { } hint ? string.Create(CultureInfo.InvariantCulture, $"; {hint.From} knows this: {hint.Class}, {hint.Confidence:0.0}") : string.Empty;
-
     private TimeSpan WatchedFor(TimeSpan now) => watchedBefore + (now - begunAt);
 
     private bool ShowsCause => Alarm?.Kind == "class" ? classes.Class == alarmClass : Alarm?.Kind == "unusual" && usual.OfLimit > 1;
@@ -346,12 +359,24 @@ internal sealed class WatchedDevice
         return new(Level, alarm.From, to, [.. recent.Where(row => row.Time >= alarm.From && row.Time <= to)]);
     }
 
+    // A label has confirmed a borrowed class. It stays the same alarm.
+    private void Confirm(TimeSpan now)
+    {
+        if (Alarm is { Kind: "class", Severity: AlarmWords.Warning } && classes.Class is { } name && name == alarmClass
+            && classes.ResemblanceOf(name) is null)
+        {
+            var (text, severity) = AlarmWords.Class(name, classes.Lasted(now), null);
+            Alarm = Alarm with { Text = $"{Shown}: {text}", Severity = severity };
+        }
+    }
+
     private void Judge(TimeSpan now, DateTimeOffset utc)
     {
         var named = classes.Alarmed;
         var kind = silent.IsOn ? "silent" : named is not null ? "class" : usual.IsOn ? "unusual" : testUntil > now ? "test" : null;
         if (kind == Alarm?.Kind && (kind != "class" || named == alarmClass))
         {
+            Confirm(now);
             return;
         }
 
@@ -363,13 +388,13 @@ internal sealed class WatchedDevice
         };
         var (text, severity) = kind switch
         {
-            "silent" => ($"silent for {TimeWords.Of(SilentFor(now))}", "major"),
-            "class" => ($"{named} for {TimeWords.Of(classes.Lasted(now))}", "major"),
-            "unusual" => ($"unusual for {TimeWords.Of(usual.Lasted(now))}{(because is [var first, ..] ? $": {UsualWatch.Words(first)}" : string.Empty)}{Hint()}", "warning"),
-            _ => ("test alarm", "warning"),
+            "silent" => AlarmWords.Silent(SilentFor(now)),
+            "class" => AlarmWords.Class(named!, classes.Lasted(now), classes.ResemblanceOf(named!)), // not null: it is the kind's cause
+            "unusual" => AlarmWords.Unusual(usual.Lasted(now), because, classes.Named?.Hint),
+            _ => ("test alarm", AlarmWords.Warning),
         };
         alarmClass = kind == "class" ? named : null;
         (Alarm, AlarmAt) = (kind is null ? null : new($"{Shown}: {text}", severity, utc, kind, because), now);
-        period = AlarmPeriod.Of(Alarm, terms.RaiseAfter, utc) ?? period;
+        period = AlarmPeriod.Of(Alarm, alarmClass, terms.RaiseAfter, utc) ?? period;
     }
 }

@@ -1,14 +1,11 @@
-
 namespace FlameEdge.Models.Telemetry;
 
 /// <summary>Learns from a telemetry dataset while it is collected, and names the class of each window. Called from the collecting loop: quick, and never throws.</summary>
+/// <remarks>A device is named by its topic's level. Null stands for a stored window whose device is not known.</remarks>
 internal interface IWindowLearner
 {
     /// <summary>The job whose worker learns.</summary>
     string Job { get; }
-
-    /// <summary>The number of the last answer learned, by class.</summary>
-    IReadOnlyDictionary<string, int> Answered { get; }
 
     /// <summary>The classes that it can name.</summary>
     IReadOnlyList<string> Classes { get; }
@@ -20,17 +17,26 @@ internal interface IWindowLearner
     void Begin(RowForm form);
 
     /// <summary>A window is complete, whatever it shows.</summary>
-    void See(float[] window);
+    void See(string device, float[] window);
 
     /// <summary>What it makes of a window; null where it cannot tell.</summary>
-    NamedClass? Name(ReadOnlySpan<float> window);
+    NamedClass? Name(string? device, ReadOnlySpan<float> window);
 
     /// <summary>The class of a window is known.</summary>
-    void Learn(float[] window, string name);
+    void Learn(string? device, float[] window, string name);
 
-    /// <summary>People have given a class to windows.</summary>
-    /// <param name="name">The class.</param>
-    /// <param name="number">The answer's number among those of its class.</param>
-    /// <param name="windows">The windows, in the order in which they came.</param>
-    void Learn(string name, int number, IReadOnlyList<float[]> windows);
+    /// <summary>Takes all answers that are stored, the oldest first, and learns those that are new.</summary>
+    void Learn(IReadOnlyList<AnsweredWindows> answers);
+
+    /// <summary>Takes a device's usual windows, the oldest first, in the place of those before; null forgets the device.</summary>
+    void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
+    {
+        // Only relative specialists need them.
+    }
+
+    /// <summary>Takes what people have answered about a class in these windows of a device.</summary>
+    void Judge(string device, string name, ClassJudgement judgement, IReadOnlyList<float[]> windows)
+    {
+        // As above.
+    }
 }

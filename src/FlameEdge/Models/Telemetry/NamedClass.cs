@@ -10,6 +10,9 @@ internal readonly record struct NamedClass(string Class, double Confidence, stri
     /// <summary>A class that is new here, and that a neighbour's model sees in the window; null for none.</summary>
     public NeighbourHint? Hint { get; init; }
 
+    /// <summary>Set while the class is known from a neighbour only, and no label here has confirmed it.</summary>
+    public Resemblance? Resemblance { get; init; }
+
     /// <summary>What a model of the device's own says.</summary>
     public static implicit operator NamedClass((string Class, double Confidence) named) => new(named.Class, named.Confidence);
 }

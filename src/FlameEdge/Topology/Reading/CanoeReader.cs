@@ -21,7 +21,7 @@ internal static class CanoeReader
     // A live site sends its record after labels only, and may get none for months. The record counts while the site is there.
     private static readonly TimeSpan s_liveOldestRecord = TimeSpan.FromDays(3650);
 
-    private static readonly string[] s_flags = ["keepsTwin", "asksForDipped", "asksToRefresh", "collaborates"];
+    private static readonly string[] s_flags = ["keepsTwin", "asksForDipped", "asksToRefresh", "collaborates", "relative"];
 
     /// <summary>The section; its defaults where there is none.</summary>
     public static CanoeSpec Canoe(SpecMapping? node, string folder, SpecProblems problems)
@@ -44,6 +44,11 @@ internal static class CanoeReader
         }
 
         var isLive = fields.Flag("live");
+        if (!isLive && fields["relative"] is { } relative)
+        {
+            problems.Add(relative, "canoe: relative needs the usual windows of live devices; add live: true, or remove it");
+        }
+
         return new CanoeSpec
         {
             Preset = fields.OneOf("preset", Presets) ?? basis.Preset,

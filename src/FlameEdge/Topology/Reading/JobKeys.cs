@@ -98,7 +98,7 @@ public static class JobKeys
         "learningRate", "aloneRate", "aloneBatches", "specialistRate", "replayPerClass", "replayedRows", "handOver", "hardeningSteps", "averaging", "borrowAtRise",
         "freezeBatches", "timeoutBatches", "coldSpecialists", "keepsTwin", "asksForDipped", "asksToRefresh", "collaborates", "units", "budgetBytes", "examples", "repairEpochs", "alignedDeltas",
         "significance", "scatteredWeights", "refreshedValues",
-        "leastCount", "leastRecall", "oldestRecord",
+        "leastCount", "leastRecall", "oldestRecord", "relative",
     ];
 
     /// <summary><c>canoe.lockstep</c>.</summary>

@@ -6,6 +6,7 @@ namespace FlameEdge.Tests.Collaborative.Live;
 
 public class LiveRowsTests
 {
+    private const string Device = "press-1";
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly FakeTimeProvider time = new();
     private readonly SharedSite site = LiveSites.Make();
@@ -23,8 +24,8 @@ public class LiveRowsTests
         Learn(15);
         Assert.Null(rows.Take());
 
-        rows.Learn(Window(15), "low");
-        rows.Learn(Window(16), "low");
+        rows.Learn(Device, Window(15), "low");
+        rows.Learn(Device, Window(16), "low");
         Assert.Equal(Enumerable.Range(0, 16), Taken());
         Assert.Null(rows.Take());
 
@@ -37,22 +38,21 @@ public class LiveRowsTests
     public void An_answer_is_learned_at_once_with_all_that_waited_before_it()
     {
         Learn(3);
-        rows.Learn("high", 4, [.. Enumerable.Range(10, 20).Select(Window)]);
+        rows.Learn([new(Device, "high", 4, [.. Enumerable.Range(10, 20).Select(Window)])]);
 
         Assert.Equal([0, 1, 2, .. Enumerable.Range(10, 13)], Taken());
         Assert.Equal(Enumerable.Range(23, 7), Taken());
         Assert.Null(rows.Take());
-        Assert.Equal(4, rows.Answered["high"]);
+        Assert.Equal(4, rows.Learned["high"]);
     }
 
     [Fact]
     public void An_answer_counts_as_learned_when_its_last_row_has_been_taken()
     {
-        rows.Learn("high", 1, [.. Enumerable.Range(0, 20).Select(Window)]);
-        rows.Learn("low", 5, [Window(20)]);
+        rows.Learn([new(Device, "high", 1, [.. Enumerable.Range(0, 20).Select(Window)])]);
+        rows.Learn([new(Device, "low", 5, [Window(20)])]);
 
         Taken();
-        Assert.Equal((1, 5), (rows.Answered["high"], rows.Answered["low"]));
         Assert.Empty(rows.Learned);
 
         Taken();
@@ -63,9 +63,9 @@ public class LiveRowsTests
     public void An_answer_that_was_learned_in_an_earlier_run_is_known_by_its_number()
     {
         rows.Restore(new Dictionary<string, int> { ["low"] = 7, ["high"] = 2 });
-        rows.Learn("high", 3, []);
+        rows.Learn([new(Device, "low", 7, [Window(1)]), new(Device, "high", 3, [])]);
 
-        Assert.Equal(new Dictionary<string, int> { ["low"] = 7, ["high"] = 3 }, rows.Answered);
+        Assert.Equal(new Dictionary<string, int> { ["low"] = 7, ["high"] = 3 }, rows.Learned);
         Assert.False(rows.IsDue);
     }
 
@@ -86,8 +86,8 @@ public class LiveRowsTests
     [Fact]
     public void A_class_that_the_job_does_not_know_is_not_learned()
     {
-        rows.Learn(Window(1), "broken");
-        rows.Learn("broken", 1, [Window(2)]);
+        rows.Learn(Device, Window(1), "broken");
+        rows.Learn([new(Device, "broken", 1, [Window(2)])]);
         time.Advance(s_minute);
 
         Assert.False(rows.IsDue);
@@ -101,13 +101,13 @@ public class LiveRowsTests
         for (var row = 0; row < 800; row++)
         {
             var (values, label) = LiveSites.Draw(random);
-            rows.See(values);
-            rows.Learn(values, LiveSites.Classes[label]);
+            rows.See(Device, values);
+            rows.Learn(Device, values, LiveSites.Classes[label]);
             _ = rows.Take() is { } batch ? site.Learn(batch) : null;
         }
 
-        Assert.Equal("low", rows.Name([-1, 0, 0])?.Class);
-        Assert.Equal("high", rows.Name([1, 0, 0])?.Class);
+        Assert.Equal("low", rows.Name(Device, [-1, 0, 0])?.Class);
+        Assert.Equal("high", rows.Name(Device, [1, 0, 0])?.Class);
         Assert.Equal(800, rows.Figures?.Of);
     }
 
@@ -115,10 +115,10 @@ public class LiveRowsTests
     public void Without_a_common_value_windows_have_no_name_and_nothing_is_learned()
     {
         rows.Begin(new(["d"], ""));
-        rows.See([1]);
-        rows.Learn("low", 1, [[1]]);
+        rows.See(Device, [1]);
+        rows.Learn([new(Device, "low", 1, [[1]])]);
 
-        Assert.Null(rows.Name([1]));
+        Assert.Null(rows.Name(Device, [1]));
         Assert.False(rows.IsDue);
         Assert.Contains("none of the job's values", rows.Fault, StringComparison.Ordinal);
     }
@@ -132,7 +132,7 @@ public class LiveRowsTests
     {
         for (var number = 0; number < count; number++)
         {
-            rows.Learn(Window(number), "low");
+            rows.Learn(Device, Window(number), "low");
         }
     }
 

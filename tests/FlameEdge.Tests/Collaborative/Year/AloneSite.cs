@@ -1,7 +1,4 @@
-using FlameEdge.Collaborative;
 using FlameEdge.Collaborative.Live;
-using FlameEdge.Collaborative.Networks;
-using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
@@ -17,20 +14,26 @@ internal static class AloneSite
     public static async Task<double> RunAsync(WatchedMachine machine, WorkerId twin, JobSpec job, int windows)
     {
         var clock = new FakeTimeProvider();
-        var classes = new LiveClasses(Climate.Classes);
-        var setup = new SiteSetup { Name = twin.Value, Classes = classes.All, LabelIds = classes.LabelIds, SampleShape = [Climate.Values], Inputs = job.Name.Value, Seed = Seeds.Derive(job.Seed, twin.Value, 0) };
-        using var network = DenseNetwork.Drawn(job.Seed, [Climate.Values, .. job.Model!.Hidden, classes.All.Count]); // The job has a model.
-        var site = new SharedSite(setup, new Site(setup, network, CanoeTerms.SettingsOf(job.Canoe) with { ReplayAmong = 40, Collaborates = false }, clock)) { Classes = classes };
+        var alone = job with { Canoe = job.Canoe with { Numbers = new Dictionary<string, double> { ["collaborates"] = 0 } } };
+        var site = SharedSite.Of(alone, twin.Value, SimulatedYear.Description, 0, clock);
         IFollowedDatasets followed = machine;
         var rows = new LiveRows("alone", new RowMaker(SimulatedYear.Description), site, clock);
         await followed.FollowAsync(s_dataset, rows, withPast: true, CancellationToken.None);
+        var past = rows.Count;
         for (var window = 0; window < windows; window++)
         {
             clock.Advance(SimulatedYear.Step);
             await followed.TellAnswersAsync(s_dataset, CancellationToken.None);
             while (rows.Take() is { } batch)
             {
+                site.IsAsking = past <= 0;
+                past -= batch.Labels.Length;
                 site.Learn(batch);
+            }
+
+            if (site.IsReviewDue)
+            {
+                site.Review();
             }
 
             machine.Show();

@@ -11,11 +11,18 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
     private const int Past = 8192;
     private const int AtOnce = 4096;
     private const int MostOfAnswer = 24;
+    private const string Device = "all";
+
+    // An agent keeps 200 rows of each class's answers, and windows of seven days.
+    private const int AnswersOfClass = 8;
+    private const int UsualEvery = 4;
     private static readonly RowForm s_form = new([.. Enumerable.Range(0, Climate.Values).Select(static value => $"value-{value}")], "");
     private readonly Machine machine = new(climate, seed, number, firstWindow - Past);
     private readonly PortableRandom people = new(seed, 200, (ulong)number);
     private readonly PriorityQueue<(string Class, List<float[]> Windows), int> answers = new();
     private readonly Dictionary<string, int> told = new(StringComparer.Ordinal);
+    private readonly List<AnsweredWindows> kept = [];
+    private readonly Queue<(int Number, float[] Values)> usual = [];
     private List<float[]> shown = [];
     private IWindowLearner? learner;
     private int past = Past;
@@ -52,8 +59,9 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
             shown.Add(window);
         }
 
-        learner.See(window);
-        Named = (Named.Of + 1, Named.Right + (learner.Name(window)?.Class == Climate.Classes[machine.Doing] ? 1 : 0));
+        learner.See(Device, window);
+        Named = (Named.Of + 1, Named.Right + (learner.Name(Device, window)?.Class == Climate.Classes[machine.Doing] ? 1 : 0));
+        Remember(window);
     }
 
     public Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
@@ -62,9 +70,10 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
         if (learner is not null)
         {
             Assert.Equal(past == Past, withPast);
-            Assert.Equal(told, learner.Answered); // After a restart too.
             learner.Begin(s_form);
             TellPast();
+            learner.Learn(kept);
+            TellUsual();
         }
 
         return Task.CompletedTask;
@@ -80,18 +89,43 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
         while (learner is not null && answers.TryPeek(out var answer, out var due) && due <= windows)
         {
             answers.Dequeue();
-            learner.Learn(answer.Class, told[answer.Class] = told.GetValueOrDefault(answer.Class) + 1, answer.Windows);
+            var number = told[answer.Class] = told.GetValueOrDefault(answer.Class) + 1;
+            kept.RemoveAll(older => older.Class == answer.Class && older.Number <= number - AnswersOfClass);
+            kept.Add(new(Device, answer.Class, number, answer.Windows));
+            learner.Learn(kept);
         }
 
         return Task.CompletedTask;
     }
+
+    // The machine has two healthy modes, idle and running. Its faults have alarms, so they are not usual.
+    private void Remember(float[] window)
+    {
+        if (machine.Doing < 2 && windows % UsualEvery == 0)
+        {
+            usual.Enqueue((windows, window));
+        }
+
+        while (usual.TryPeek(out var oldest) && windows - oldest.Number > 7 * Machine.Day)
+        {
+            usual.Dequeue();
+        }
+
+        if (windows % Machine.Day == 0)
+        {
+            TellUsual();
+        }
+    }
+
+    private void TellUsual() =>
+        learner!.SetUsual(Device, [.. usual.Select(one => new UsualWindow(one.Values, IsOld: windows - one.Number > 6))]); // It follows.
 
     private void TellPast()
     {
         for (var row = 0; row < AtOnce && past > 0; row++, past--)
         {
             var window = machine.Next();
-            learner!.Learn(window, Climate.Classes[machine.Doing]); // Only told while it follows.
+            learner!.Learn(Device, window, Climate.Classes[machine.Doing]); // Only told while it follows.
         }
     }
 }

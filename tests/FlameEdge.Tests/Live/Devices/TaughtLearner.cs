@@ -7,30 +7,29 @@ internal sealed class TaughtLearner : IWindowLearner
 {
     public string Job => "presses";
 
-    public IReadOnlyDictionary<string, int> Answered { get; } = new Dictionary<string, int>();
-
     public IReadOnlyList<string> Classes => ["healthy", "bearing"];
 
     public LearnerFigures? Figures => null;
 
-    public NamedClass? Name(ReadOnlySpan<float> window) => new("healthy", window[0]) { Hint = new("bearing", 0.9, "press-2") };
+    public NamedClass? Name(string? device, ReadOnlySpan<float> window) =>
+        new("healthy", window[0]) { Hint = new("bearing", 0.9, "press-2") };
 
     public void Begin(RowForm form)
     {
         // It understands all.
     }
 
-    public void See(float[] window)
+    public void See(string device, float[] window)
     {
         // It remembers none.
     }
 
-    public void Learn(float[] window, string name)
+    public void Learn(string? device, float[] window, string name)
     {
         // It stays as it is.
     }
 
-    public void Learn(string name, int number, IReadOnlyList<float[]> windows)
+    public void Learn(IReadOnlyList<AnsweredWindows> answers)
     {
         // As above.
     }

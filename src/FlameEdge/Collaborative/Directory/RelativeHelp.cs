@@ -1,0 +1,28 @@
+namespace FlameEdge.Collaborative.Directory;
+
+/// <summary>Who can answer a request for relative specialists.</summary>
+/// <remarks>
+/// In such a request <see cref="ClassDemand.Held"/> is the number of rows of the specialist that the site has, or 1 if it has none.
+/// 0 means that it has local labels, so that a packet on the common scale will do too.
+/// </remarks>
+internal static class RelativeHelp
+{
+    /// <summary>A site offers a specialist from so many rows on.</summary>
+    public const int FewestRows = 5;
+
+    /// <summary>More rows give no better specialist.</summary>
+    public const int MostRows = 80;
+
+    /// <summary>A record has its counts to within this factor.</summary>
+    public const double Rounding = 0.95;
+
+    /// <summary>What a request says of a specialist from so many rows; 0 rows for none.</summary>
+    public static ulong HeldOf(int rows) => (ulong)Math.Max(1, rows);
+
+    /// <summary>True if a site with such a specialist asks no more.</summary>
+    public static bool IsEnough(int rows) => rows >= MostRows * Rounding;
+
+    /// <summary>True if a helper has twice as many rows as the specialist that the asking site has.</summary>
+    public static bool Covers(ClassRecord known, ClassDemand demand) =>
+        known.Count >= Math.Clamp(2.0 * demand.Held, FewestRows, MostRows) * Rounding;
+}

@@ -1,0 +1,29 @@
+namespace FlameEdge.Collaborative.Live;
+
+/// <summary>Says which values of a window are furthest from what is usual, such as <c>motor.amps up, outlet_bar down</c>.</summary>
+internal static class MovedValues
+{
+    private const int MostFields = 2;
+    private const string Mean = " mean";
+
+    // A second field is named if it is clearly off too.
+    private const float LeastOfSecond = 3;
+
+    /// <summary>The words for a relative row whose values have these names.</summary>
+    public static string Of(IReadOnlyList<string> names, float[] row)
+    {
+        var fields = names.Select((name, index) => (Name: name, Z: row[index]))
+            .GroupBy(static value => value.Name[..Math.Max(0, value.Name.LastIndexOf(' '))], StringComparer.Ordinal)
+            .Select(static field => field.MaxBy(Weight))
+            .OrderByDescending(static value => Math.Abs(value.Z))
+            .Where(static (value, place) => place == 0 || Math.Abs(value.Z) >= LeastOfSecond);
+        return string.Join(", ", fields.Take(MostFields).Select(static value => $"{Short(value.Name)} {(value.Z > 0 ? "up" : "down")}"));
+    }
+
+    // rms, min and max move with the mean, and the mean is what people know.
+    private static float Weight((string Name, float Z) value) => Math.Abs(value.Z) * (IsMean(value.Name) ? 2 : 1);
+
+    private static bool IsMean(string name) => name.EndsWith(Mean, StringComparison.Ordinal);
+
+    private static string Short(string name) => IsMean(name) ? name[..^Mean.Length] : name;
+}

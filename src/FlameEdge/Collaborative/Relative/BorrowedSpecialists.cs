@@ -1,0 +1,172 @@
+using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Packets;
+using FlameEdge.Collaborative.Snapshots;
+
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>Takes, tests and removes the relative specialists of neighbours: one for each class. Not thread-safe.</summary>
+/// <param name="setup">The site.</param>
+/// <param name="classes">Where they are kept.</param>
+/// <param name="devices">Has the rows that test them.</param>
+/// <param name="time">The clock.</param>
+internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<RelativeClass> classes, RelativeDevices devices, TimeProvider time)
+    : IRemembered
+{
+    private const int MostFalseAlarms = 2;
+    private readonly RelativePackets _packets = new(setup);
+    private readonly List<Verdict> _verdicts = [];
+
+    // Classes whose specialist waits for a device with usual windows.
+    private readonly HashSet<int> _untested = [];
+
+    /// <summary>Whom the site asks, and when.</summary>
+    public RelativeDemand Demand { get; } = new(classes.Count, time);
+
+    /// <summary>Takes a packet. A specialist replaces the one before if it was cut from more rows and passes the test.</summary>
+    /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
+    public void Deliver(ReadOnlySpan<byte> packet, string helper, IReadOnlyCollection<ulong> revoked)
+    {
+        var content = PacketWriter.ContentHash(packet);
+        foreach (var (labelId, specialist, fault) in _packets.Read(packet, helper, content))
+        {
+            var label = Array.IndexOf(setup.LabelIds, labelId);
+            if (label <= 0 || Demand.IsRefused(label, helper) || specialist?.Rows <= classes[label].Borrowed?.Rows)
+            {
+                continue;
+            }
+
+            if (specialist is null || revoked.Contains(specialist.Origin.ModelHash) || !Separates(label, specialist))
+            {
+                var isRevoked = specialist is not null && revoked.Contains(specialist.Origin.ModelHash);
+                Demand.Refuse(label, helper);
+                Report(label, helper, content, fault ?? (isRevoked ? Refusal.Revoked : Refusal.DoesNotSeparate));
+                continue;
+            }
+
+            Install(label, specialist);
+        }
+    }
+
+    /// <summary>Tests the specialists on the rows and the usual windows that the site has now.</summary>
+    public void Review()
+    {
+        foreach (var (label, specialist) in All.ToList())
+        {
+            if (!Separates(label, specialist))
+            {
+                Remove(label, specialist, Refusal.DoesNotSeparate);
+            }
+            else if (_untested.Contains(label) && CanTest)
+            {
+                _untested.Remove(label);
+                Report(label, specialist.Origin.Helper, specialist.Origin.Content, null);
+            }
+        }
+    }
+
+    /// <summary>People have called an alarm for a class usual. The second time removes its borrowed specialist.</summary>
+    public void CountFalseAlarm(int label)
+    {
+        if (classes[label].Borrowed is { } specialist && ++classes[label].FalseAlarms >= MostFalseAlarms)
+        {
+            Remove(label, specialist, Refusal.Harmful);
+        }
+    }
+
+    /// <summary>Removes what was cut from a model.</summary>
+    public void Revoke(ulong modelHash)
+    {
+        foreach (var (label, specialist) in All.Where(held => held.Specialist.Origin.ModelHash == modelHash).ToList())
+        {
+            Remove(label, specialist, Refusal.Revoked);
+        }
+    }
+
+    /// <summary>The specialists with their classes.</summary>
+    public IEnumerable<(int Label, RelativeSpecialist Specialist)> All =>
+        from one in classes.Index() where one.Item.Borrowed is not null select (one.Index, one.Item.Borrowed!); // not null: just asked
+
+    /// <summary>What was decided after the last call.</summary>
+    public IReadOnlyList<Verdict> TakeVerdicts()
+    {
+        Verdict[] taken = [.. _verdicts];
+        _verdicts.Clear();
+        return taken;
+    }
+
+    /// <inheritdoc/>
+    public void Write(SnapshotWriter writer)
+    {
+        writer.Items([.. All], held =>
+        {
+            writer.Text(held.Specialist.Origin.Helper);
+            writer.Hash(held.Specialist.Origin.Content);
+            writer.Blob(_packets.Write([held.Specialist], DateTimeOffset.UnixEpoch));
+        });
+        Demand.Write(writer);
+    }
+
+    /// <inheritdoc/>
+    public void Read(SnapshotReader reader)
+    {
+        foreach (var (helper, content, packet) in reader.Items(() => (reader.Text(), reader.Hash(), reader.Blob())))
+        {
+            foreach (var (labelId, specialist, _) in _packets.Read(packet, helper, content))
+            {
+                var label = Array.IndexOf(setup.LabelIds, labelId);
+                SnapshotReader.Require(label > 0 && specialist is not null, "a relative specialist is for other values or classes");
+                classes[label].Borrowed = specialist;
+            }
+        }
+
+        Demand.Read(reader);
+    }
+
+    private bool CanTest => devices.Names.Any(device => devices.UsualOf(device) is not null);
+
+    // Without local rows there is nothing against it.
+    private bool Separates(int label, RelativeSpecialist specialist)
+    {
+        double[] answers =
+        [
+            .. from row in devices.Usable(label)
+               let device = devices.Fitted(row.Device)! // not null: the row is usable
+               select (double)device.Answer(label, specialist, device.Scale.Apply(row.Values.AsSpan())),
+        ];
+        return answers.Length == 0 || Quantiles.Of(answers, 0.5) > 0;
+    }
+
+    private void Install(int label, RelativeSpecialist specialist)
+    {
+        var origin = specialist.Origin;
+        if (classes[label].Borrowed?.Origin.Helper != origin.Helper)
+        {
+            classes[label].FalseAlarms = 0;
+        }
+
+        classes[label].Borrowed = specialist;
+        Demand.Take(label, origin.Helper);
+        devices.FitAgain();
+        var canTest = CanTest;
+        _untested.Remove(label);
+        if (!canTest)
+        {
+            _untested.Add(label);
+        }
+
+        Report(label, origin.Helper, origin.Content, canTest ? null : Refusal.Untested);
+    }
+
+    private void Remove(int label, RelativeSpecialist specialist, Refusal refusal)
+    {
+        classes[label].Borrowed = null;
+        classes[label].FalseAlarms = 0;
+        _untested.Remove(label);
+        Demand.Refuse(label, specialist.Origin.Helper);
+        devices.FitAgain();
+        Report(label, specialist.Origin.Helper, specialist.Origin.Content, refusal);
+    }
+
+    private void Report(int label, string helper, ulong content, Refusal? refusal) =>
+        _verdicts.Add(new(setup.Name, helper, setup.LabelIds[label], content, refusal, 0) { IsRelative = true });
+}

@@ -1,0 +1,31 @@
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>Centres and spreads that a few wrong values do not move.</summary>
+internal static class Quantiles
+{
+    /// <summary>The value below which this share of the values lies, interpolated between neighbours. Sorts the values.</summary>
+    public static double Of(Span<double> values, double share)
+    {
+        values.Sort();
+        var place = share * (values.Length - 1);
+        var below = (int)place;
+        var above = Math.Min(below + 1, values.Length - 1);
+        return values[below] + ((place - below) * (values[above] - values[below]));
+    }
+
+    /// <summary>The median, and the distance from it within which this share of the values lies. Overwrites the values.</summary>
+    public static (double Median, double Distance) Around(Span<double> values, double share)
+    {
+        var median = Of(values, 0.5);
+        foreach (ref var value in values)
+        {
+            value = Math.Abs(value - median);
+        }
+
+        return (median, Of(values, share));
+    }
+
+    /// <summary>At most so many of the items, at even distances.</summary>
+    public static IReadOnlyList<T> Thinned<T>(IReadOnlyList<T> items, int most) =>
+        items.Count <= most ? items : [.. Enumerable.Range(0, most).Select(index => items[(int)((long)index * items.Count / most)])];
+}

@@ -1,0 +1,126 @@
+using System.Numerics.Tensors;
+using System.Runtime.InteropServices;
+using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Packets;
+using FlameEdge.Collaborative.Significance;
+using FlameEdge.Models;
+
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>Makes the specialist of a class: trains a network on relative rows, keeps its significant units, and repairs them.</summary>
+/// <param name="hidden">The job's hidden sizes.</param>
+/// <param name="extraction">Which units are kept.</param>
+internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings extraction)
+{
+    private const int TrainingSteps = 100;
+    private const int RepairSteps = 240;
+
+    // Larger networks give no better specialist from 80 rows, and windows wait while it is cut.
+    private const int MostLayers = 2;
+    private const int MostUnits = 128;
+
+    // The rest of a packet for one class takes about 100 bytes.
+    private const int MostWeightBytes = 900;
+
+    // Training runs away on rows with many huge values. It then starts again with a lower rate.
+    private static readonly float[] s_rates = [0.02f, 0.004f, 0.0008f];
+    private static readonly int[] s_defaultHidden = [64, 32];
+    private static readonly int[] s_fewestUnits = [3, 2];
+    private static readonly float[] s_weights =
+        [.. Enumerable.Range(0, VariedRows.Batch).Select(static row => (row < VariedRows.Batch / 2 ? 1f : -1f) / VariedRows.Batch)];
+
+    /// <summary>The specialist; null if no training gave finite values.</summary>
+    /// <param name="labelId">Hash of the class's name.</param>
+    /// <param name="rows">What it is learned from.</param>
+    /// <param name="seed">Start of all draws.</param>
+    public RelativeSpecialist? Cut(ulong labelId, VariedRows rows, ulong seed)
+    {
+        foreach (var rate in s_rates)
+        {
+            var random = new PortableRandom(seed, labelId);
+            using var whole = Train(rows, rate, random);
+            if (!ClassKnowledge.CanHold(whole))
+            {
+                continue;
+            }
+
+            var sample = new ClassSample(1, BinaryTraining.Stack(rows.Fault), BinaryTraining.Stack(rows.Usual));
+            var cut = Extractor(rows.Width).Cut(whole, sample, InputAveraging.None(rows.Width));
+            AddLostMeans(whole, cut, [.. sample.Positives, .. sample.Negatives]);
+            Repair(cut.Network, rows, rate, random);
+            if (ClassKnowledge.CanHold(cut.Network))
+            {
+                var claims = new KnowledgeClaims(0, 0, rows.Fault.Count, rows.Usual.Count, []);
+                var modelHash = PacketWriter.ContentHash(MemoryMarshal.AsBytes(whole.Parameters));
+                var knowledge = ClassKnowledge.Of(labelId, cut.Network, cut.Units) with { Claims = claims };
+                return new(knowledge, new(string.Empty, 0, modelHash, DateTimeOffset.MaxValue));
+            }
+        }
+
+        return null;
+    }
+
+    // The units that were left out leave their mean in the biases above them.
+    private static void AddLostMeans(DenseNetwork whole, SpecialistCut cut, float[] rows)
+    {
+        var count = rows.Length / whole.FeatureCount;
+        whole.Forward(rows, new float[count * whole.ClassCount]);
+        var parameters = cut.Network.Parameters.ToArray();
+        foreach (var (below, means) in UnitMeans.Activations(whole, count).Index())
+        {
+            foreach (var kept in cut.Units[below].Kept)
+            {
+                means[kept] = 0;
+            }
+
+            var above = below + 1 < cut.Units.Count ? cut.Units[below + 1].Kept : [1];
+            foreach (var (place, unit) in above.Index())
+            {
+                var weights = whole.Layers[below + 1].Row(whole.Parameters, unit);
+                parameters[cut.Network.Layers[below + 1].BiasOffset + place] += TensorPrimitives.Dot(weights, means);
+            }
+        }
+
+        cut.Network.Load(parameters);
+    }
+
+    private static void Repair(DenseNetwork network, VariedRows rows, float rate, PortableRandom random)
+    {
+        var batch = new float[VariedRows.Batch * rows.Width];
+        for (var step = 0; step < RepairSteps; step++)
+        {
+            rows.DrawVaried(batch, random);
+
+            // The rate falls to zero in the second half, so that the last batches do not decide. That saves a twentieth of the false alarms.
+            network.LearningRate = rate * Math.Min(1, 2f * (RepairSteps - step) / RepairSteps);
+            BinaryTraining.Step(network, batch, s_weights);
+        }
+    }
+
+    // Significance compares a class's output with the others. Output 0 stays zero, so output 1 is the class's log-odds.
+    private DenseNetwork Train(VariedRows rows, float rate, PortableRandom random)
+    {
+        int[] units = hidden.Count == 0 ? s_defaultHidden : [.. hidden.Take(MostLayers).Select(static size => Math.Min(size, MostUnits))];
+        using var network = DenseNetwork.Drawn(random.NextBits(), [rows.Width, .. units, 1]);
+        var batch = new float[VariedRows.Batch * rows.Width];
+        network.LearningRate = rate;
+        for (var step = 0; step < TrainingSteps; step++)
+        {
+            rows.DrawPlain(batch, random);
+            BinaryTraining.Step(network, batch, s_weights);
+        }
+
+        var last = network.Layers[^1];
+        var parameters = network.Parameters;
+        var whole = new DenseNetwork([rows.Width, .. units, 2]);
+        whole.Load([.. parameters[..last.Offset], .. new float[last.Inputs], .. last.Row(parameters, 0), 0, parameters[last.BiasOffset]]);
+        return whole;
+    }
+
+    private SpecialistExtractor Extractor(int width)
+    {
+        var most = Math.Max(MostWeightBytes, SpecialistExtractor.SizeBytes(width, s_fewestUnits));
+        return new(extraction.Significance, extraction with { BudgetBytes = Math.Min(extraction.BudgetBytes, most), ScatteredWeights = 0 });
+    }
+}

@@ -1,0 +1,92 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>The devices of a site with their usual windows. What follows from these is computed when it is needed. Not thread-safe.</summary>
+/// <param name="rows">The site's labelled rows.</param>
+/// <param name="classes">Its specialists.</param>
+internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeClass> classes)
+{
+    private readonly SortedDictionary<string, Device> _devices = new(StringComparer.Ordinal);
+
+    /// <summary>The devices as topics' levels.</summary>
+    public IEnumerable<string> Names => _devices.Keys;
+
+    /// <summary>Adds a device; true if it is new.</summary>
+    public bool Meet(string device) => _devices.TryAdd(device, new());
+
+    /// <summary>Removes a device.</summary>
+    public void Forget(string device) => _devices.Remove(device);
+
+    /// <summary>Takes a device's usual windows, the oldest first, in the place of those before.</summary>
+    public void SetUsual(string device, IReadOnlyList<UsualWindow> windows) => _devices[device] = new() { Windows = windows };
+
+    /// <summary>Labelled rows have changed: every device chooses its usual windows again.</summary>
+    public void ChooseAgain()
+    {
+        foreach (var device in _devices.Values)
+        {
+            device.IsChosen = false;
+            device.Fitted = null;
+        }
+    }
+
+    /// <summary>Specialists have changed: every device finds their limits again.</summary>
+    public void FitAgain()
+    {
+        foreach (var device in _devices.Values)
+        {
+            device.Fitted = null;
+        }
+    }
+
+    /// <summary>The device of a row. A stored row without one can only be placed at a site with a single device.</summary>
+    public string? DeviceOf(DeviceRow row) => row.Device ?? (_devices.Count == 1 ? _devices.Keys.First() : null);
+
+    /// <summary>A device's usual windows; null while it has too few.</summary>
+    public UsualChoice? UsualOf(string? name)
+    {
+        if (name is null || !_devices.TryGetValue(name, out var device))
+        {
+            return null;
+        }
+
+        if (!device.IsChosen)
+        {
+            var faults = Enumerable.Range(1, classes.Count - 1).Select(label => RowsOf(label, name)).Where(static found => found.Count > 0);
+            device.Usual = UsualChoice.Of(device.Windows, RowsOf(0, name), [.. faults]);
+            device.IsChosen = true;
+        }
+
+        return device.Usual;
+    }
+
+    /// <summary>The specialists as they work on a device; null while it has too few usual windows.</summary>
+    public FittedDevice? Fitted(string? name) =>
+        name is not null && UsualOf(name) is { } usual ? _devices[name].Fitted ??= FittedDevice.Of(name, usual, classes) : null;
+
+    /// <summary>A class's rows of one device.</summary>
+    public IReadOnlyList<float[]> RowsOf(int label, string device) =>
+        [.. rows.Of(label).Where(row => DeviceOf(row) == device).Select(static row => row.Values)];
+
+    /// <summary>Up to 80 rows of a class, from devices that have usual windows.</summary>
+    public IReadOnlyList<(string Device, float[] Values)> Usable(int label)
+    {
+        var usable = from row in rows.Of(label)
+                     let device = DeviceOf(row)
+                     where UsualOf(device) is not null
+                     select (device!, row.Values); // not null: it has usual windows
+        return Quantiles.Thinned([.. usable], RelativeRows.Most);
+    }
+
+    private sealed class Device
+    {
+        public IReadOnlyList<UsualWindow> Windows { get; init; } = [];
+
+        public bool IsChosen { get; set; }
+
+        public UsualChoice? Usual { get; set; }
+
+        public FittedDevice? Fitted { get; set; }
+    }
+}

@@ -1,0 +1,22 @@
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>What the relative specialists make of a window.</summary>
+/// <param name="Row">The window relative to its device.</param>
+/// <param name="Decides">For each class, true if the specialists answer for it and the network does not.</param>
+internal sealed record RelativeNaming(float[] Row, bool[] Decides)
+{
+    /// <summary>The class with the largest answer above 0; −1 for none.</summary>
+    public int Label { get; init; } = -1;
+
+    /// <summary>The largest answer, as log-odds.</summary>
+    public float Answer { get; init; } = float.NegativeInfinity;
+
+    /// <summary>The class by the site's own specialists alone; −1 for none.</summary>
+    public int AloneLabel { get; init; } = -1;
+
+    /// <summary>The neighbour from which <see cref="Label"/> is known, while no label here has confirmed it; else null.</summary>
+    public string? Helper { get; init; }
+
+    /// <summary>A class whose borrowed specialist names the window but gives only hints on this device; null for none.</summary>
+    public (int Label, float Answer, string Helper)? Hint { get; init; }
+}

@@ -1,0 +1,59 @@
+using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Packets;
+
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>Relative specialists as packets. Their input contract is the job's and "relative", so no site mistakes them for others.</summary>
+/// <param name="setup">The site.</param>
+internal sealed class RelativePackets(SiteSetup setup)
+{
+    private readonly ulong _contract = (setup with { Inputs = $"{setup.Inputs}|relative" }).InputContract;
+
+    /// <summary>True if the bytes claim to be a packet of relative specialists of this job.</summary>
+    public bool IsRelative(ReadOnlySpan<byte> packet) => PacketReader.InputContractOf(packet) == _contract;
+
+    /// <summary>A packet with these specialists, at least one. It does not expire.</summary>
+    public byte[] Write(IReadOnlyList<RelativeSpecialist> specialists, DateTimeOffset now)
+    {
+        var first = specialists[0].Origin.ModelHash;
+        return PacketWriter.Write(new KnowledgePacket
+        {
+            ModelHash = first,
+            Lineage = 0,
+            InputContract = _contract,
+            Inputs = setup.RowSize,
+            CreatedMilliseconds = now.ToUnixTimeMilliseconds(),
+            LifetimeSeconds = int.MaxValue,
+            Classes = [.. specialists.Select(one => one.Knowledge with { Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash })],
+        });
+    }
+
+    /// <summary>Each class of a packet with its specialist, or with the reason why that cannot be used.</summary>
+    /// <param name="packet">The bytes.</param>
+    /// <param name="helper">Who sent them.</param>
+    /// <param name="content">The hash of the packet as it came.</param>
+    /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
+    public IReadOnlyList<(ulong LabelId, RelativeSpecialist? Specialist, Refusal? Refusal)> Read(
+        ReadOnlySpan<byte> packet, string helper, ulong content)
+    {
+        var read = PacketReader.Read(packet).Knowledge;
+        return [.. (read?.Classes ?? []).Select(knowledge => Open(read!, knowledge, helper, content))]; // not null: it has classes
+    }
+
+    private (ulong, RelativeSpecialist?, Refusal?) Open(KnowledgePacket packet, ClassKnowledge knowledge, string helper, ulong content)
+    {
+        var isPlain = knowledge is { Value: null, Channels.Count: 0, Scattered.Count: 0, Layers.Count: > 0 };
+        if (!isPlain || packet.InputContract != _contract || packet.Inputs != setup.RowSize || packet.AveragingFactor != 1)
+        {
+            return (knowledge.LabelId, null, Refusal.OtherInput);
+        }
+
+        if (!ClassKnowledge.CanHold(knowledge.Restore()))
+        {
+            return (knowledge.LabelId, null, Refusal.NotFinite);
+        }
+
+        var origin = new PacketOrigin(helper, content, knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash, DateTimeOffset.MaxValue);
+        return (knowledge.LabelId, new(knowledge, origin), null);
+    }
+}

@@ -1,0 +1,279 @@
+using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Snapshots;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>
+/// A live site's specialists that see each value relative to its device's usual windows. They work on another machine without a label.
+/// </summary>
+/// <remarks>Not thread-safe. Windows have the job's values in the job's order, as they were measured. Class 0 is the healthy one.</remarks>
+internal sealed class RelativeSpecialists : IRemembered
+{
+    // More of the usual windows than this means that the device has a mode that looks like the class.
+    private const double MostNamedShare = 0.02;
+    private readonly SiteSetup _setup;
+    private readonly TimeProvider _time;
+    private readonly RelativeClass[] _classes;
+    private readonly RelativeRows _rows;
+    private readonly RelativeDevices _devices;
+    private readonly OwnSpecialists _own;
+    private readonly BorrowedSpecialists _borrowed;
+    private int _newHealthyRows;
+
+    /// <param name="setup">The site.</param>
+    /// <param name="cut">Makes its own specialists.</param>
+    /// <param name="time">The clock.</param>
+    public RelativeSpecialists(SiteSetup setup, RelativeCut cut, TimeProvider time)
+    {
+        _setup = setup;
+        _time = time;
+        _classes = [.. setup.Classes.Select(static _ => new RelativeClass())];
+        _rows = new(_classes.Length, setup.RowSize);
+        _devices = new(_rows, _classes);
+        _own = new(setup, cut, _devices, time);
+        _borrowed = new(setup, _classes, _devices, time);
+        Packets = new(setup);
+        Contest = new(_classes.Length);
+    }
+
+    /// <summary>Their form on the wire.</summary>
+    public RelativePackets Packets { get; }
+
+    /// <summary>Whether the site's network answers for a class in their place.</summary>
+    public NetworkContest Contest { get; }
+
+    /// <summary>True if something has changed after the last <see cref="Review"/>.</summary>
+    public bool IsDue { get; private set; }
+
+    /// <summary>True if something has changed that only this state holds. The caller resets it when the state is stored.</summary>
+    public bool IsUnsaved { get; set; }
+
+    /// <summary>True if the site has a specialist of its own.</summary>
+    public bool HasOwn => Array.Exists(_classes, static one => one.Own is not null);
+
+    /// <summary>The borrowed specialists.</summary>
+    public IEnumerable<(int Label, PacketOrigin Origin)> Borrowed => _borrowed.All.Select(static held => (held.Label, held.Specialist.Origin));
+
+    /// <summary>Devices that have too few usual windows.</summary>
+    public IEnumerable<string> Unready => _devices.Names.Where(device => _devices.UsualOf(device) is null);
+
+    /// <summary>Where a borrowed specialist gives only hints, and which share of the usual windows it names there.</summary>
+    public IEnumerable<(int Label, string Device, double Share)> HintsOnly =>
+        from held in _borrowed.All
+        where _rows.Count(held.Label) == 0
+        from device in _devices.Names
+        let share = _devices.Fitted(device)?.NamedShare(held.Label) ?? 0
+        where share > MostNamedShare
+        select (held.Label, device, share);
+
+    /// <summary>The labelled rows of a class.</summary>
+    public int RowsOf(int label) => _rows.Count(label);
+
+    /// <summary>A device has sent a window.</summary>
+    public void Meet(string device)
+    {
+        if (_devices.Meet(device))
+        {
+            IsDue = true;
+        }
+    }
+
+    /// <summary>Takes a device's usual windows, the oldest first; null forgets the device.</summary>
+    public void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
+    {
+        if (windows is null)
+        {
+            _devices.Forget(device);
+            Array.ForEach(_classes, one => one.Correct(device, []));
+        }
+        else
+        {
+            _devices.SetUsual(device, windows);
+        }
+
+        IsDue = true;
+    }
+
+    /// <summary>Takes a row that the dataset's <c>label</c> gave.</summary>
+    public void Add(int label, DeviceRow row)
+    {
+        _rows.Add(label, row);
+        if (label == 0 ? ++_newHealthyRows % UsualWindow.Fewest == 0 : _own.NoteRow(label))
+        {
+            _devices.ChooseAgain();
+            IsDue = true;
+        }
+    }
+
+    /// <summary>Takes the rows of all answers in the place of those before: a later answer may have replaced an earlier one.</summary>
+    public void SetAnswers(ILookup<int, DeviceRow> rows)
+    {
+        for (var label = 0; label < _classes.Length; label++)
+        {
+            if (_rows.SetAnswers(label, [.. rows[label]]))
+            {
+                _own.Outdate(label);
+                _devices.ChooseAgain();
+                IsDue = true;
+            }
+        }
+    }
+
+    /// <summary>Takes what people have answered about a time in which a device had an alarm for a class, or had none.</summary>
+    /// <param name="device">The device.</param>
+    /// <param name="label">The class.</param>
+    /// <param name="judgement">What they say of the class.</param>
+    /// <param name="windows">The windows of that time.</param>
+    public void Judge(string device, int label, ClassJudgement judgement, IReadOnlyList<float[]> windows)
+    {
+        if (judgement == ClassJudgement.Right)
+        {
+            _classes[label].Correct(device, []);
+        }
+        else if (_devices.Fitted(device) is { } fitted)
+        {
+            float[][] named = [.. windows.Where(window => fitted.Answer(label, fitted.Scale.Apply(window.AsSpan())) > 0)];
+            if (named.Length == 0)
+            {
+                return;
+            }
+
+            _classes[label].Correct(device, named);
+            if (judgement == ClassJudgement.Usual)
+            {
+                _borrowed.CountFalseAlarm(label);
+            }
+        }
+
+        _devices.FitAgain();
+        IsDue = true;
+        IsUnsaved = true;
+    }
+
+    /// <summary>Names a window; null while the device has too few usual windows, or the site has no specialist.</summary>
+    public RelativeNaming? Name(string? device, float[] window)
+    {
+        if (!Array.Exists(_classes, static one => one.HasAny) || _devices.Fitted(device) is not { } fitted)
+        {
+            return null;
+        }
+
+        var naming = new RelativeNaming(fitted.Scale.Apply(window.AsSpan()), new bool[_classes.Length]);
+        var bestAlone = 0f;
+        foreach (var (label, one) in _classes.Index().Where(static one => one.Item.HasAny))
+        {
+            var alone = fitted.Answer(label, one.Own, naming.Row);
+            var answer = alone + fitted.Answer(label, one.Borrowed, naming.Row);
+            naming.Decides[label] = !Contest.IsNetworkBetter(label);
+            naming = With(naming, label, answer, fitted.NamedShare(label));
+            if (alone > bestAlone)
+            {
+                bestAlone = alone;
+                naming = naming with { AloneLabel = label };
+            }
+        }
+
+        return naming;
+    }
+
+    /// <summary>Cuts own specialists anew where that is due, tests the borrowed ones, and returns what was decided.</summary>
+    public IReadOnlyList<Verdict> Review()
+    {
+        IsDue = false;
+        if (_own.Renew(_classes))
+        {
+            _devices.FitAgain();
+        }
+
+        _borrowed.Review();
+        return _borrowed.TakeVerdicts();
+    }
+
+    /// <summary>What to ask the neighbours for now, each class with the helpers to leave out.</summary>
+    /// <param name="classCount">The number of classes that have a name.</param>
+    public IReadOnlyList<(ClassDemand Demand, IReadOnlyList<string> Excluded)> TakeDemands(int classCount)
+    {
+        List<(ClassDemand, IReadOnlyList<string>)> demands = [];
+        for (var label = 1; label < classCount; label++)
+        {
+            var held = _classes[label].Borrowed?.Rows ?? 0;
+            if (!RelativeHelp.IsEnough(held) && _borrowed.Demand.TakeDue(label, held) is { } excluded)
+            {
+                demands.Add((new(_setup.LabelIds[label], 1) { Held = RelativeHelp.HeldOf(held) }, excluded));
+            }
+        }
+
+        return demands;
+    }
+
+    /// <summary>A helper has answered a request for a class, with whatever it had.</summary>
+    public void NoteAnswer(int label, string helper) => _borrowed.Demand.Answered(label, helper);
+
+    /// <summary>Takes a packet of relative specialists.</summary>
+    /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
+    public void Deliver(ReadOnlySpan<byte> packet, string helper, IReadOnlyCollection<ulong> revoked)
+    {
+        _borrowed.Deliver(packet, helper, revoked);
+        IsDue = true;
+    }
+
+    /// <summary>Removes what was cut from a model.</summary>
+    public void Revoke(ulong modelHash)
+    {
+        _borrowed.Revoke(modelHash);
+        IsDue = true;
+    }
+
+    /// <summary>The packet for a request: own specialists only, each from more rows than the asking site has. Null for none.</summary>
+    public byte[]? Help(KnowledgeRequest request, IReadOnlyCollection<ulong> revoked)
+    {
+        RelativeSpecialist[] offered =
+        [
+            .. from demand in request.Classes
+               let label = Array.IndexOf(_setup.LabelIds, demand.LabelId)
+               let own = label > 0 ? _classes[label].Own : null
+               where own is not null && own.Rows >= RelativeHelp.FewestRows && (ulong)own.Rows > demand.Held
+               where !revoked.Contains(own.Origin.ModelHash)
+               select own,
+        ];
+        return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow());
+    }
+
+    /// <inheritdoc/>
+    public void Write(SnapshotWriter writer)
+    {
+        _rows.Write(writer);
+        Array.ForEach(_classes, one => one.Write(writer));
+        _borrowed.Write(writer);
+        Contest.Write(writer);
+    }
+
+    /// <inheritdoc/>
+    public void Read(SnapshotReader reader)
+    {
+        _rows.Read(reader);
+        Array.ForEach(_classes, one => one.Read(reader, _setup.RowSize));
+        _borrowed.Read(reader);
+        Contest.Read(reader);
+        IsDue = true;
+    }
+
+    // The largest answer wins. Answers are clipped, so of two equal ones the class with local labels does.
+    private RelativeNaming With(RelativeNaming naming, int label, float answer, double namedShare)
+    {
+        var helper = _rows.Count(label) == 0 ? _classes[label].Borrowed?.Origin.Helper : null;
+        if (helper is not null && namedShare > MostNamedShare)
+        {
+            return answer > (naming.Hint?.Answer ?? 0) ? naming with { Hint = (label, answer, helper) } : naming;
+        }
+
+        if (answer < naming.Answer || (answer <= naming.Answer && helper is not null))
+        {
+            return naming;
+        }
+
+        return answer > 0 ? naming with { Label = label, Answer = answer, Helper = helper } : naming with { Answer = answer };
+    }
+}

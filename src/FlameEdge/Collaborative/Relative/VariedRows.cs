@@ -1,0 +1,89 @@
+using System.Numerics.Tensors;
+using FlameEdge.Models;
+
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>Draws batches that teach one class: 16 rows of it, then 16 others. All rows are relative to their device.</summary>
+/// <param name="Fault">Rows of the class, at least one.</param>
+/// <param name="Usual">Usual rows of the same devices, at least one.</param>
+/// <param name="Known">Rows of other faults; may be empty.</param>
+internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<float[]> Usual, IReadOnlyList<float[]> Known)
+{
+    /// <summary>Rows of a batch. The first half is of the class.</summary>
+    public const int Batch = 32;
+
+    private const int Half = Batch / 2;
+    private const int Quarter = Batch / 4;
+    private const int OfKnown = 4;
+
+    // On another machine a fault is half to twice as large, and moves each value by another factor of about e^±0.5.
+    private const double MostSize = 2;
+    private const double LogDeviationOfValue = 0.5;
+
+    /// <summary>Values of a row.</summary>
+    public int Width => Fault[0].Length;
+
+    /// <summary>Fills a batch [32, values] with rows as they were measured.</summary>
+    public void DrawPlain(Span<float> batch, PortableRandom random)
+    {
+        for (var row = 0; row < Batch; row++)
+        {
+            var pool = row < Half ? Fault : row < Half + Quarter || Known.Count == 0 ? Usual : Known;
+            Pick(pool, random).CopyTo(batch[(row * Width)..]);
+        }
+    }
+
+    /// <summary>Fills a batch [32, values] with rows that stand for other machines.</summary>
+    public void DrawVaried(Span<float> batch, PortableRandom random)
+    {
+        for (var row = 0; row < Batch; row++)
+        {
+            var values = batch.Slice(row * Width, Width);
+            if (row < Half)
+            {
+                FaultElsewhere(values, random);
+            }
+            else if (row < Half + Quarter)
+            {
+                TensorPrimitives.Multiply(Pick(Usual, random), (float)random.Uniform(1, MostSize), values);
+            }
+            else if (row < Half + Quarter + OfKnown && Known.Count > 0)
+            {
+                TensorPrimitives.Multiply(Pick(Known, random), Size(random), values);
+            }
+            else
+            {
+                OtherChange(values, random);
+            }
+        }
+    }
+
+    private static float[] Pick(IReadOnlyList<float[]> rows, PortableRandom random) => rows[random.Below(rows.Count)];
+
+    private static float Size(PortableRandom random) => (float)Math.Pow(MostSize, random.Uniform(-1, 1));
+
+    private void FaultElsewhere(Span<float> values, PortableRandom random)
+    {
+        foreach (ref var value in values)
+        {
+            value = (float)(LogDeviationOfValue * random.Normal());
+        }
+
+        TensorPrimitives.Exp(values, values);
+        TensorPrimitives.Multiply(values, Pick(Fault, random), values);
+        TensorPrimitives.MultiplyAdd(values, Size(random), Pick(Usual, random), values);
+    }
+
+    // As large as the fault, but in other values and directions.
+    private void OtherChange(Span<float> values, PortableRandom random)
+    {
+        var fault = Pick(Fault, random);
+        var size = Size(random);
+        int[] order = [.. Enumerable.Range(0, Width)];
+        random.Shuffle(order);
+        for (var value = 0; value < values.Length; value++)
+        {
+            values[value] = fault[order[value]] * (random.Below(2) == 0 ? size : -size);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+using FlameEdge.Tasklets;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Collaborative.Roles;
+
+/// <summary>What texts for people call the sites of a job.</summary>
+internal static class SiteNames
+{
+    /// <summary>The agent of a live site, with the dataset if the agent has several sites. In other jobs, the worker.</summary>
+    public static string AgentOf(RoleContext context, string worker)
+    {
+        var plan = context.LatestPlan?.Invoke() ?? context.Plan;
+        if (!context.Job.Canoe.IsLive || plan.Find(new WorkerId(worker)) is not { Agent: { } agent } site)
+        {
+            return worker;
+        }
+
+        var isShared = plan.Workers.Any(other => other.Agent == agent && other.Role == site.Role && other.Id != site.Id);
+        return isShared && site.Dataset is { } dataset ? $"{agent}/{dataset}" : agent.Value;
+    }
+}
