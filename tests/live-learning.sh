@@ -63,7 +63,7 @@ END
   cat "$work/machines.md"
   cat <<'END'
 
-**A borrowed class raises no alarm by itself.** Between sensors that differ as those of one type do, even the strictest limit is wrong nearly as often as it is right. The class only fills in the guess of a question, and the text of an alarm that the monitor raises for other reasons.
+**A class of a lent model raises no alarm by itself.** Between sensors that differ as those of one type do, even the strictest limit is wrong nearly as often as it is right. The class only fills in the guess of a question, and the text of an alarm that the monitor raises for other reasons. [Relative specialists](canoe-machines.md) do raise one.
 END
 
   # Its figures come from tests/live-year.sh.

@@ -1,6 +1,5 @@
-# Each press learns from its own vibration while it comes, and asks the others for what it lacks.
+# Each press learns from its own sensors while they send, and asks the others for what it lacks.
 job: presses
-seed: 1
 
 topology:
   roles:
@@ -12,8 +11,5 @@ topology:
 datasets:
   - { name: presses, onBoard: "press-*" }
 
-model: { kind: mlp, hidden: [32] }
-canoe:
-  live: true
-  preset: sensors
-  aloneBatches: 10 # this sample has minutes, not days
+model: { kind: mlp, hidden: [64, 32] }
+canoe: { live: true, preset: sensors }

@@ -24,11 +24,12 @@ internal static class TopicsPage
     private static readonly (string Event, string Meaning, string Fields)[] CanoeEvents =
     [
         ("drift", "The site has noticed a change in its data. Alarms less than 20 batches apart stand only in `events.jsonl`.", string.Empty),
-        ("request", "The site asks for help.", "`request`, `classes`, `wholeModel`"),
+        ("request", "The site asks for help.", "`request`, `classes`, `wholeModel`, `relative`, `reason`"),
         ("ranking", "A directory, or the site itself, names sites that can help.", "`request`, `peer`, `helpers`"),
-        ("sent", "A site has answered a request.", "`request`, `peer`, `bytes`, `content`"),
-        ("received", "The answer has arrived.", "`request`, `peer`, `bytes`, `content`"),
-        ("verdict", "The site uses a borrowed part, or stops using it.", "`peer`, `classes`, `content`, `source`, `accepted`, `reason`, `gain`"),
+        ("sent", "A site has answered a request.", "`request`, `peer`, `bytes`, `content`, `relative`"),
+        ("received", "The answer has arrived.", "`request`, `peer`, `bytes`, `content`, `relative`"),
+        ("verdict", "The site uses a borrowed part, or stops using it. At a live site `Untested` means that the part waits for rows.", "`peer`, `classes`, `content`, `source`, `accepted`, `reason`, `gain`, `relative`"),
+        ("waiting", "A live site lacks something else than before.", "`reason`"),
         ("recalled", "The site uses a stored part again.", "`classes`, `peer`, `content`"),
         ("retired", "The site no longer needs a part, and stores it.", "`classes`, `peer`, `content`"),
         ("revoked", "A model is no longer trusted.", "`source`, `peer`"),

@@ -55,6 +55,23 @@ public class JobBookTests
     }
 
     [Fact]
+    public void Requests_for_whole_models_that_bring_nothing_are_one_row()
+    {
+        var book = new HelpBook();
+        var version = 0;
+        for (var number = 1u; number <= 15; number++)
+        {
+            var site = number % 2 == 0 ? "site_0" : "site_1";
+            var asked = new CanoeEvent { Event = "request", Site = site, Batch = 0, Request = number, Peer = "site_2", WholeModel = true };
+            var sent = new CanoeEvent { Event = "sent", Site = "site_2", Batch = 0, Request = number, Peer = site, Bytes = number == 9 ? 700 : 0 };
+            book.Take(asked, default, ++version);
+            book.Take(sent, default, ++version);
+        }
+
+        Assert.Equal([("", 14, 0), ("site_1", null, 700)], book.Since(0).Select(static row => (row.Site, row.InVain, row.Bytes ?? -1)));
+    }
+
+    [Fact]
     public void A_request_for_help_is_followed_to_what_it_changed()
     {
         var book = new HelpBook();

@@ -18,8 +18,19 @@ internal sealed class HelpBook
     {
         switch (step.Event)
         {
+            case "request" when step is { WholeModel: true, Peer: not null }:
+                // A live site asks for whole models again and again. Such a request gets a row when it has brought one.
+                break;
+            case "sent" when step is { Bytes: 0, Peer: { } asker } && IsWish(asker, step.Request):
+                CountInVain(asker, time, version);
+                break;
             case "request":
-                Add(new() { Id = version, Time = time, Site = step.Site, Request = step.Request, Helper = step.Peer, Classes = step.Classes ?? [] }, version);
+                // A request for a better specialist may stay open for ever. It gets a row when it is answered.
+                if (step.Reason != "MoreRows")
+                {
+                    Add(new() { Id = version, Time = time, Site = step.Site, Request = step.Request, Helper = step.Peer, Classes = step.Classes ?? [] }, version);
+                }
+
                 break;
             case "ranking" when _rows.FindLastIndex(item => item.Row.Site == step.Peer && item.Row.Request == step.Request) is >= 0 and var index:
                 Change(index, _rows[index].Row with { Helpers = step.Helpers?.Count ?? 0 }, version);
@@ -37,6 +48,23 @@ internal sealed class HelpBook
                 Score(step, version);
                 break;
         }
+    }
+
+    // Other requests have a row with their classes.
+    private bool IsWish(string site, uint? request) =>
+        !_rows.Exists(item => item.Row.Site == site && item.Row.Request == request && item.Row.Classes.Count > 0);
+
+    private void CountInVain(string site, DateTimeOffset time, long version)
+    {
+        var index = _rows.FindIndex(static item => item.Row.InVain is not null);
+        if (index < 0)
+        {
+            Add(new() { Id = version, Time = time, Site = site, Bytes = 0, InVain = 1 }, version);
+            return;
+        }
+
+        var row = _rows[index].Row;
+        Change(index, row with { Time = time, Site = row.Site == site ? site : string.Empty, InVain = row.InVain + 1 }, version);
     }
 
     // A site may ask several helpers with one request.
@@ -62,7 +90,10 @@ internal sealed class HelpBook
             index = _rows.Count - 1;
         }
 
-        Change(index, _rows[index].Row with { IsUsed = step.Accepted, Reason = step.Reason, Gain = step.Gain }, version);
+        // A request may name more classes than its packet has.
+        var row = _rows[index].Row;
+        var classes = row.IsUsed is null && step.Classes is { Count: > 0 } judged ? judged : [.. row.Classes.Union(step.Classes ?? [])];
+        Change(index, row with { Classes = classes, IsUsed = step.Accepted, Reason = step.Reason, Gain = step.Gain }, version);
     }
 
     // A site reports one score when it asks, and one when it has used the help for a while.

@@ -7,7 +7,7 @@ internal sealed record HelpRow
 
     public required DateTimeOffset Time { get; init; }
 
-    /// <summary>Who asked.</summary>
+    /// <summary>Who asked; empty for several sites.</summary>
     public required string Site { get; init; }
 
     /// <summary>Number of the request.</summary>
@@ -24,6 +24,9 @@ internal sealed record HelpRow
 
     /// <summary>Size of the answer; 0 if the helper cannot help, null before it answers.</summary>
     public int? Bytes { get; init; }
+
+    /// <summary>For the one row of all requests for a whole model that brought nothing: their number.</summary>
+    public int? InVain { get; init; }
 
     /// <summary>Hash of the answer.</summary>
     public string? Content { get; init; }

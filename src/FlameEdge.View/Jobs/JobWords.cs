@@ -54,6 +54,7 @@ internal static class JobWords
     private static (string, bool)? Of(CanoeEvent site, string agent) => site.Event switch
     {
         "drift" => ($"{agent} notices a change in its data.", false),
+        "waiting" when site.Reason is { Length: > 0 } needs => ($"{needs}.", false),
         "recalled" => ($"{agent} uses again what it had received for {Classes(site)}.", false),
         "retired" => ($"{agent} has learned {Classes(site)} by itself.", false),
         "revoked" => ($"{agent} no longer uses what came from a revoked model.", true),

@@ -243,6 +243,7 @@ public sealed class JobRunner(JobSetup setup)
         Logger = setup.Loggers.CreateLogger($"FlameEdge.{worker.Role}"),
         Replay = setup.Replay,
         Start = setup.Start,
+        Lacks = setup.Lacks,
     };
 
     private IEngine EngineOf(WorkerPlan worker) => Chosen(worker) is { PredictsNumbers: false, Name: var name } && setup.Plan.Job.Training.PredictsNumbers

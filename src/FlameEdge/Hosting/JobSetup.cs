@@ -55,6 +55,9 @@ public sealed record JobSetup
     /// <summary>The model that the job's top aggregator starts from; null for one from the job's seed.</summary>
     internal IStartModel? Start { get; init; }
 
+    /// <summary>Receives what a running worker lacks; null for nothing.</summary>
+    internal Action<string?> Lacks { get; init; } = static _ => { };
+
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

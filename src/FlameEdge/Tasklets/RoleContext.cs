@@ -73,6 +73,9 @@ public sealed record RoleContext
     /// <summary>Receives what this worker reports.</summary>
     public required IJobObserver Observer { get; init; }
 
+    /// <summary>Reports what this worker lacks while it runs, for <c>job show</c> and the page; null for nothing.</summary>
+    internal Action<string?> Lacks { get; init; } = static _ => { };
+
     /// <summary>This worker's log.</summary>
     public required ILogger Logger { get; init; }
 

@@ -45,7 +45,7 @@ internal sealed class LiveNeighbour(Neighbour neighbour, LabelledStream stream, 
         var until = Math.Min(rows.Labels.Length, (row + (neighbour.Ahead / 2)) / neighbour.Of);
         for (; seen < until; seen++)
         {
-            named.Add((site.Live.Name(rows.Rows[seen]), site.Live.Rows));
+            named.Add((site.See(rows.Rows[seen]), site.Live.Rows));
             if (LatePlay.IsLabelled(seen, seed, labelled))
             {
                 waiting.Add(seen);
@@ -75,6 +75,6 @@ internal sealed class LiveNeighbour(Neighbour neighbour, LabelledStream stream, 
         }
 
         int[] labels = [.. taken.Select(row => neighbour.IsWrong ? random.Below(rows.Classes.Count) : rows.Labels[row])];
-        site.Live.Learn(rows.Samples(taken), labels, [.. taken.Select(row => named[row])]);
+        site.Learn(rows.Samples(taken), labels, [.. taken.Select(row => named[row])]);
     }
 }

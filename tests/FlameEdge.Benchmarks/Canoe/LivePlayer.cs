@@ -1,17 +1,22 @@
+using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Live;
+using FlameEdge.Collaborative.Messages;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Collaborative.Relative;
 
 namespace FlameEdge.Benchmarks.Canoe;
 
 /// <summary>A live site, to which its neighbours lend models.</summary>
 /// <param name="rows">What the site sees.</param>
-/// <param name="site">The site.</param>
+/// <param name="played">The site.</param>
 /// <param name="others">Its neighbours.</param>
-internal sealed class LivePlayer(LabelledStream rows, LiveSite site, IReadOnlyList<LiveNeighbour> others) : IPlayer
+internal sealed class LivePlayer(LabelledStream rows, PlayedSite played, IReadOnlyList<LiveNeighbour> others) : IPlayer
 {
     // Names, numbers and heads of a request and of an answer, beside the conditions.
     private const int BytesOfWish = 48;
     private const int BytesOfAnswer = 16;
+    private readonly LiveSite site = played.Live;
+    private readonly List<(ClassDemand Demand, IReadOnlyList<string> Excluded)> open = [];
     private readonly string[] names = [.. others.Select(static other => other.Name)];
     private readonly (Naming Naming, long Row)[] named = new (Naming, long)[rows.Labels.Length];
 
@@ -24,7 +29,7 @@ internal sealed class LivePlayer(LabelledStream rows, LiveSite site, IReadOnlyLi
     /// <inheritdoc/>
     public int Name(int row)
     {
-        var naming = site.Name(rows.Rows[row]);
+        var naming = played.See(rows.Rows[row]);
         named[row] = (naming, site.Rows);
         if (site.Ask(names) is { } asked)
         {
@@ -33,9 +38,44 @@ internal sealed class LivePlayer(LabelledStream rows, LiveSite site, IReadOnlyLi
             site.Receive(asked.Helper, lent, names.Length);
         }
 
+        if (row % LatePlay.Batch == 0 && played.Relative is { } relative)
+        {
+            Borrow(relative);
+        }
+
         return naming.Class;
     }
 
     /// <inheritdoc/>
-    public void Learn(int[] taken) => site.Learn(rows.Samples(taken), [.. taken.Select(row => rows.Labels[row])], [.. taken.Select(row => named[row])]);
+    public void Learn(int[] taken) =>
+        played.Learn(rows.Samples(taken), [.. taken.Select(row => rows.Labels[row])], [.. taken.Select(row => named[row])]);
+
+    // Requests stay open until a neighbour has enough rows.
+    private void Borrow(RelativeSpecialists relative)
+    {
+        foreach (var wanted in relative.TakeDemands(rows.Classes.Count))
+        {
+            open.RemoveAll(older => older.Demand.LabelId == wanted.Demand.LabelId);
+            open.Add(wanted);
+        }
+
+        foreach (var (demand, excluded) in open.ToList())
+        {
+            var request = played.Site.Request([demand], excluded);
+            foreach (var other in others.Where(other => !excluded.Contains(other.Name) && Covers(other.Site, demand)))
+            {
+                if (other.Site.Relative?.Help(request, []) is { } packet)
+                {
+                    Bytes += RequestMessage.Write(request).Length + BytesOfAnswer + packet.Length;
+                    relative.Deliver(packet, other.Name, []);
+                    relative.Review();
+                    open.Remove((demand, excluded));
+                    break;
+                }
+            }
+        }
+    }
+
+    private static bool Covers(PlayedSite helper, ClassDemand demand) =>
+        helper.Site.Record().Classes.Any(known => known.LabelId == demand.LabelId && RelativeHelp.Covers(known, demand));
 }

@@ -32,9 +32,9 @@ internal static class NewFaults
     {
         var stream = MachinePair.Make(pair, fault, variation);
         var rows = stream.Half(0);
-        var settings = LatePlay.LiveSettings;
+        var settings = LatePlay.LiveSettings with { IsLive = false };
         LiveNeighbour[] others = [new(new(0), stream, PlayedSite.Make(stream, "neighbour", pair, 1, settings), pair, 1)];
-        var player = new LivePlayer(rows, PlayedSite.Make(stream, "here", pair, 0, settings).Live, others);
+        var player = new LivePlayer(rows, PlayedSite.Make(stream, "here", pair, 0, settings), others);
         new LatePlay(stream, Late).Play(player, others, pair);
         return Judge(rows, player, Array.IndexOf([.. stream.Classes], fault.ToString()));
     }

@@ -98,6 +98,15 @@ internal sealed class FleetBench : IAsyncDisposable
         Start(name, Agent, ["serve", "--name", name, "--broker", url, "--state", folder[name, "state"], "--data", folder[name, "data"], .. adapted, .. identities?.AgentArguments(name) ?? [], .. more]);
     }
 
+    /// <summary>Starts an agent with a configuration; <paramref name="program"/> is another version of the agent.</summary>
+    public void StartAgentWith(string name, string configuration, string? program = null)
+    {
+        Directory.CreateDirectory(folder[name]);
+        File.WriteAllText(folder[name, "agent.json"], configuration);
+        string[] places = ["--state", folder[name, "state"], "--config", folder[name, "agent.json"]];
+        Start(name, program ?? Agent, ["serve", "--name", name, "--broker", Url, .. places]);
+    }
+
     /// <summary>Starts a controller, or starts it again.</summary>
     public void StartController(string name = "controller") => Start(name, Tool, ["controller", "--name", name, "--broker", Url, "--state", folder[name, "state"], .. Adapted, .. identities?.ToolArguments(name) ?? []]);
 

@@ -7,7 +7,7 @@ namespace FlameEdge.Scenarios.Samples;
 public sealed class CanoeLiveTests
 {
     [Fact]
-    public async Task After_one_answer_a_press_recognises_a_fault_that_only_another_has_had()
+    public async Task Without_a_label_a_press_recognises_a_fault_that_only_another_has_had()
     {
         using var folder = new TemporaryFolder();
         foreach (var part in new[] { "samples", "firmware-profiles" })
@@ -22,10 +22,12 @@ public sealed class CanoeLiveTests
         var (code, output, error) = await sample.EndAsync();
 
         Assert.True(code == ExitCode.Ok, $"{code}: {error}{output}");
-        var story = output[output.IndexOf("answers: bearing", StringComparison.Ordinal)..];
-        Assert.Contains("press-2 asks for bearing", story, StringComparison.Ordinal);
-        Assert.Contains("press-1 sends press-2", story, StringComparison.Ordinal);
-        Assert.Contains("press-2 uses what press-1 knows of bearing", story, StringComparison.Ordinal);
-        Assert.Contains("ALARM press-2: bearing for ", story, StringComparison.Ordinal);
+        var story = output[..output.IndexOf("answers: bearing", StringComparison.Ordinal)];
+        Assert.Contains("line-2: asks for bearing, leak", story, StringComparison.Ordinal);
+        Assert.Contains("line-1: sends line-2", story, StringComparison.Ordinal);
+        Assert.Contains("line-2: uses what line-1 knows of bearing", story, StringComparison.Ordinal);
+        Assert.Contains("ALARM (warning) press-2: looks like bearing, known from line-1: vibration up", story, StringComparison.Ordinal);
+        Assert.Contains("ALARM (major) press-2: bearing for ", output, StringComparison.Ordinal);
+        Assert.DoesNotContain(") press-3", output, StringComparison.Ordinal);
     }
 }

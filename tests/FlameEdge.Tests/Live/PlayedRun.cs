@@ -48,6 +48,9 @@ internal sealed class PlayedRun : ILiveBoard
     /// <summary>Called before a message is posted or taken down.</summary>
     public Func<LiveTopic, Task> Posting { get; set; } = static _ => Task.CompletedTask;
 
+    /// <summary>The live site that learns from the dataset; null for none.</summary>
+    public IWindowLearner? Learner { get; set; }
+
     public DatasetMonitor Monitor => run.Monitor;
 
     /// <summary>Models of jobs, as the agent brings them.</summary>
@@ -116,6 +119,7 @@ internal sealed class PlayedRun : ILiveBoard
         State = State,
         DataFolder = ".",
         Open = open,
+        LearnerOf = _ => Learner,
         IsListening = static () => true,
         Refuse = (topic, why, _) =>
         {

@@ -145,7 +145,7 @@ export class JobView {
 
     this.help.element.hidden = !isCanoe;
     if (isCanoe) {
-      this.help.show(deviceOf);
+      this.help.show(deviceOf, this.crew.workers);
     }
   }
 }

@@ -19,6 +19,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
 
     // As many as a person has likely labelled at once; the others wait for company.
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
+
+    // A monitor looks for its model every ten seconds.
+    private static readonly TimeSpan MonitorComesWithin = TimeSpan.FromSeconds(30);
     private readonly Lock gate = new();
     private readonly Queue<(float[] Row, int Label, long Since)> waiting = [];
     private readonly Dictionary<string, int> answered = new(StringComparer.Ordinal);
@@ -27,6 +30,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     private long enqueued;
     private int hurried;
     private string? unknown;
+    private long? unwatchedSince;
     private (string Device, float[] Window, Naming Naming)? last;
 
     /// <inheritdoc/>
@@ -37,6 +41,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
 
     /// <summary>Why windows cannot be used; null where all is well.</summary>
     public string? Fault => rows.Fault ?? unknown;
+
+    /// <summary>True if windows have come for a while, and no monitor has asked for their class.</summary>
+    public bool IsUnwatched { get; private set; }
 
     /// <summary>A neighbour's dataset, as messages name it.</summary>
     public Func<string, string> NameOf { get; init; } = static worker => worker;
@@ -143,6 +150,8 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             lock (gate)
             {
                 last = (device, window, naming);
+                unwatchedSince ??= time.GetTimestamp();
+                IsUnwatched = time.GetElapsedTime(unwatchedSince.Value) >= MonitorComesWithin;
             }
         }
     }
@@ -154,6 +163,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         lock (gate)
         {
             seen = last;
+            unwatchedSince = null;
         }
 
         // Bit by bit: a missing value is equal to nothing.

@@ -125,6 +125,10 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// <summary>Brings the relative specialists up to date, and returns what was decided on borrowed ones.</summary>
     public IReadOnlyList<Verdict> Review() => Locked(() => relative?.Review() ?? []);
 
+    /// <summary>What it lacks; see <see cref="SiteNeeds.All"/>.</summary>
+    public IReadOnlyList<string> Needs(double leastCount) =>
+        Locked(() => new SiteNeeds(Classes.Known, site, relative, Collaborates).All(leastCount));
+
     /// <summary>The requests for relative specialists that are due.</summary>
     public IReadOnlyList<KnowledgeRequest> TakeRequests() => Locked(() => Collaborates ? requests?.TakeDue(Classes.Known.Count) ?? [] : []);
 

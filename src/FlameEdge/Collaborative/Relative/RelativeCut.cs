@@ -23,8 +23,9 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     // The rest of a packet for one class takes about 100 bytes.
     private const int MostWeightBytes = 900;
 
-    // Training runs away on rows with many huge values. It then starts again with a lower rate.
-    private static readonly float[] s_rates = [0.02f, 0.004f, 0.0008f];
+    // Training runs away on rows with many huge values. If a specialist misses its own rows, lower rates are tried.
+    private const double LeastGap = 0.5;
+    private static readonly float[] s_rates = [0.02f, 0.002f, 0.0002f];
     private static readonly int[] s_defaultHidden = [64, 32];
     private static readonly int[] s_fewestUnits = [3, 2];
     private static readonly float[] s_weights =
@@ -36,30 +37,23 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     /// <param name="seed">Start of all draws.</param>
     public RelativeSpecialist? Cut(ulong labelId, VariedRows rows, ulong seed)
     {
-        foreach (var rate in s_rates)
+        RelativeSpecialist? best = null;
+        var bestGap = double.NegativeInfinity;
+        for (var attempt = 0; attempt < s_rates.Length && bestGap < LeastGap; attempt++)
         {
-            var random = new PortableRandom(seed, labelId);
-            using var whole = Train(rows, rate, random);
-            if (!ClassKnowledge.CanHold(whole))
+            if (Cut(labelId, rows, s_rates[attempt], new(seed, labelId)) is { } specialist && GapOf(specialist, rows) is var gap && gap > bestGap)
             {
-                continue;
-            }
-
-            var sample = new ClassSample(1, BinaryTraining.Stack(rows.Fault), BinaryTraining.Stack(rows.Usual));
-            var cut = Extractor(rows.Width).Cut(whole, sample, InputAveraging.None(rows.Width));
-            AddLostMeans(whole, cut, [.. sample.Positives, .. sample.Negatives]);
-            Repair(cut.Network, rows, rate, random);
-            if (ClassKnowledge.CanHold(cut.Network))
-            {
-                var claims = new KnowledgeClaims(0, 0, rows.Fault.Count, rows.Usual.Count, []);
-                var modelHash = PacketWriter.ContentHash(MemoryMarshal.AsBytes(whole.Parameters));
-                var knowledge = ClassKnowledge.Of(labelId, cut.Network, cut.Units) with { Claims = claims };
-                return new(knowledge, new(string.Empty, 0, modelHash, DateTimeOffset.MaxValue));
+                best = specialist;
+                bestGap = gap;
             }
         }
 
-        return null;
+        return best;
     }
+
+    // Recall minus false alarms on the rows that it was cut from.
+    private static double GapOf(RelativeSpecialist specialist, VariedRows rows) =>
+        rows.Fault.Average(row => specialist.Score(row) > 0 ? 1 : 0) - rows.Usual.Average(row => specialist.Score(row) > 0 ? 1 : 0);
 
     // The units that were left out leave their mean in the biases above them.
     private static void AddLostMeans(DenseNetwork whole, SpecialistCut cut, float[] rows)
@@ -96,6 +90,29 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
             network.LearningRate = rate * Math.Min(1, 2f * (RepairSteps - step) / RepairSteps);
             BinaryTraining.Step(network, batch, s_weights);
         }
+    }
+
+    private RelativeSpecialist? Cut(ulong labelId, VariedRows rows, float rate, PortableRandom random)
+    {
+        using var whole = Train(rows, rate, random);
+        if (!ClassKnowledge.CanHold(whole))
+        {
+            return null;
+        }
+
+        var sample = new ClassSample(1, BinaryTraining.Stack(rows.Fault), BinaryTraining.Stack(rows.Usual));
+        var cut = Extractor(rows.Width).Cut(whole, sample, InputAveraging.None(rows.Width));
+        AddLostMeans(whole, cut, [.. sample.Positives, .. sample.Negatives]);
+        Repair(cut.Network, rows, rate, random);
+        if (!ClassKnowledge.CanHold(cut.Network))
+        {
+            return null;
+        }
+
+        var claims = new KnowledgeClaims(0, 0, rows.Fault.Count, rows.Usual.Count, []);
+        var modelHash = PacketWriter.ContentHash(MemoryMarshal.AsBytes(whole.Parameters));
+        var knowledge = ClassKnowledge.Of(labelId, cut.Network, cut.Units) with { Claims = claims };
+        return new(knowledge, new(string.Empty, 0, modelHash, DateTimeOffset.MaxValue));
     }
 
     // Significance compares a class's output with the others. Output 0 stays zero, so output 1 is the class's log-odds.

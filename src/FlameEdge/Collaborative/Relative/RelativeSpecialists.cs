@@ -100,7 +100,10 @@ internal sealed class RelativeSpecialists : IRemembered
     public void Add(int label, DeviceRow row)
     {
         _rows.Add(label, row);
-        if (label == 0 ? ++_newHealthyRows % UsualWindow.Fewest == 0 : _own.NoteRow(label))
+
+        // A full specialist that has lost against the network is cut again only once a day.
+        var isSettled = _classes[label].Own?.Rows == RelativeRows.Most && Contest.IsNetworkBetter(label);
+        if (label == 0 ? ++_newHealthyRows % UsualWindow.Fewest == 0 : !isSettled && _own.NoteRow(label))
         {
             _devices.ChooseAgain();
             IsDue = true;

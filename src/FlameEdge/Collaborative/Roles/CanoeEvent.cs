@@ -21,6 +21,12 @@ public sealed record CanoeEvent
     /// <summary>The other worker: who was asked, who has sent, or whose part was judged.</summary>
     public string? Peer { get; init; }
 
+    /// <summary>The agent of <see cref="Site"/>, in a live job.</summary>
+    public string? Agent { get; init; }
+
+    /// <summary>The agent of <see cref="Peer"/>, in a live job.</summary>
+    public string? PeerAgent { get; init; }
+
     /// <summary>Names of classes.</summary>
     public IReadOnlyList<string>? Classes { get; init; }
 
@@ -45,7 +51,7 @@ public sealed record CanoeEvent
     /// <summary><c>true</c> if the site uses the part, <c>false</c> if it does not or no longer does.</summary>
     public bool? Accepted { get; init; }
 
-    /// <summary>Why not.</summary>
+    /// <summary>Why not. For <c>waiting</c>, what the site lacks. For a <c>request</c>, <c>MoreRows</c> if it has a specialist and wants a better one.</summary>
     public string? Reason { get; init; }
 
     /// <summary>Number of messages of this worker that were refused so far.</summary>

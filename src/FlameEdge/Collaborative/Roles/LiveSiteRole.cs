@@ -29,6 +29,8 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private SiteMessages? mail;
     private string? fault;
     private string? from;
+    private string? needs;
+    private bool areNeedsDue;
     private int past;
     private long saved;
     private long savedAt;
@@ -109,6 +111,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         {
             askedAt = context.Time.GetTimestamp();
             await followed!.TellAnswersAsync(dataset!, cancellationToken); // Open since the first step, as all below.
+            areNeedsDue = true;
         }
 
         if (rows!.Fault != fault && (fault = rows.Fault) is { } why)
@@ -146,11 +149,34 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         }
 
         mail.Ask(site.TakeRequests());
+        if (areNeedsDue && batch is null)
+        {
+            ReportNeeds();
+        }
 
         // Nothing learned, nothing to lose: flash wears out.
         if (site.Batches != saved && context.Time.GetElapsedTime(savedAt) >= Save)
         {
             await KeepAsync(cancellationToken);
+        }
+    }
+
+    private void ReportNeeds()
+    {
+        areNeedsDue = false;
+        string[] unwatched = rows!.IsUnwatched ? [$"needs a monitor with the model {rows.Job} for alarms"] : [];
+        var all = string.Join("; ", [.. unwatched, .. site!.Needs(CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount)]);
+        if (all == (needs ?? string.Empty))
+        {
+            return;
+        }
+
+        needs = all;
+        var agent = SiteNames.AgentOf(context, context.Worker.Id.Value);
+        context.Lacks(all.Length == 0 ? null : $"{agent} {all}");
+        if (all.Length > 0)
+        {
+            story!.Waiting(site.Batches, agent, all);
         }
     }
 

@@ -16,6 +16,9 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     private readonly string self = context.Worker.Id.Value;
     private long? publicScore;
 
+    /// <summary>A live site lacks something else than before.</summary>
+    public void Waiting(long batch, string agent, string needs) => Tell(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
+
     /// <summary>Takes the names of classes that came later.</summary>
     public void Know(IReadOnlyList<string> later)
     {
@@ -31,14 +34,17 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     public void Request(long batch, uint number, KnowledgeRequest request)
     {
         publicScore = batch;
+        var wantsMore = request.IsRelative && request.Classes.All(static demand => demand.Held > RelativeHelp.HeldOf(0));
+        var classes = string.Join(", ", Names(request.Classes.Select(demand => demand.LabelId)));
         Tell(
             Event("request", batch, request.IsRelative) with
             {
                 Request = number,
                 Classes = Names(request.Classes.Select(demand => demand.LabelId)),
                 WholeModel = request.WantsModel ? true : null,
+                Reason = wantsMore ? "MoreRows" : null,
             },
-            request.WantsModel ? "asks for a whole model" : $"asks for {string.Join(", ", Names(request.Classes.Select(demand => demand.LabelId)))}");
+            request.WantsModel ? "asks for a whole model" : wantsMore ? null : $"asks for {classes}");
     }
 
     /// <summary>A live site asks a neighbour for the model that it had under like conditions.</summary>
@@ -47,20 +53,20 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     /// <summary>A live site has answered such a request; 0 bytes where it has no model that is closer.</summary>
     public void Lent(long batch, uint number, string target, int bytes, string? content) => Tell(
-        Event("sent", batch) with { Request = number, Peer = target, Bytes = bytes, Content = content }, bytes == 0 ? null : $"lends {target} the model that it had when its data looked alike, {bytes} bytes");
+        Event("sent", batch) with { Request = number, Peer = target, Bytes = bytes, Content = content }, bytes == 0 ? null : $"lends {Agent(target)} the model that it had when its data looked alike, {bytes} bytes");
 
     /// <summary>A live site judges all that a neighbour has lent.</summary>
     public void Lending(long batch, string helper, bool isUsed) => Tell(
         Event("verdict", batch) with { Peer = helper, WholeModel = true, Accepted = isUsed, Reason = isUsed ? null : "NoBetterThanGuessing" },
-        isUsed ? $"goes by the model of {helper}" : $"does not use the models of {helper}: they were right no more often than guessing");
+        isUsed ? $"goes by the model of {Agent(helper)}" : $"does not use the models of {Agent(helper)}: they were right no more often than guessing");
 
     public void Ranking(long batch, uint number, string target, IReadOnlyList<RankedHelper> helpers) => Tell(
         Event("ranking", batch) with { Request = number, Peer = target, Helpers = [.. helpers.Select(helper => new Offer(helper.Site, Math.Round(helper.Score, 3), Names(helper.Classes)))] },
-        helpers.Count == 0 ? $"no site can help {target} yet" : $"{string.Join(", ", helpers.Select(helper => helper.Site))} can help {target}");
+        RankingLine(target, helpers));
 
     public void Sent(long batch, uint number, string target, int bytes, string? content, bool isRelative = false) => Tell(
         Event("sent", batch, isRelative) with { Request = number, Peer = target, Bytes = bytes, Content = content },
-        bytes == 0 ? $"cannot help {target}" : $"sends {target} {bytes} bytes");
+        bytes == 0 ? $"cannot help {Agent(target)}" : $"sends {Agent(target)} {bytes} bytes");
 
     public void Received(long batch, uint number, string helper, int bytes, string content, bool isRelative = false) =>
         Tell(Event("received", batch, isRelative) with { Request = number, Peer = helper, Bytes = bytes, Content = content }, null);
@@ -76,9 +82,9 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             },
             verdict.Refusal switch
             {
-                null => $"uses what {verdict.Helper} knows of {Name(verdict.LabelId)}",
-                Refusal.Untested => $"waits for rows to test what {verdict.Helper} sent for {Name(verdict.LabelId)}",
-                _ => $"does not use what {verdict.Helper} sent for {Name(verdict.LabelId)}: {verdict.Refusal}",
+                null => $"uses what {Agent(verdict.Helper)} knows of {Name(verdict.LabelId)}",
+                Refusal.Untested => $"waits for rows to test what {Agent(verdict.Helper)} sent for {Name(verdict.LabelId)}",
+                _ => $"does not use what {Agent(verdict.Helper)} sent for {Name(verdict.LabelId)}: {verdict.Refusal}",
             });
     }
 
@@ -95,7 +101,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         var count = refused[peer] = refused.GetValueOrDefault(peer) + 1;
         if (Math.Log10(count) % 1 == 0)
         {
-            Tell(Event("refused", batch) with { Peer = peer, Reason = why, Count = count }, $"ignored a message from {peer} ({count} so far): {why}");
+            Tell(Event("refused", batch) with { Peer = peer, Reason = why, Count = count }, $"ignored a message from {Agent(peer)} ({count} so far): {why}");
         }
     }
 
@@ -122,12 +128,30 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     private CanoeEvent Event(string kind, long batch, bool isRelative = false) =>
         new() { Event = kind, Site = self, Batch = batch, Relative = isRelative ? true : null };
 
+    // A live site says itself what it waits for.
+    private string? RankingLine(string target, IReadOnlyList<RankedHelper> helpers)
+    {
+        if (helpers.Count > 0)
+        {
+            return $"{string.Join(", ", helpers.Select(helper => Agent(helper.Site)))} can help {Agent(target)}";
+        }
+
+        return context.Job.Canoe.IsLive ? null : $"no site can help {target} yet";
+    }
+
+    private string Agent(string worker) => SiteNames.AgentOf(context, worker);
+
     private string[] Names(IEnumerable<ulong> labels) => [.. labels.Select(Name)];
 
     private string Name(ulong label) => names.GetValueOrDefault(label) ?? Hex(label);
 
     private void Tell(CanoeEvent happened, string? line, bool isForAll = true)
     {
+        if (context.Job.Canoe.IsLive)
+        {
+            happened = happened with { Agent = Agent(self), PeerAgent = happened.Peer is { } peer ? Agent(peer) : null };
+        }
+
         context.Observer.Happened(context.Worker.Id, new JobEvent(happened.ToJson(), isForAll));
         if (line is not null)
         {

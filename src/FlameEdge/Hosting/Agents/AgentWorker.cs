@@ -299,7 +299,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Roles = core.Setup.Roles,
             Engines = core.Setup.Engines,
             LoadAsync = (spec, token) => shared.GuardAsync(() => core.Setup.LoadAsync(data.Resolve(spec), token)),
-            Datasets = core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) : null,
+            Datasets = core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) { Lacks = LacksData } : null,
+            Lacks = Lacks,
             State = state,
             Backends = backends.ToDictionary(backend => backend.Name, StringComparer.Ordinal),
             Observer = watch.Observer,
@@ -309,6 +310,16 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Loggers = log,
         };
     }
+
+    private void Lacks(string? need)
+    {
+        if (report.Phase == WorkPhase.Running)
+        {
+            Tell(WorkPhase.Running, need);
+        }
+    }
+
+    private void LacksData(string? need) => Lacks(need is null ? null : $"{core.Agent} {need}");
 
     // Before its data were touched, no message can quote them.
     private string ReasonOf(Exception exception) => faults?.ReasonOf(exception) ?? exception.Message;

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
@@ -8,6 +9,9 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>A job's datasets as they can be read on one device. What they say of files may be logged and sent.</summary>
 internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess access, DataFaults faults) : IDescribedDatasets, IFollowedDatasets
 {
+    /// <summary>Receives what the device lacks while a live job waits for its windows; null for nothing.</summary>
+    public Action<string?> Lacks { get; init; } = static _ => { };
+
     /// <inheritdoc/>
     public Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) => Followed(dataset).FollowAsync(access.Resolve(dataset), learner, withPast, cancellationToken);
 
@@ -15,8 +19,19 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
     public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) => Followed(dataset).TellAnswersAsync(access.Resolve(dataset), cancellationToken);
 
     /// <inheritdoc/>
-    public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        faults.GuardAsync(async () => await datasets.SurveyAsync(access.Resolve(dataset), cancellationToken) is { } report ? faults.Shared(report) : null);
+    public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) => faults.GuardAsync(async () =>
+    {
+        var own = access.Resolve(dataset);
+        var survey = datasets.SurveyAsync(own, cancellationToken);
+        if (own.IsLive && !survey.IsCompleted)
+        {
+            Lacks($"needs {TelemetryCollector.EnoughForScale} windows of {own.Id} for the common scale");
+            await ((Task)survey).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            Lacks(null);
+        }
+
+        return await survey is { } report ? faults.Shared(report) : null;
+    });
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>

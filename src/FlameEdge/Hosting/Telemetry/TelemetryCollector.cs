@@ -18,8 +18,9 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="tell">Receives a line for each kind of thing that is refused or lost, for logs and events.</param>
 public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeProvider time, Action<string> tell) : IAsyncDisposable
 {
-    // Less would be a scale of a moment.
-    private const int EnoughForScale = 30;
+    /// <summary>Windows that a live site needs for the common scale. Fewer would give the scale of a moment.</summary>
+    internal const int EnoughForScale = 30;
+
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(10);
     private readonly SemaphoreSlim gate = new(1, 1);

@@ -10,8 +10,11 @@ namespace FlameEdge.Live.Devices;
 /// <param name="now">Now.</param>
 internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? corrected, TimeSpan now)
 {
+    // On a slow sensor one window lasts longer than raiseAfter, and a borrowed specialist names a healthy window now and then.
+    private const int FewestUnconfirmed = 3;
     private readonly Dictionary<string, HeldState> states = new[] { alarmed, corrected }.OfType<string>().Distinct().ToDictionary(static name => name, _ => new HeldState(terms.RaiseAfter, terms.ClearAfter, now), StringComparer.Ordinal);
     private readonly Dictionary<string, Resemblance?> resemblances = new(StringComparer.Ordinal);
+    private int inRow;
 
     /// <summary>The class that people have corrected: it raises no alarm before the device has shown another one. Null for none.</summary>
     public string? Corrected { get; private set; } = corrected;
@@ -37,7 +40,9 @@ internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? co
     public void Take(NamedClass? named, double sureAbove)
     {
         // What a neighbour's model guesses raises no alarm before it has been right here.
+        var before = Class;
         Class = named is { IsGuess: false } known && known.Confidence > sureAbove ? known.Class : null;
+        inRow = Class == before ? Math.Min(inRow + 1, FewestUnconfirmed) : 1;
         Confidence = named?.Confidence;
         Named = named;
         if (Class is { } name)
@@ -69,7 +74,8 @@ internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? co
 
         foreach (var (other, state) in states)
         {
-            state.Update(other == Class, at);
+            var isEnough = state.IsOn || inRow >= FewestUnconfirmed || ResemblanceOf(other) is null;
+            state.Update(other == Class && isEnough, at);
         }
 
         Corrected = Corrected is { } wrong && states[wrong].IsOn ? wrong : null;

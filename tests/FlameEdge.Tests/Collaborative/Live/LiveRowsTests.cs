@@ -123,10 +123,10 @@ public class LiveRowsTests
         Assert.Contains("none of the job's values", rows.Fault, StringComparison.Ordinal);
     }
 
-    // The second value is the window's number.
-    private static float[] Window(int number) => [0, number, 0];
+    // The second value tells the window's number, within the eight deviations that a row can have.
+    private static float[] Window(int number) => [0, number / 1024f, 0];
 
-    private static IEnumerable<int> Numbers(FlameEdge.Collaborative.Streams.Batch batch) => batch.Samples.ToArray().Chunk(3).Select(static row => (int)row[1]);
+    private static IEnumerable<int> Numbers(FlameEdge.Collaborative.Streams.Batch batch) => batch.Samples.ToArray().Chunk(3).Select(static row => (int)(row[1] * 1024));
 
     private void Learn(int count)
     {

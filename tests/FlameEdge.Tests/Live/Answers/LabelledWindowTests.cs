@@ -72,6 +72,23 @@ public sealed class LabelledWindowTests
     }
 
     [Fact]
+    public async Task A_live_site_gets_every_answer_and_each_has_a_new_number()
+    {
+        for (var answer = 0; answer < 5; answer++)
+        {
+            await PlayAsync(2, Worn);
+            await AnswerAsync("bearing");
+        }
+
+        var rows = new PeoplesRows(_played.State, "presses", _played.Monitor.Terms.Form);
+        Assert.Equal([1, 2, 3, 4, 5], (await rows.AllAsync(CancellationToken.None)).Select(static answer => answer.Number));
+
+        await AnswerAsync("usual");
+        await AnswerAsync("bearing");
+        Assert.Equal([1, 2, 3, 4, 6], (await rows.AllAsync(CancellationToken.None)).Select(static answer => answer.Number));
+    }
+
+    [Fact]
     public async Task A_fault_with_an_alarm_for_its_class_does_not_become_usual()
     {
         _played.Monitor.Use(new ByLevel());

@@ -1,0 +1,71 @@
+using System.Globalization;
+using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Relative;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Collaborative.Live;
+
+/// <summary>Says what a live site lacks, to raise alarms and to help others.</summary>
+/// <param name="Classes">The classes that have a name.</param>
+/// <param name="Site">The site.</param>
+/// <param name="Relative">Its relative specialists; null for a job without them.</param>
+/// <param name="Collaborates">False for a site that asks no neighbour.</param>
+internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, RelativeSpecialists? Relative, bool Collaborates)
+{
+    private const int MostNames = 3;
+
+    /// <summary>Each need as what follows the agent's name, such as <c>has 4 rows of bearing and needs 5</c>; the most urgent first.</summary>
+    /// <param name="leastCount">The rows that a helper needs for a packet on the common scale.</param>
+    public IReadOnlyList<string> All(double leastCount)
+    {
+        var needed = Relative is null ? (int)Math.Ceiling(leastCount) : RelativeHelp.FewestRows;
+        return [.. UsualWindows(), .. FewRows(needed), .. Untested(), .. Hints(), .. Unknown(needed)];
+    }
+
+    private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1));
+
+    private static string List(IReadOnlyList<string> names) => names.Count switch
+    {
+        1 => names[0],
+        > MostNames => $"{string.Join(", ", names.Take(MostNames))} and {names.Count - MostNames} more",
+        _ => $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}",
+    };
+
+    // The only device of a dataset has no name of its own.
+    private static string Of(IReadOnlyList<string> devices) => devices is ["all"] ? "its device" : List(devices);
+
+    private long RowsOf(int label) => Relative?.RowsOf(label) is > 0 and var rows ? rows : Site.RowsOf(label);
+
+    private IEnumerable<string> UsualWindows() =>
+        Relative?.Unready.ToList() is { Count: > 0 } devices ? [$"needs {UsualWindow.Fewest} usual windows of {Of(devices)}"] : [];
+
+    private IEnumerable<string> FewRows(int needed) =>
+        from label in Faults
+        let rows = RowsOf(label)
+        where rows > 0 && rows < needed
+        select $"has {rows} {(rows == 1 ? "row" : "rows")} of {Classes[label]} and needs {needed} to help others";
+
+    private IEnumerable<string> Untested() =>
+        from label in Site.Untested.Distinct()
+        where label > 0 && label < Classes.Count
+        select $"needs labels of {(Site.Knows(label) && Site.KnownClasses == 1 ? Classes[0] : Classes[label])} to test its packet for {Classes[label]}";
+
+    private IEnumerable<string> Hints() =>
+        from hint in Relative?.HintsOnly ?? []
+        where hint.Label < Classes.Count
+        group hint by hint.Label into one
+        let share = string.Create(CultureInfo.InvariantCulture, $"{100 * one.Max(static hint => hint.Share):0} %")
+        select $"needs a label of {Classes[one.Key]} for an alarm: "
+            + $"{share} of the usual windows of {Of([.. one.Select(static hint => hint.Device)])} look like it";
+
+    private IEnumerable<string> Unknown(int needed)
+    {
+        var borrowed = (Relative?.Borrowed ?? []).Select(static held => held.Label).Concat(Site.Untested).ToHashSet();
+        string[] names =
+        [
+            .. Faults.Where(label => RowsOf(label) == 0 && !borrowed.Contains(label) && !Site.Ensemble.Serves(label)).Select(label => Classes[label]),
+        ];
+        var help = Relative is not null && Collaborates ? $", or a neighbour with {needed} rows" : string.Empty;
+        return names.Length == 0 ? [] : [$"needs {(names.Length == 1 ? "a label" : "labels")} of {List(names)}{help}"];
+    }
+}
