@@ -202,7 +202,7 @@ internal sealed class RelativeSpecialists : IRemembered
         for (var label = 1; label < classCount; label++)
         {
             var held = _classes[label].Borrowed?.Rows ?? 0;
-            if (!RelativeHelp.IsEnough(held) && _borrowed.Demand.TakeDue(label, held) is { } excluded)
+            if (!RelativeHelp.IsEnough(held) && !Contest.IsNetworkBetter(label) && _borrowed.Demand.TakeDue(label, held) is { } excluded)
             {
                 demands.Add((new(_setup.LabelIds[label], 1) { Held = RelativeHelp.HeldOf(held) }, excluded));
             }

@@ -204,6 +204,30 @@ public sealed class RelativeSpecialistTests
         Assert.True(contest.IsNetworkBetter(1));
     }
 
+    // The specialists find all rows of class 1, and name a quarter of class 2 so too. The network misses half of class 1.
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(20, false)]
+    public void Where_most_rows_are_not_healthy_the_number_of_right_answers_decides(int healthyRows, bool isNetworkBetter)
+    {
+        var contest = new NetworkContest(3);
+        for (var round = 0; round < 30; round++)
+        {
+            contest.Judge(1, byNetwork: round % 2 == 0 ? 2 : 1, bySpecialists: 1);
+            for (var row = 0; row < 4; row++)
+            {
+                contest.Judge(2, byNetwork: 2, bySpecialists: row == 0 ? 1 : 2);
+            }
+
+            for (var row = 0; row < healthyRows; row++)
+            {
+                contest.Judge(0, byNetwork: 0, bySpecialists: -1);
+            }
+        }
+
+        Assert.Equal(isNetworkBetter, contest.IsNetworkBetter(1));
+    }
+
     [Fact]
     public void A_revoked_specialist_goes_and_is_not_taken_again()
     {
