@@ -11,7 +11,8 @@ internal sealed class Story
     private readonly Dictionary<string, string> _answers = new(StringComparer.Ordinal);
 
     /// <summary>What to subscribe to.</summary>
-    public static IReadOnlyList<string> Filters => ["flameedge/job/presses/+/event", "flameedge/live/+/+/+/alarm", "flameedge/live/+/+/+/state"];
+    public static IReadOnlyList<string> Filters =>
+        ["flameedge/job/presses/+/event", "flameedge/live/+/+/+/alarm", "flameedge/live/+/+/+/state"];
 
     public void Say(string line)
     {

@@ -4,7 +4,10 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Agent.Tests;
 
-/// <summary>A program of ours published as native code, once for all tests that use it, or by <c>./test all</c> before. Without compiler the test is skipped, or, where CI=true, fails.</summary>
+/// <summary>
+/// A program of ours published as native code, once for all tests that use it, or by <c>./test all</c> before.
+/// Without compiler the test is skipped, or, where CI=true, fails.
+/// </summary>
 public sealed class NativeProgram
 {
     // Two minutes of a processor, which many tests share.

@@ -1,6 +1,8 @@
 namespace FlameEdge.Testing;
 
-/// <summary>The device's program as native code. <c>./test all</c> publishes it once for all projects that start it, while their first tests run.</summary>
+/// <summary>
+/// The device's program as native code. <c>./test all</c> publishes it once for all projects that start it, while their first tests run.
+/// </summary>
 public static class NativeAgent
 {
     // Two minutes of a processor, which many tests share.

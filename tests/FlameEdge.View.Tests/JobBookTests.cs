@@ -63,7 +63,8 @@ public class JobBookTests
         {
             var site = number % 2 == 0 ? "site_0" : "site_1";
             var asked = new CanoeEvent { Event = "request", Site = site, Batch = 0, Request = number, Peer = "site_2", WholeModel = true };
-            var sent = new CanoeEvent { Event = "sent", Site = "site_2", Batch = 0, Request = number, Peer = site, Bytes = number == 9 ? 700 : 0 };
+            var sent =
+                new CanoeEvent { Event = "sent", Site = "site_2", Batch = 0, Request = number, Peer = site, Bytes = number == 9 ? 700 : 0 };
             book.Take(asked, default, ++version);
             book.Take(sent, default, ++version);
         }

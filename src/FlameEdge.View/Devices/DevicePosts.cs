@@ -19,7 +19,8 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
         {
             // With its id the answer is about this alarm, also if it has ended meanwhile.
             await PostAsync(context, request.Id, request.Answer, (device, answer, token) =>
-                client.AnswerAsync(device with { Question = null }, new JsonObject { ["id"] = alarm, ["class"] = answer }.ToJsonString(), token));
+                client.AnswerAsync(device with { Question = null },
+                    new JsonObject { ["id"] = alarm, ["class"] = answer }.ToJsonString(), token));
             return;
         }
 

@@ -28,7 +28,8 @@ internal sealed class HelpBook
                 // A request for a better specialist may stay open for ever. It gets a row when it is answered.
                 if (step.Reason != "MoreRows")
                 {
-                    Add(new() { Id = version, Time = time, Site = step.Site, Request = step.Request, Helper = step.Peer, Classes = step.Classes ?? [] }, version);
+                    Add(new() { Id = version, Time = time, Site = step.Site, Request = step.Request,
+                        Helper = step.Peer, Classes = step.Classes ?? [] }, version);
                 }
 
                 break;

@@ -72,7 +72,8 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
             }
         }
 
-        int[] wanted = [.. Askable.Where(label => !this.pending.ContainsKey(label) && !isServed(label) && (again.Contains(label) || (this.batch - this.asked[label] >= Hysteresis && IsWanted(label, recent))))];
+        int[] wanted = [.. Askable.Where(label => !this.pending.ContainsKey(label) && !isServed(label)
+            && (again.Contains(label) || (this.batch - this.asked[label] >= Hysteresis && IsWanted(label, recent))))];
         foreach (var label in wanted)
         {
             again.Remove(label);
@@ -86,7 +87,8 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     /// <summary>Classes to ask for where no labels say what is new: those of which next to nothing is stored, once in fifty batches.</summary>
     public IReadOnlyList<int> AskUnseen(Func<int, long> stored)
     {
-        int[] unseen = [.. Askable.Where(label => stored(label) < KnownFrom && !this.pending.ContainsKey(label) && this.batch - this.asked[label] >= Hysteresis)];
+        int[] unseen = [.. Askable.Where(label => stored(label) < KnownFrom && !this.pending.ContainsKey(label)
+            && this.batch - this.asked[label] >= Hysteresis)];
         foreach (var label in unseen)
         {
             this.asked[label] = this.batch;
@@ -98,7 +100,9 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     /// <summary>Classes whose specialist should be brought up to date: close to an alarm, recall below one half, and not asked for in the last fifty batches.</summary>
     public IReadOnlyList<int> AskRefresh(RecentBatches recent, Func<int, bool> isServed)
     {
-        int[] stale = [.. Askable.Where(label => settings.AsksToRefresh && isServed(label) && this.batch - this.asked[label] >= Hysteresis && this.batch - this.alarm < Window && recent.Seen(label) >= 4 && recent.Recall(label) < 0.5)];
+        int[] stale = [.. Askable.Where(label => settings.AsksToRefresh && isServed(label)
+            && this.batch - this.asked[label] >= Hysteresis && this.batch - this.alarm < Window
+            && recent.Seen(label) >= 4 && recent.Recall(label) < 0.5)];
         foreach (var label in stale)
         {
             this.asked[label] = this.batch;

@@ -116,7 +116,8 @@ internal sealed class MonitorRun
             // In its first half hour a device has too few minutes for a range.
             var known = isYoung ? monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
             HistoryRow[] usual = [.. monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
-            monitor.Fit(level, Few([.. (isYoung ? TimeSpread.Of(usual, UsualWatch.FewestForRange) : usual).Select(static row => row.Values)]));
+            monitor.Fit(
+                level, Few([.. (isYoung ? TimeSpread.Of(usual, UsualWatch.FewestForRange) : usual).Select(static row => row.Values)]));
         }
     }
 

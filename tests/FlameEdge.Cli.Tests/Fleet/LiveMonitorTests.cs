@@ -78,7 +78,8 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
         // The other tests' agent must not hear this device: three silent devices have one alarm together.
         var sensors = Sensors.Replace("plant/", "cellar/", StringComparison.Ordinal);
-        var set = await fleet.AskAsync("fleet", "config", "edge-2", "--set", $"telemetry={sensors}", "--set", """monitors=[{"dataset":"pumps"}]""");
+        var set = await fleet.AskAsync(
+            "fleet", "config", "edge-2", "--set", $"telemetry={sensors}", "--set", """monitors=[{"dataset":"pumps"}]""");
         Assert.True(set.Code == 0, set.Error);
         await UntilAsync(async () =>
         {

@@ -10,7 +10,10 @@ internal static class WorkerProcess
     /// <summary>The operator's tool.</summary>
     public static string Tool { get; } = File.Exists(BuiltTool) ? BuiltTool : Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
 
-    /// <summary>What runs single workers: the device's program where <c>./test all</c> has published it as native code, else the tool, which takes twenty times as long to start.</summary>
+    /// <summary>
+    /// What runs single workers: the device's program where <c>./test all</c> has published it as native code, else the tool, which takes
+    /// twenty times as long to start.
+    /// </summary>
     public static string Agent => NativeAgent.Published ?? Tool;
 
     /// <summary>Starts a program with its own environment.</summary>

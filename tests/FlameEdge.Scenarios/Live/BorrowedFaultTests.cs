@@ -76,7 +76,8 @@ public sealed class BorrowedFaultTests
         {
             var topic = $"flameedge/live/{machine.Gateway}/press-{machine.Gateway}/{machine.Name}";
             await plant.Client.PublishAsync($"{topic}/answer", $$"""{"from":"{{from:O}}","class":"{{name}}"}""");
-            var state = await plant.UntilAsync($"{topic}/state", state => $"{state["answer"]?["class"]}" == name, () => PlayAsync(plant, 1));
+            var state =
+                await plant.UntilAsync($"{topic}/state", state => $"{state["answer"]?["class"]}" == name, () => PlayAsync(plant, 1));
             Assert.InRange((int)state["answer"]!["rows"]!, 28, 200);
         }
     }

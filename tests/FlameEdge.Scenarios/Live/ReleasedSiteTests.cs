@@ -38,7 +38,8 @@ public sealed class ReleasedSiteTests
         plant.Fleet.StartAgentWith("old", ConfigurationOf("old"));
         var restored = await plant.UntilAsync("presses/old/event", static news => $"{news["event"]}" == "restored", Healthy);
         Assert.Equal("bearing", $"{restored["classes"]?[0]}");
-        await plant.UntilAsync("presses/old/event", static news => $"{news["event"]} {news["accepted"]} {news["relative"]}" == "verdict true true", Healthy);
+        await plant.UntilAsync(
+            "presses/old/event", static news => $"{news["event"]} {news["accepted"]} {news["relative"]}" == "verdict true true", Healthy);
     }
 
     private static string ConfigurationOf(string agent) => $$"""

@@ -9,7 +9,8 @@ public partial class FolderOrderTests
     // "." is what lies in the large folder itself.
     private static readonly Dictionary<string, string> Orders = new(StringComparer.Ordinal)
     {
-        ["Collaborative"] = "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | Relative | Regression, Stored, Live | Messages | Roles, Bench",
+        ["Collaborative"] = "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "
+            + "Relative | Regression, Stored, Live | Messages | Roles, Bench",
     };
 
     // Where a type lies, by its full name: a few public ones keep the namespace of their first release in another folder.

@@ -34,7 +34,8 @@ public class DevicesTests(Chromium chromium)
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
         var state = new LiveState { Device = "press-1", Alarm = true, Since = OpenPage.Noon };
-        var alarm = new LiveAlarm("press-1: bearing for 30 s", "major", OpenPage.Noon, "class", []) { Id = "a7", Classes = ["ok", "bearing"] };
+        var alarm =
+            new LiveAlarm("press-1: bearing for 30 s", "major", OpenPage.Noon, "class", []) { Id = "a7", Classes = ["ok", "bearing"] };
         await PostAsync(agent, "press-1", state);
         await AskAsync(agent, "press-1", new("w81", OpenPage.Noon, "ok", 0.5, ["ok", "bearing"], []));
         var json = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm);

@@ -9,7 +9,8 @@ public static class HelperRanking
             .Where(record => MayHelp(request, record, now, settings))
             .Select(record => (
                 IsFirst: IsRelative(request, record),
-                Helper: new RankedHelper(record.Site, Covered(request, record, settings), Score(request, record, trust(record.Site), now, settings))))
+                Helper: new RankedHelper(record.Site, Covered(request, record, settings),
+                    Score(request, record, trust(record.Site), now, settings))))
             .Where(ranked => ranked.Helper.Classes.Count > 0)
             .OrderByDescending(ranked => ranked.IsFirst)
             .ThenByDescending(ranked => ranked.Helper.Score)
@@ -41,7 +42,8 @@ public static class HelperRanking
     // The recall in a record is that of the site's network, and says nothing about a relative specialist.
     private static bool IsRelative(KnowledgeRequest request, SiteRecord record) => request.IsRelative && record.HasRelative;
 
-    private static bool Covers(KnowledgeRequest request, ClassDemand demand, SiteRecord record, ClassRecord known, DirectorySettings settings)
+    private static bool Covers(
+        KnowledgeRequest request, ClassDemand demand, SiteRecord record, ClassRecord known, DirectorySettings settings)
     {
         if (IsRelative(request, record))
         {

@@ -247,7 +247,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         return new(name, naming.Confidence, naming.From is { } neighbour ? NameOf(neighbour) : null, naming.IsGuess || isLent)
         {
             Hint = HintOf(naming),
-            Resemblance = naming is { KnownFrom: { } helper, Relative.Row: var row } ? new(AgentOf(helper), MovedValues.Of(rows.Names, row)) : null,
+            Resemblance = naming is { KnownFrom: { } helper, Relative.Row: var row }
+                ? new(AgentOf(helper), MovedValues.Of(rows.Names, row))
+                : null,
         };
     }
 
@@ -256,10 +258,13 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         var hint = naming switch
         {
             { Relative.Hint: var (label, answer, from) } => (label, Logits.Sigmoid(answer), from),
-            { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } lender } => (naming.By.Borrowed, naming.BorrowedConfidence, lender),
+            { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } lender } =>
+                (naming.By.Borrowed, naming.BorrowedConfidence, lender),
             _ => default((int Label, float Confidence, string Helper)?),
         };
-        return hint is { } found && site.Classes.NameOf(found.Label) is { } name ? new(name, found.Confidence, AgentOf(found.Helper)) : null;
+        return hint is { } found && site.Classes.NameOf(found.Label) is { } name
+            ? new(name, found.Confidence, AgentOf(found.Helper))
+            : null;
     }
 
     private DeviceRow? Measured(string? device, ReadOnlySpan<float> window)

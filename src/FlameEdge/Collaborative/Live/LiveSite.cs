@@ -60,7 +60,8 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         }
 
         var best = BestOf(all);
-        var naming = new Naming(best, all[best], (BestOf(own), theirs is null ? -1 : BestOf(theirs), former is null ? -1 : BestOf(former)), lent?.Helper)
+        var naming = new Naming(
+            best, all[best], (BestOf(own), theirs is null ? -1 : BestOf(theirs), former is null ? -1 : BestOf(former)), lent?.Helper)
         {
             IsNew = theirs is not null && !site.Knows(BestOf(theirs)),
             From = ofTheirs > ofOwn && ofTheirs > ofFormer ? lent?.Helper : null,

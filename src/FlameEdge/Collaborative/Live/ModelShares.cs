@@ -40,7 +40,9 @@ internal sealed class ModelShares(int classCount) : IRemembered
     }
 
     /// <summary>The shares of the own, the borrowed and the past model; together 1.</summary>
-    /// <param name="isYoung">Whether the own model has hardly learned yet and cannot name the row: then a borrowed one speaks alone until labels come.</param>
+    /// <param name="isYoung">
+    /// Whether the own model has hardly learned yet and cannot name the row: then a borrowed one speaks alone until labels come.
+    /// </param>
     /// <param name="hasBorrowed">Whether there is a borrowed model.</param>
     /// <param name="hasPast">Whether there is a past one.</param>
     public (double Own, double Borrowed, double Past) Of(bool isYoung, bool hasBorrowed, bool hasPast)

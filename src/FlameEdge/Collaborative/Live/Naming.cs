@@ -15,7 +15,9 @@ internal readonly record struct Naming(int Class, float Confidence, (int Own, in
     /// <summary>The neighbour whose model counted most; null for the site's own.</summary>
     public string? From { get; init; }
 
-    /// <summary>True where no label supports the class yet: it comes from an unproven neighbour, or from a network that cannot know it.</summary>
+    /// <summary>
+    /// True where no label supports the class yet: it comes from an unproven neighbour, or from a network that cannot know it.
+    /// </summary>
     public bool IsGuess { get; init; }
 
     /// <summary>The class by the network and the lent models, without relative specialists.</summary>

@@ -22,7 +22,9 @@ internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpeci
            select site.Request([.. part.Select(static wanted => wanted.Demand)], part[0].Excluded) with { IsRelative = true },
     ];
 
-    /// <summary>The requests after new labels, open to both kinds of help. A class with a borrowed relative specialist needs no other.</summary>
+    /// <summary>
+    /// The requests after new labels, open to both kinds of help. A class with a borrowed relative specialist needs no other.
+    /// </summary>
     public IReadOnlyList<KnowledgeRequest> Widen(IReadOnlyList<KnowledgeRequest> requests)
     {
         var borrowed = relative.Borrowed.Select(held => setup.LabelIds[held.Label]).ToHashSet();

@@ -56,7 +56,9 @@ internal sealed class RowMaker
         return values;
     }
 
-    /// <summary>The row; null where windows cannot be used. A value that is missing, or that is not measured here, counts as the mean.</summary>
+    /// <summary>
+    /// The row; null where windows cannot be used. A value that is missing, or that is not measured here, counts as the mean.
+    /// </summary>
     public float[]? Of(ReadOnlySpan<float> window)
     {
         if (ValuesOf(window) is not { } values)

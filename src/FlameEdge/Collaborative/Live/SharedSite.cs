@@ -74,7 +74,8 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     }
 
     /// <inheritdoc/>
-    public IEnumerable<(int Label, PacketOrigin Origin)> Specialists => Locked(() => inner.Specialists.Concat(relative?.Borrowed ?? []).ToList());
+    public IEnumerable<(int Label, PacketOrigin Origin)> Specialists =>
+        Locked(() => inner.Specialists.Concat(relative?.Borrowed ?? []).ToList());
 
     /// <inheritdoc/>
     public IReadOnlyCollection<ulong> Revoked => Locked(() => inner.Revoked.ToList());
@@ -161,7 +162,8 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
             if (known[row].Row > 0)
             {
                 var label = batch.Labels.Span[row];
-                judged = (judged.Of + 1, judged.Right + (known[row].Naming.Class == label ? 1 : 0), judged.Alone + (known[row].Naming.Alone == label ? 1 : 0));
+                var naming = known[row].Naming;
+                judged = (judged.Of + 1, judged.Right + (naming.Class == label ? 1 : 0), judged.Alone + (naming.Alone == label ? 1 : 0));
             }
         }
 

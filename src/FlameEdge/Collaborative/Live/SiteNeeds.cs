@@ -14,7 +14,9 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
 {
     private const int MostNames = 3;
 
-    /// <summary>Each need as what follows the agent's name, such as <c>has 4 rows of bearing and needs 5</c>; the most urgent first.</summary>
+    /// <summary>
+    /// Each need as what follows the agent's name, such as <c>has 4 rows of bearing and needs 5</c>; the most urgent first.
+    /// </summary>
     /// <param name="leastCount">The rows that a helper needs for a packet on the common scale.</param>
     public IReadOnlyList<string> All(double leastCount)
     {
@@ -48,7 +50,8 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
     private IEnumerable<string> Untested() =>
         from label in Site.Untested.Distinct()
         where label > 0 && label < Classes.Count
-        select $"needs labels of {(Site.Knows(label) && Site.KnownClasses == 1 ? Classes[0] : Classes[label])} to test its packet for {Classes[label]}";
+        let lacking = Site.Knows(label) && Site.KnownClasses == 1 ? 0 : label
+        select $"needs labels of {Classes[lacking]} to test its packet for {Classes[label]}";
 
     private IEnumerable<string> Hints() =>
         from hint in Relative?.HintsOnly ?? []
@@ -63,7 +66,8 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         var borrowed = (Relative?.Borrowed ?? []).Select(static held => held.Label).Concat(Site.Untested).ToHashSet();
         string[] names =
         [
-            .. Faults.Where(label => RowsOf(label) == 0 && !borrowed.Contains(label) && !Site.Ensemble.Serves(label)).Select(label => Classes[label]),
+            .. Faults.Where(label => RowsOf(label) == 0 && !borrowed.Contains(label) && !Site.Ensemble.Serves(label))
+                .Select(label => Classes[label]),
         ];
         var help = Relative is not null && Collaborates ? $", or a neighbour with {needed} rows" : string.Empty;
         return names.Length == 0 ? [] : [$"needs {(names.Length == 1 ? "a label" : "labels")} of {List(names)}{help}"];

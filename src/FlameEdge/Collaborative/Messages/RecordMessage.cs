@@ -3,7 +3,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>A site's record on the wire: version, flags (1 willing, 2 has relative specialists), model hash 8, lineage 4, input contract 8, batches 4, link 1, classes 1, and 10 bytes a class.</summary>
+/// <summary>
+/// A site's record on the wire: version, flags (1 willing, 2 has relative specialists), model hash 8, lineage 4, input contract 8, batches
+/// 4, link 1, classes 1, and 10 bytes a class.
+/// </summary>
 internal static class RecordMessage
 {
     /// <summary>Most classes of a site that takes part in a job.</summary>

@@ -4,7 +4,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Collaborative.Messages;
 
 /// <summary>
-/// A request on the wire, to a directory and to a helper alike: version, number 4, flags (1 whole model, 2 with what is held, 4 relative), input contract 8, lineage 4, averaging 1, budget 4;
+/// A request on the wire, to a directory and to a helper alike: version, number 4, flags (1 whole model, 2 with what is held, 4 relative),
+/// input contract 8, lineage 4, averaging 1, budget 4;
 /// classes wanted (label 8, weight 4, with flag 2 what is held 8), counts (label 8, rows 4), workers excluded (length, name).
 /// </summary>
 internal static class RequestMessage

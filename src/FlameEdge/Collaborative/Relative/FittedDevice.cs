@@ -45,7 +45,9 @@ internal sealed class FittedDevice
     /// <summary>The share of the usual windows older than an hour that the borrowed specialist of a class names.</summary>
     public double NamedShare(int label) => _namedShares[label];
 
-    /// <summary>How far a relative row is above a specialist's limit, within ±8; above 0 it shows the class. 0 without a specialist.</summary>
+    /// <summary>
+    /// How far a relative row is above a specialist's limit, within ±8; above 0 it shows the class. 0 without a specialist.
+    /// </summary>
     public float Answer(int label, RelativeSpecialist? specialist, float[] row) =>
         specialist is null ? 0 : Math.Clamp(specialist.Score(row) - LimitOf(label, specialist), -Stage.Clip, Stage.Clip);
 

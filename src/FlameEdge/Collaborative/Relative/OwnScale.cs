@@ -1,7 +1,9 @@
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>Measures each value against a device's own usual windows: z = 3 · asinh((x − centre) / (3 · spread)).</summary>
-/// <remarks>Machines differ more in their healthy levels than in how a fault moves them. asinh keeps one huge value from deciding alone.</remarks>
+/// <remarks>
+/// Machines differ more in their healthy levels than in how a fault moves them. asinh keeps one huge value from deciding alone.
+/// </remarks>
 internal sealed class OwnScale
 {
     private const double Bend = 3;

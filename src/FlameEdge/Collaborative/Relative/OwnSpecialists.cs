@@ -29,7 +29,8 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         var hasChanged = false;
         foreach (var (label, found) in rows.Index())
         {
-            var basis = new Basis(found.Count, TrustedOf(found).Sum(static device => device.Usual.Count), knownClasses, time.GetTimestamp());
+            var basis =
+                new Basis(found.Count, TrustedOf(found).Sum(static device => device.Usual.Count), knownClasses, time.GetTimestamp());
             if (found.Count == 0 ? classes[label].Own is not null : IsDue(label, basis))
             {
                 classes[label].Own = found.Count == 0 ? null : cut.Cut(setup.LabelIds[label], RowsFor(label, rows), setup.Seed);

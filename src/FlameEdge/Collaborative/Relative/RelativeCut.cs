@@ -41,7 +41,8 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
         var bestGap = double.NegativeInfinity;
         for (var attempt = 0; attempt < s_rates.Length && bestGap < LeastGap; attempt++)
         {
-            if (Cut(labelId, rows, s_rates[attempt], new(seed, labelId)) is { } specialist && GapOf(specialist, rows) is var gap && gap > bestGap)
+            if (Cut(labelId, rows, s_rates[attempt], new(seed, labelId)) is { } specialist
+                && GapOf(specialist, rows) is var gap && gap > bestGap)
             {
                 best = specialist;
                 bestGap = gap;
@@ -86,7 +87,8 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
         {
             rows.DrawVaried(batch, random);
 
-            // The rate falls to zero in the second half, so that the last batches do not decide. That saves a twentieth of the false alarms.
+            // The rate falls to zero in the second half, so that the last batches do not decide.
+            // That saves a twentieth of the false alarms.
             network.LearningRate = rate * Math.Min(1, 2f * (RepairSteps - step) / RepairSteps);
             BinaryTraining.Step(network, batch, s_weights);
         }

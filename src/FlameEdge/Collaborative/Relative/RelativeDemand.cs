@@ -3,7 +3,9 @@ using FlameEdge.Collaborative.Snapshots;
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>Decides when a site asks for the relative specialist of a class, and whom it leaves out. Not thread-safe.</summary>
-/// <remarks>A request stays open until a neighbour can help. So a class is asked for again only after an answer, or if the request changes.</remarks>
+/// <remarks>
+/// A request stays open until a neighbour can help. So a class is asked for again only after an answer, or if the request changes.
+/// </remarks>
 /// <param name="classCount">How many classes there can be.</param>
 /// <param name="time">The clock.</param>
 internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemembered
@@ -75,7 +77,8 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
     private void Set(int label, string helper, TimeSpan length)
     {
         var now = time.GetUtcNow();
-        foreach (var key in _pauses.Where(pause => (now - pause.Value.Since).Duration() > Refused).Select(static pause => pause.Key).ToList())
+        foreach (var key in _pauses.Where(pause => (now - pause.Value.Since).Duration() > Refused)
+            .Select(static pause => pause.Key).ToList())
         {
             _pauses.Remove(key);
         }

@@ -2,7 +2,9 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>The devices of a site with their usual windows. What follows from these is computed when it is needed. Not thread-safe.</summary>
+/// <summary>
+/// The devices of a site with their usual windows. What follows from these is computed when it is needed. Not thread-safe.
+/// </summary>
 /// <param name="rows">The site's labelled rows.</param>
 /// <param name="classes">Its specialists.</param>
 internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeClass> classes)

@@ -3,7 +3,9 @@ using FlameEdge.Collaborative.Packets;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>Relative specialists as packets. Their input contract is the job's and "relative", so no site mistakes them for others.</summary>
+/// <summary>
+/// Relative specialists as packets. Their input contract is the job's and "relative", so no site mistakes them for others.
+/// </summary>
 /// <param name="setup">The site.</param>
 internal sealed class RelativePackets(SiteSetup setup)
 {
@@ -24,7 +26,8 @@ internal sealed class RelativePackets(SiteSetup setup)
             Inputs = setup.RowSize,
             CreatedMilliseconds = now.ToUnixTimeMilliseconds(),
             LifetimeSeconds = int.MaxValue,
-            Classes = [.. specialists.Select(one => one.Knowledge with { Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash })],
+            Classes =
+                [.. specialists.Select(one => one.Knowledge with { Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash })],
         });
     }
 
@@ -53,7 +56,8 @@ internal sealed class RelativePackets(SiteSetup setup)
             return (knowledge.LabelId, null, Refusal.NotFinite);
         }
 
-        var origin = new PacketOrigin(helper, content, knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash, DateTimeOffset.MaxValue);
+        var origin =
+            new PacketOrigin(helper, content, knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash, DateTimeOffset.MaxValue);
         return (knowledge.LabelId, new(knowledge, origin), null);
     }
 }

@@ -6,7 +6,9 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>A site's labelled windows as they were measured, each with its device. Not thread-safe.</summary>
-/// <remarks>Answers are stored with their dataset and come again at each start. Only rows that a <c>label</c> gave are stored here.</remarks>
+/// <remarks>
+/// Answers are stored with their dataset and come again at each start. Only rows that a <c>label</c> gave are stored here.
+/// </remarks>
 /// <param name="classCount">How many classes there can be.</param>
 /// <param name="width">Values of a window.</param>
 internal sealed class RelativeRows(int classCount, int width) : IRemembered
@@ -27,7 +29,9 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
     /// <summary>The number of rows of a class.</summary>
     public int Count(int label) => _answered[label].Count + _labelled[label].Count;
 
-    /// <summary>Adds a row that the dataset's <c>label</c> gave. Rows of the first class can stand for usual windows, so more stay.</summary>
+    /// <summary>
+    /// Adds a row that the dataset's <c>label</c> gave. Rows of the first class can stand for usual windows, so more stay.
+    /// </summary>
     public void Add(int label, DeviceRow row)
     {
         _labelled[label].Enqueue(row);

@@ -54,7 +54,8 @@ internal sealed class RelativeSpecialists : IRemembered
     public bool HasOwn => Array.Exists(_classes, static one => one.Own is not null);
 
     /// <summary>The borrowed specialists.</summary>
-    public IEnumerable<(int Label, PacketOrigin Origin)> Borrowed => _borrowed.All.Select(static held => (held.Label, held.Specialist.Origin));
+    public IEnumerable<(int Label, PacketOrigin Origin)> Borrowed =>
+        _borrowed.All.Select(static held => (held.Label, held.Specialist.Origin));
 
     /// <summary>Devices that have too few usual windows.</summary>
     public IEnumerable<string> Unready => _devices.Names.Where(device => _devices.UsualOf(device) is null);

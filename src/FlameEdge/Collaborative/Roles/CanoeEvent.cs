@@ -51,7 +51,10 @@ public sealed record CanoeEvent
     /// <summary><c>true</c> if the site uses the part, <c>false</c> if it does not or no longer does.</summary>
     public bool? Accepted { get; init; }
 
-    /// <summary>Why not. For <c>waiting</c>, what the site lacks. For a <c>request</c>, <c>MoreRows</c> if it has a specialist and wants a better one.</summary>
+    /// <summary>
+    /// Why not. For <c>waiting</c>, what the site lacks.
+    /// For a <c>request</c>, <c>MoreRows</c> if it has a specialist and wants a better one.
+    /// </summary>
     public string? Reason { get; init; }
 
     /// <summary>Number of messages of this worker that were refused so far.</summary>

@@ -19,7 +19,8 @@ internal sealed class PendingRequests(TimeProvider time)
     /// <summary>True where the same was asked less than ten seconds ago and has not been answered: a site that learns fast must not besiege helpers that need a moment.</summary>
     public bool IsUnderWay(KnowledgeRequest request) => open.Exists(errand =>
         !errand.IsComplete && time.GetElapsedTime(errand.Since) < s_courtesy && errand.Request.WantsModel == request.WantsModel
-        && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId)) && errand.Request.Excluded.SequenceEqual(request.Excluded)
+        && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId))
+            && errand.Request.Excluded.SequenceEqual(request.Excluded)
         && (!request.IsRelative || errand.Request.Classes.SequenceEqual(request.Classes)));
 
     /// <summary>Begins an errand; the request with its number. Of too many the oldest is forgotten.</summary>
@@ -29,7 +30,8 @@ internal sealed class PendingRequests(TimeProvider time)
         {
             // These stay open for months. As in the directory, the newer request for a class replaces the older one.
             open.ForEach(errand => errand.Withdraw(request.Classes));
-            open.RemoveAll(static errand => errand.IsComplete && !errand.IsStanding && errand.Parts.TrueForAll(static part => part.IsTaken));
+            open.RemoveAll(static errand =>
+                errand.IsComplete && !errand.IsStanding && errand.Parts.TrueForAll(static part => part.IsTaken));
         }
 
         if (open.Count >= MostOpen)
@@ -159,7 +161,8 @@ internal sealed class PendingRequests(TimeProvider time)
                 return;
             }
 
-            ClassDemand[] rest = [.. standing.Request.Classes.ExceptBy(classes.Select(static one => one.LabelId), static one => one.LabelId)];
+            ClassDemand[] rest =
+                [.. standing.Request.Classes.ExceptBy(classes.Select(static one => one.LabelId), static one => one.LabelId)];
             Parts.Remove(standing);
             if (rest.Length > 0)
             {

@@ -9,7 +9,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>The stored state of a live site's relative specialists. It has a key of its own, so the site's snapshot keeps its form.</summary>
+/// <summary>
+/// The stored state of a live site's relative specialists. It has a key of its own, so the site's snapshot keeps its form.
+/// </summary>
 /// <param name="state">Where it is kept.</param>
 /// <param name="owner">The site.</param>
 internal sealed class RelativeMemory(IStateStore state, WorkerId owner)

@@ -17,7 +17,8 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     private long? publicScore;
 
     /// <summary>A live site lacks something else than before.</summary>
-    public void Waiting(long batch, string agent, string needs) => Tell(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
+    public void Waiting(long batch, string agent, string needs) =>
+        Tell(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
 
     /// <summary>Takes the names of classes that came later.</summary>
     public void Know(IReadOnlyList<string> later)
@@ -53,12 +54,15 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     /// <summary>A live site has answered such a request; 0 bytes where it has no model that is closer.</summary>
     public void Lent(long batch, uint number, string target, int bytes, string? content) => Tell(
-        Event("sent", batch) with { Request = number, Peer = target, Bytes = bytes, Content = content }, bytes == 0 ? null : $"lends {Agent(target)} the model that it had when its data looked alike, {bytes} bytes");
+        Event("sent", batch) with { Request = number, Peer = target, Bytes = bytes, Content = content },
+            bytes == 0 ? null : $"lends {Agent(target)} the model that it had when its data looked alike, {bytes} bytes");
 
     /// <summary>A live site judges all that a neighbour has lent.</summary>
     public void Lending(long batch, string helper, bool isUsed) => Tell(
         Event("verdict", batch) with { Peer = helper, WholeModel = true, Accepted = isUsed, Reason = isUsed ? null : "NoBetterThanGuessing" },
-        isUsed ? $"goes by the model of {Agent(helper)}" : $"does not use the models of {Agent(helper)}: they were right no more often than guessing");
+        isUsed
+            ? $"goes by the model of {Agent(helper)}"
+            : $"does not use the models of {Agent(helper)}: they were right no more often than guessing");
 
     public void Ranking(long batch, uint number, string target, IReadOnlyList<RankedHelper> helpers) => Tell(
         Event("ranking", batch) with { Request = number, Peer = target, Helpers = [.. helpers.Select(helper => new Offer(helper.Site, Math.Round(helper.Score, 3), Names(helper.Classes)))] },
@@ -101,7 +105,8 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         var count = refused[peer] = refused.GetValueOrDefault(peer) + 1;
         if (Math.Log10(count) % 1 == 0)
         {
-            Tell(Event("refused", batch) with { Peer = peer, Reason = why, Count = count }, $"ignored a message from {Agent(peer)} ({count} so far): {why}");
+            Tell(Event("refused", batch) with { Peer = peer, Reason = why, Count = count },
+                $"ignored a message from {Agent(peer)} ({count} so far): {why}");
         }
     }
 

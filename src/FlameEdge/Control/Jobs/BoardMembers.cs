@@ -30,7 +30,8 @@ internal static class BoardMembers
         // Agents of the first release come first: they need the plain name.
         foreach (var birth in agents.OrderBy(birth => birth.Supports.Contains(DatasetNames.Support)).ThenBy(birth => birth.Agent, StringComparer.Ordinal))
         {
-            foreach (var dataset in birth.DatasetsFor(isLive).Where(dataset => SafeName.IsSafe(dataset.Name) && !known.Contains((birth.Agent, dataset.Name)) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset.Name))))
+            foreach (var dataset in birth.DatasetsFor(isLive).Where(dataset => SafeName.IsSafe(dataset.Name)
+                && !known.Contains((birth.Agent, dataset.Name)) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset.Name))))
             {
                 if (names.For(dataset.Name, birth) is { } id)
                 {

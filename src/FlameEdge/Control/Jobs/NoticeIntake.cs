@@ -103,7 +103,8 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return TooMany;
         }
 
-        static IEnumerable<(string, long?)> Data(AgentBirth of) => of.DatasetsFor(isLive: true).Select(dataset => (dataset.Name, dataset.Rows));
+        static IEnumerable<(string, long?)> Data(AgentBirth of) =>
+            of.DatasetsFor(isLive: true).Select(dataset => (dataset.Name, dataset.Rows));
         if (agent.Birth?.Incarnation != birth.Incarnation || !Data(agent.Birth).SequenceEqual(Data(birth)))
         {
             foreach (var life in core.Lives.Values)

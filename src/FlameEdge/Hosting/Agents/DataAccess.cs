@@ -17,7 +17,9 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
     public DataFolder Folder { get; } = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
 
     /// <summary>True for a dataset the job only names and the device has not got.</summary>
-    public bool IsAbsent(DatasetSpec dataset) => dataset.Source is null && OwnOf(dataset) is var own && facts().Datasets.GetValueOrDefault(own)?.Source is null && !IsCollected(own, dataset);
+    public bool IsAbsent(DatasetSpec dataset) =>
+        dataset.Source is null && OwnOf(dataset) is var own
+        && facts().Datasets.GetValueOrDefault(own)?.Source is null && !IsCollected(own, dataset);
 
     /// <summary>The dataset as it can be read here; without a source where it is collected on board.</summary>
     /// <exception cref="TopologyException">It names a file it may not read; the message names it.</exception>
@@ -80,7 +82,8 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
     }
 
     private bool IsCollected(DatasetId own, DatasetSpec dataset) =>
-        facts().Collected.Contains(own) || (dataset.IsLive && facts().Birth.Unlabelled?.Contains(own.Value, StringComparer.Ordinal) == true);
+        facts().Collected.Contains(own)
+            || (dataset.IsLive && facts().Birth.Unlabelled?.Contains(own.Value, StringComparer.Ordinal) == true);
 
     private DatasetId OwnOf(DatasetSpec dataset) => names?.GetValueOrDefault(dataset.Id.Value) is { } own ? new(own) : dataset.Id;
 

@@ -65,6 +65,8 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
         }
 
         // Of all together, those are meant that have an alarm.
-        return ([.. meant.Where(device => device.Level == level || device.HasBehaviourAlarm).Select(device => device.Present(isUsual, utc))], "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'");
+        var answered = meant.Where(device => device.Level == level || device.HasBehaviourAlarm);
+        return ([.. answered.Select(device => device.Present(isUsual, utc))],
+            "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'");
     }
 }

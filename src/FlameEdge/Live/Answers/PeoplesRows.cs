@@ -31,7 +31,8 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     public async Task<IReadOnlyList<AnsweredWindows>> AllAsync(CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
-        return [.. stored.Answers.Select(answer => new AnsweredWindows(answer.Device, answer.Class, answer.Number, RowsOf(answer, stored)))];
+        return [.. stored.Answers.Select(answer =>
+            new AnsweredWindows(answer.Device, answer.Class, answer.Number, RowsOf(answer, stored)))];
     }
 
     /// <summary>Keeps an answer in the place of earlier ones for the same time; durable on completion.</summary>
@@ -72,7 +73,8 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
         var most = Math.Clamp(MostBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MostOfClass);
         answers = [.. answers.GroupBy(static answer => answer.Class, StringComparer.Ordinal).SelectMany(one => Fit([.. one], most))];
         var forms = stored.Forms.Append(new(form.Key(), form)).DistinctBy(static entry => entry.Key).Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
-        await state.CommitAsync([new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers))], cancellationToken);
+        var json = JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers);
+        await state.CommitAsync([new(Collection, dataset, json)], cancellationToken);
         return answers;
     }
 

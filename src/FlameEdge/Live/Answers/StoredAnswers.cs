@@ -14,7 +14,8 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
 
     /// <summary>The highest number of a class so far. A live site would skip an answer whose number it has learned before.</summary>
     public int LastNumber(string name) =>
-        Answers.Where(answer => answer.Class == name).Select(static answer => answer.Number).Append(Numbers?.GetValueOrDefault(name) ?? 0).Max();
+        Answers.Where(answer => answer.Class == name).Select(static answer => answer.Number)
+            .Append(Numbers?.GetValueOrDefault(name) ?? 0).Max();
 
     /// <summary>Other answers in the place of these.</summary>
     public StoredAnswers With(Dictionary<string, RowForm> forms, IReadOnlyList<StoredAnswer> answers)

@@ -17,7 +17,9 @@ internal sealed class UsualFeed(DatasetMonitor monitor, LiveHistory history, Mon
     private readonly Dictionary<string, Feeding> _fed = new(StringComparer.Ordinal);
     private IWindowLearner? _learner;
 
-    /// <summary>Chooses the usual windows of one device anew: at first, when their number has doubled, after an answer, and each hour.</summary>
+    /// <summary>
+    /// Chooses the usual windows of one device anew: at first, when their number has doubled, after an answer, and each hour.
+    /// </summary>
     public async Task TurnAsync(CancellationToken cancellationToken)
     {
         var learner = host.LearnerOf(monitor.Terms.Dataset);
@@ -41,7 +43,8 @@ internal sealed class UsualFeed(DatasetMonitor monitor, LiveHistory history, Mon
 
         if (devices.FirstOrDefault(device => IsDue(device.Level, device.Windows)) is (not null and var level, var windows))
         {
-            var most = Math.Clamp(MostBytes / (devices.Count * monitor.Terms.Values.Count * sizeof(float)), 2 * UsualWindow.Fewest, UsualWindow.Most);
+            var most = Math.Clamp(
+                MostBytes / (devices.Count * monitor.Terms.Values.Count * sizeof(float)), 2 * UsualWindow.Fewest, UsualWindow.Most);
             var usual = await ChooseAsync(level, most, cancellationToken);
             learner.SetUsual(level, usual);
             var next = usual.Count < UsualWindow.Fewest ? UsualWindow.Fewest - usual.Count : usual.Count;

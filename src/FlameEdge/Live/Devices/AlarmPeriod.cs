@@ -11,7 +11,9 @@ internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffse
     /// <summary>The class of the alarm, until people contradict it; null for unusual behaviour.</summary>
     public string? Class { get; init; }
 
-    /// <summary>The period of an alarm whose cause has lasted until <paramref name="utc"/>; null for an alarm that people cannot judge.</summary>
+    /// <summary>
+    /// The period of an alarm whose cause has lasted until <paramref name="utc"/>; null for an alarm that people cannot judge.
+    /// </summary>
     public static AlarmPeriod? Of(LiveAlarm? alarm, string? name, TimeSpan raiseAfter, DateTimeOffset utc) =>
         alarm is not null && IdOf(alarm) is { } id ? new(id, alarm.Time - raiseAfter, utc) { Class = name } : null;
 

@@ -15,7 +15,9 @@ internal static class AlarmWords
     /// <summary>The device has sent nothing for so long.</summary>
     public static (string Text, string Severity) Silent(TimeSpan lasted) => ($"silent for {TimeWords.Of(lasted)}", Major);
 
-    /// <summary>The device has shown a class for so long. A class that only a neighbour knows is a warning until a label confirms it.</summary>
+    /// <summary>
+    /// The device has shown a class for so long. A class that only a neighbour knows is a warning until a label confirms it.
+    /// </summary>
     public static (string Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) => resemblance is null
         ? ($"{name} for {TimeWords.Of(lasted)}", Major)
         : ($"looks like {name}, known from {resemblance.From}: {resemblance.Values}", Warning);

@@ -87,7 +87,8 @@ internal sealed class UsualWatch(MonitorTerms terms, UsualMemory? memory, TimeSp
 
     /// <summary>The values that are furthest from what is usual, the furthest first.</summary>
     public IReadOnlyList<LiveReason> Reasons() =>
-        [.. Ranges().Where(static range => range.Is < range.Low || range.Is > range.High).OrderByDescending(DistanceOf).Take(MostReasons).Select(ReasonOf)];
+        [.. Ranges().Where(static range => range.Is < range.Low || range.Is > range.High)
+            .OrderByDescending(DistanceOf).Take(MostReasons).Select(ReasonOf)];
 
     /// <summary>What is usual for each value, and what would raise an alarm now.</summary>
     public IReadOnlyList<LiveReason> Limits() => [.. Ranges().Select(ReasonOf)];

@@ -30,7 +30,8 @@ internal static class HistoryParts
         var ranges = usual.ToDictionary(static range => range.Value, static range => new JsonArray(Number(range.Low), Number(range.High)));
         var names = new JsonArray([.. values.Select(static value => JsonValue.Create(value))]);
         var limits = new JsonArray([.. values.Select((_, value) => ranges.GetValueOrDefault(value))]);
-        List<JsonObject> parts = [.. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits)).Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) })];
+        List<JsonObject> parts = [.. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
+            .Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) })];
         (parts[0]["values"], parts[0]["usual"]) = (names, limits);
         if (states is { Count: > 0 })
         {

@@ -1,6 +1,8 @@
 namespace FlameEdge.Live.History;
 
-/// <summary>Thins windows so that each minute weighs alike: memory has every window of the last hours, the history one of each minute.</summary>
+/// <summary>
+/// Thins windows so that each minute weighs alike: memory has every window of the last hours, the history one of each minute.
+/// </summary>
 internal static class TimeSpread
 {
     /// <summary>At most so many of the rows, which come and stay in the order of their times.</summary>
@@ -29,6 +31,8 @@ internal static class TimeSpread
             return rows;
         }
 
-        return most == 1 ? [rows[^1]] : [.. Enumerable.Range(0, most).Select(index => rows[(int)((long)index * (rows.Count - 1) / (most - 1))])];
+        return most == 1
+            ? [rows[^1]]
+            : [.. Enumerable.Range(0, most).Select(index => rows[(int)((long)index * (rows.Count - 1) / (most - 1))])];
     }
 }

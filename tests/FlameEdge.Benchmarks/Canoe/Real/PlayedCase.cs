@@ -55,7 +55,8 @@ internal sealed class PlayedCase
     // A hint counts as named.
     private static double Share(LiveRows rows, float[][] windows) => windows.Length == 0
         ? double.NaN
-        : windows.Average(window => rows.Name(Device, window) is { Class: Fault, IsGuess: false, Confidence: > 0.5 } or { Hint.Class: Fault } ? 1 : 0);
+        : windows.Average(window =>
+            rows.Name(Device, window) is { Class: Fault, IsGuess: false, Confidence: > 0.5 } or { Hint.Class: Fault } ? 1 : 0);
 
     private static void Answer(SharedSite site, LiveRows rows, float[][] windows)
     {

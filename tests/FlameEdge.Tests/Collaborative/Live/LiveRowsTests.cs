@@ -126,7 +126,8 @@ public class LiveRowsTests
     // The second value tells the window's number, within the eight deviations that a row can have.
     private static float[] Window(int number) => [0, number / 1024f, 0];
 
-    private static IEnumerable<int> Numbers(FlameEdge.Collaborative.Streams.Batch batch) => batch.Samples.ToArray().Chunk(3).Select(static row => (int)(row[1] * 1024));
+    private static IEnumerable<int> Numbers(FlameEdge.Collaborative.Streams.Batch batch) =>
+        batch.Samples.ToArray().Chunk(3).Select(static row => (int)(row[1] * 1024));
 
     private void Learn(int count)
     {

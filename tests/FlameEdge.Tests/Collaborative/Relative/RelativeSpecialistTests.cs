@@ -147,7 +147,8 @@ public sealed class RelativeSpecialistTests
             var target = TestSite.Knowing(1, 0);
             target.Borrow(helper);
 
-            Assert.All([helper, target], static site => Assert.InRange(site.ShareOf("leak", Leak) - site.ShareOf("leak", Healthy), 0.97, 1));
+            Assert.All([helper, target],
+                static site => Assert.InRange(site.ShareOf("leak", Leak) - site.ShareOf("leak", Healthy), 0.97, 1));
         }
     }
 

@@ -104,7 +104,8 @@ internal sealed class TestSite
         foreach (var sent in Requests.Concat(Site.TakeRequests()).ToList())
         {
             var request = RequestMessage.Read(RequestMessage.Write(sent), Site.Name);
-            if (HelperRanking.Rank(request, records, static _ => 0.5, Time.GetUtcNow(), CanoeTerms.DirectoryOf(Job.Canoe)) is [var best, ..])
+            if (HelperRanking.Rank(request, records, static _ => 0.5, Time.GetUtcNow(), CanoeTerms.DirectoryOf(Job.Canoe))
+                is [var best, ..])
             {
                 request = request with { Classes = [.. request.Classes.Where(demand => best.Classes.Contains(demand.LabelId))] };
                 Site.NoteAnswer(request, best.Site);
