@@ -21,7 +21,9 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
     public IReadOnlyList<string> All(double leastCount)
     {
         var needed = Relative is null ? (int)Math.Ceiling(leastCount) : RelativeHelp.FewestRows;
-        return [.. UsualWindows(), .. FewRows(needed), .. Untested(), .. Hints(), .. Unknown(needed)];
+        return Relative is { IsIdle: true }
+            ? [.. FewRows(needed), .. Untested(), .. Unborrowed()]
+            : [.. UsualWindows(), .. FewRows(needed), .. Untested(), .. Hints(), .. Unknown(needed)];
     }
 
     private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1));
@@ -60,6 +62,11 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         let share = string.Create(CultureInfo.InvariantCulture, $"{100 * one.Max(static hint => hint.Share):0} %")
         select $"needs a label of {Classes[one.Key]} for an alarm: "
             + $"{share} of the usual windows of {Of([.. one.Select(static hint => hint.Device)])} look like it";
+
+    private IEnumerable<string> Unborrowed() =>
+        Faults.Where(label => RowsOf(label) == 0).Select(label => Classes[label]).ToList() is { Count: > 0 } names
+            ? [$"needs labels of {List(names)}: it borrows no fault while less than half of its labels are {Classes[0]}"]
+            : [];
 
     private IEnumerable<string> Unknown(int needed)
     {

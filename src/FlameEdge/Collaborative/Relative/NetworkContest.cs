@@ -3,10 +3,7 @@ using FlameEdge.Collaborative.Snapshots;
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>Decides for each class whether the site's network or its relative specialists answer. Not thread-safe.</summary>
-/// <remarks>
-/// Specialists are better with few labels, the network with many. The mean of recall and specificity decides.
-/// Specialists call healthy whatever they do not know. Where most rows are not, the network answers if it is right more often.
-/// </remarks>
+/// <remarks>Specialists are better with few labels, the network with many. The mean of recall and specificity decides.</remarks>
 /// <param name="classCount">How many classes there can be.</param>
 internal sealed class NetworkContest(int classCount) : IRemembered
 {
@@ -23,18 +20,12 @@ internal sealed class NetworkContest(int classCount) : IRemembered
     private const int Side = 3;
     private readonly double[] _counts = new double[classCount * 2 * Side];
 
-    // Both fade: healthy rows minus all others, and the network's lead in right names of any class.
-    private double _healthyLead;
-    private double _networkLead;
-
     /// <summary>Counts a row that was named before its label came.</summary>
     /// <param name="label">The label.</param>
     /// <param name="byNetwork">The class that the network named.</param>
     /// <param name="bySpecialists">The class that the specialists named; −1 for none.</param>
     public void Judge(int label, int byNetwork, int bySpecialists)
     {
-        _healthyLead = (_healthyLead * Kept) + (label == 0 ? 1 : -1);
-        _networkLead = (_networkLead * Kept) + (byNetwork == label ? 1 : 0) - (Math.Max(0, bySpecialists) == label ? 1 : 0);
         for (var other = 1; other < classCount; other++)
         {
             var isOfClass = label == other;
@@ -51,29 +42,16 @@ internal sealed class NetworkContest(int classCount) : IRemembered
     {
         var own = SideOf(label, isOfClass: true);
         var others = SideOf(label, isOfClass: false);
-        if (own[Rows] == 0 || others[Rows] < FewestOfEachSide || own[Rows] + others[Rows] < FewestRows)
-        {
-            return false;
-        }
-
-        return (_healthyLead < 0 && _networkLead > 0)
-            || (own[Rows] >= FewestOfEachSide && (own[Lead] / own[Weight]) + (others[Lead] / others[Weight]) > 0);
+        return Math.Min(own[Rows], others[Rows]) >= FewestOfEachSide
+            && own[Rows] + others[Rows] >= FewestRows
+            && (own[Lead] / own[Weight]) + (others[Lead] / others[Weight]) > 0;
     }
 
     /// <inheritdoc/>
-    public void Write(SnapshotWriter writer)
-    {
-        writer.Numbers(_counts);
-        writer.Number(_healthyLead);
-        writer.Number(_networkLead);
-    }
+    public void Write(SnapshotWriter writer) => writer.Numbers(_counts);
 
     /// <inheritdoc/>
-    public void Read(SnapshotReader reader)
-    {
-        reader.Numbers(_counts);
-        (_healthyLead, _networkLead) = (reader.Number(), reader.Number());
-    }
+    public void Read(SnapshotReader reader) => reader.Numbers(_counts);
 
     private Span<double> SideOf(int label, bool isOfClass) => _counts.AsSpan(((2 * label) + (isOfClass ? 0 : 1)) * Side, Side);
 }

@@ -17,6 +17,7 @@ internal sealed class RelativeSpecialists : IRemembered
     private readonly TimeProvider _time;
     private readonly RelativeClass[] _classes;
     private readonly RelativeRows _rows;
+    private readonly LabelMix _mix;
     private readonly RelativeDevices _devices;
     private readonly OwnSpecialists _own;
     private readonly BorrowedSpecialists _borrowed;
@@ -31,6 +32,7 @@ internal sealed class RelativeSpecialists : IRemembered
         _time = time;
         _classes = [.. setup.Classes.Select(static _ => new RelativeClass())];
         _rows = new(_classes.Length, setup.RowSize);
+        _mix = new(_classes.Length);
         _devices = new(_rows, _classes);
         _own = new(setup, cut, _devices, time);
         _borrowed = new(setup, _classes, _devices, time);
@@ -49,6 +51,9 @@ internal sealed class RelativeSpecialists : IRemembered
 
     /// <summary>True if something has changed that only this state holds. The caller resets it when the state is stored.</summary>
     public bool IsUnsaved { get; set; }
+
+    /// <summary>True while the labels show no usual state. The site then neither uses specialists nor asks for them.</summary>
+    public bool IsIdle => _mix.LacksUsualState;
 
     /// <summary>True if the site has a specialist of its own.</summary>
     public bool HasOwn => Array.Exists(_classes, static one => one.Own is not null);
@@ -101,9 +106,10 @@ internal sealed class RelativeSpecialists : IRemembered
     public void Add(int label, DeviceRow row)
     {
         _rows.Add(label, row);
+        _mix.Add(label);
 
         // A full specialist that has lost against the network is cut again only once a day.
-        var isSettled = _classes[label].Own?.Rows == RelativeRows.Most && Contest.IsNetworkBetter(label);
+        var isSettled = _classes[label].Own?.Rows == RelativeRows.Most && IsOfNetwork(label);
         if (label == 0 ? ++_newHealthyRows % UsualWindow.Fewest == 0 : !isSettled && _own.NoteRow(label))
         {
             _devices.ChooseAgain();
@@ -156,10 +162,10 @@ internal sealed class RelativeSpecialists : IRemembered
         IsUnsaved = true;
     }
 
-    /// <summary>Names a window; null while the device has too few usual windows, or the site has no specialist.</summary>
+    /// <summary>Names a window; null while the device has too few usual windows, or the site uses no specialist.</summary>
     public RelativeNaming? Name(string? device, float[] window)
     {
-        if (!Array.Exists(_classes, static one => one.HasAny) || _devices.Fitted(device) is not { } fitted)
+        if (IsIdle || !Array.Exists(_classes, static one => one.HasAny) || _devices.Fitted(device) is not { } fitted)
         {
             return null;
         }
@@ -203,7 +209,7 @@ internal sealed class RelativeSpecialists : IRemembered
         for (var label = 1; label < classCount; label++)
         {
             var held = _classes[label].Borrowed?.Rows ?? 0;
-            if (!RelativeHelp.IsEnough(held) && !Contest.IsNetworkBetter(label) && _borrowed.Demand.TakeDue(label, held) is { } excluded)
+            if (!RelativeHelp.IsEnough(held) && !IsOfNetwork(label) && _borrowed.Demand.TakeDue(label, held) is { } excluded)
             {
                 demands.Add((new(_setup.LabelIds[label], 1) { Held = RelativeHelp.HeldOf(held) }, excluded));
             }
@@ -252,6 +258,7 @@ internal sealed class RelativeSpecialists : IRemembered
         Array.ForEach(_classes, one => one.Write(writer));
         _borrowed.Write(writer);
         Contest.Write(writer);
+        _mix.Write(writer);
     }
 
     /// <inheritdoc/>
@@ -261,8 +268,11 @@ internal sealed class RelativeSpecialists : IRemembered
         Array.ForEach(_classes, one => one.Read(reader, _setup.RowSize));
         _borrowed.Read(reader);
         Contest.Read(reader);
+        _mix.Read(reader);
         IsDue = true;
     }
+
+    private bool IsOfNetwork(int label) => IsIdle || Contest.IsNetworkBetter(label);
 
     // The largest answer wins. Answers are clipped, so of two equal ones the class with local labels does.
     private RelativeNaming With(RelativeNaming naming, int label, float answer, double namedShare)

@@ -205,28 +205,38 @@ public sealed class RelativeSpecialistTests
         Assert.True(contest.IsNetworkBetter(1));
     }
 
-    // The specialists find all rows of class 1, and name a quarter of class 2 so too. The network misses half of class 1.
     [Theory]
-    [InlineData(1, true)]
-    [InlineData(20, false)]
-    public void Where_most_rows_are_not_healthy_the_number_of_right_answers_decides(int healthyRows, bool isNetworkBetter)
+    [InlineData(30, 30, 30, true)]
+    [InlineData(70, 30, 30, false)]
+    [InlineData(10, 10, 10, false)] // Too few rows to tell.
+    [InlineData(30, 300, 0, false)] // One long fault.
+    [InlineData(0, 50, 50, false)] // A label for faults only.
+    public void Labels_of_several_classes_without_a_healthy_majority_show_no_usual_state(int healthy, int one, int other, bool lacks)
     {
-        var contest = new NetworkContest(3);
-        for (var round = 0; round < 30; round++)
+        var mix = new LabelMix(3);
+        foreach (var label in Enumerable.Repeat(0, healthy).Concat(Enumerable.Repeat(1, one)).Concat(Enumerable.Repeat(2, other)))
         {
-            contest.Judge(1, byNetwork: round % 2 == 0 ? 2 : 1, bySpecialists: 1);
-            for (var row = 0; row < 4; row++)
-            {
-                contest.Judge(2, byNetwork: 2, bySpecialists: row == 0 ? 1 : 2);
-            }
-
-            for (var row = 0; row < healthyRows; row++)
-            {
-                contest.Judge(0, byNetwork: 0, bySpecialists: -1);
-            }
+            mix.Add(label);
         }
 
-        Assert.Equal(isNetworkBetter, contest.IsNetworkBetter(1));
+        Assert.Equal(lacks, mix.LacksUsualState);
+    }
+
+    [Fact]
+    public void Without_a_usual_state_no_specialist_answers()
+    {
+        _target.Borrow(TestSite.Knowing(0, 30));
+        Assert.NotNull(_target.Rows.Name(TestSite.Device, _target.Machine.Windows(1, Leak)[0])?.Resemblance);
+
+        foreach (var (row, window) in _target.Machine.Windows(90, Healthy).Index())
+        {
+            _target.Rows.Learn(TestSite.Device, window, TestSite.Classes[row % 3]);
+        }
+
+        _target.Work();
+
+        Assert.Empty(_target.Site.TakeRequests());
+        Assert.InRange(_target.ShareOf("leak", Leak), 0, 0.5);
     }
 
     [Fact]

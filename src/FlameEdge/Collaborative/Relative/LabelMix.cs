@@ -1,0 +1,48 @@
+using FlameEdge.Collaborative.Snapshots;
+
+namespace FlameEdge.Collaborative.Relative;
+
+/// <summary>How often the dataset's <c>label</c> gives each class. Not thread-safe.</summary>
+/// <remarks>Answers do not count: people mark faults more than healthy times.</remarks>
+/// <param name="classCount">How many classes there can be.</param>
+internal sealed class LabelMix(int classCount) : IRemembered
+{
+    private const int FewestRows = 64;
+
+    // About the last 4096 rows count, so that one long fault does not decide.
+    private const double Kept = 1 - (1.0 / 4096);
+    private readonly double[] _rows = new double[classCount];
+
+    /// <summary>
+    /// True if the label gives the first class and at least two others, and the first for less than half of the rows.
+    /// The classes are then kinds of things, and none is a usual state.
+    /// </summary>
+    public bool LacksUsualState { get; private set; }
+
+    /// <summary>Counts a row.</summary>
+    public void Add(int label)
+    {
+        for (var other = 0; other < _rows.Length; other++)
+        {
+            _rows[other] = (_rows[other] * Kept) + (other == label ? 1 : 0);
+        }
+
+        Decide();
+    }
+
+    /// <inheritdoc/>
+    public void Write(SnapshotWriter writer) => writer.Numbers(_rows);
+
+    /// <inheritdoc/>
+    public void Read(SnapshotReader reader)
+    {
+        reader.Numbers(_rows);
+        Decide();
+    }
+
+    private void Decide()
+    {
+        var all = _rows.Sum();
+        LacksUsualState = all >= FewestRows && _rows[0] >= 1 && _rows[0] < all / 2 && _rows.Count(static rows => rows >= 1) > 2;
+    }
+}
