@@ -1,4 +1,5 @@
 using FlameEdge.Mqtt.Tests.Connecting;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 
@@ -20,7 +21,7 @@ public sealed class SameNameTests
         await using var second = await ConnectAsync(broker, clock.Time);
 
         var hasAlerted = false;
-        await QuickClock.UntilAsync(() =>
+        await Eventually.HoldsAsync(() =>
         {
             hasAlerted |= first.Alert is not null && second.Alert is not null;
             return clock.Time.GetUtcNow() - clock.Time.Start >= Span;

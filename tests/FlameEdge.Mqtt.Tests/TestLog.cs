@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using FlameEdge.Testing;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Tests;
@@ -16,14 +17,8 @@ internal sealed class TestLog : ILoggerFactory, ILogger
     public int Count(Func<string, bool> fits) => lines.Count(line => fits(line.Text));
 
     /// <summary>Waits until a line that fits has been logged.</summary>
-    public async Task UntilAsync(Func<string, bool> fits)
-    {
-        using var bound = new CancellationTokenSource(FlameEdge.Testing.Channels.Seat.Bound);
-        while (!lines.Any(line => fits(line.Text)))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, bound.Token);
-        }
-    }
+    public Task UntilAsync(Func<string, bool> fits) =>
+        Eventually.HoldsAsync(() => lines.Any(line => fits(line.Text)), () => string.Join('\n', lines.Select(static line => line.Text)));
 
     public ILogger CreateLogger(string categoryName) => this;
 

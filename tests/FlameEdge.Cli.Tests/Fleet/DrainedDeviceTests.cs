@@ -1,3 +1,5 @@
+using FlameEdge.Testing;
+
 using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 
 namespace FlameEdge.Cli.Tests.Fleet;
@@ -15,7 +17,7 @@ public class DrainedDeviceTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
         // What the command has posted is gone; the controller remembers it, and posts it when it has found the broker again.
         await fleet.EmptyBrokerAsync("edge-1", "edge-2");
-        await UntilAsync(async () => (await DrainedAsync()).SequenceEqual(["edge-1"]));
+        await Eventually.HoldsAsync(async () => (await DrainedAsync()).SequenceEqual(["edge-1"]));
         Assert.Equal("drained: edge-1", (await fleet.AskAsync("fleet", "drain", "edge-2", "--undo")).Output.Trim());
         Assert.Equal("no agent is drained", (await fleet.AskAsync("fleet", "drain", "edge-1", "--undo")).Output.Trim());
         Assert.Empty(await DrainedAsync());

@@ -28,7 +28,7 @@ public sealed class LiveFleet : IAsyncLifetime
         running = Task.WhenAll(
             FlameEdgeHost.RunAsync(["controller", "--broker", Url, "--state", folder["controller"]], null, null, talk, talk, stopping.Token),
             AgentHost.RunAsync(["serve", "--name", "edge-1", "--broker", Url, "--state", folder["agent"], "--data", folder["data"]], null, null, talk, talk, stopping.Token));
-        await UntilAsync(async () => (await AskAsync("fleet", "list", "--format", "json")) is { Code: 0 } list && list.Output.Contains("\"ready\"", StringComparison.Ordinal));
+        await Eventually.HoldsAsync(async () => (await AskAsync("fleet", "list", "--format", "json")) is { Code: 0 } list && list.Output.Contains("\"ready\"", StringComparison.Ordinal));
     }
 
     public async ValueTask DisposeAsync()
@@ -81,7 +81,7 @@ public sealed class LiveFleet : IAsyncLifetime
         using var error = new StringWriter();
         var (seen, told) = (TextWriter.Synchronized(output), TextWriter.Synchronized(error));
         var asking = FlameEdgeHost.RunAsync([.. args, "--broker", Url], null, null, seen, told, interrupt.Token);
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
             lock (seen)
@@ -99,7 +99,7 @@ public sealed class LiveFleet : IAsyncLifetime
     {
         Directory.CreateDirectory(folder["data"]);
         var agent = new JoinedAgent(name, Url, folder[name], folder["data"]);
-        await UntilAsync(async () => (await AskAsync("fleet", "show", name)) is { Code: 0 } shown && shown.Output.Contains("\"ready\"", StringComparison.Ordinal));
+        await Eventually.HoldsAsync(async () => (await AskAsync("fleet", "show", name)) is { Code: 0 } shown && shown.Output.Contains("\"ready\"", StringComparison.Ordinal));
         return agent;
     }
 
@@ -109,14 +109,14 @@ public sealed class LiveFleet : IAsyncLifetime
         var port = broker!.Port; // not null: started before any test
         await broker.DisposeAsync();
         broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = port });
-        await UntilAsync(async () => await AskAsync("fleet", "list", "--format", "json") is { Code: 0 } list && Json(list).EnumerateArray().Count(agent => agents.Contains(agent.GetProperty("agent").GetString())) == agents.Length);
+        await Eventually.HoldsAsync(async () => await AskAsync("fleet", "list", "--format", "json") is { Code: 0 } list && Json(list).EnumerateArray().Count(agent => agents.Contains(agent.GetProperty("agent").GetString())) == agents.Length);
     }
 
     /// <summary>Waits until no retained message speaks of this agent any more.</summary>
     public async Task UntilNothingStandsAsync(string name)
     {
         await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(Url), Prefix = "outside" }, new("looker"));
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(1));
             try
@@ -142,32 +142,14 @@ public sealed class LiveFleet : IAsyncLifetime
     public async Task<JsonElement> StateAsync(string job, string state)
     {
         var last = new Outcome(0, "", "");
-        try
-        {
-            await UntilAsync(async () => (last = await AskAsync("job", "show", job, "--format", "json")).Code == 0 && Json(last).GetProperty("state").GetString() == state);
-        }
-        catch (TimeoutException)
-        {
-            Assert.Fail($"{job} does not come to {state}: {last.Output}{last.Error}\n{Said}");
-        }
-
+        await Eventually.HoldsAsync(
+            async () => (last = await AskAsync("job", "show", job, "--format", "json")).Code == 0
+                && Json(last).GetProperty("state").GetString() == state,
+            () => $"{last.Output}{last.Error}\n{Said}",
+            $"{job} is {state}");
         return Json(last);
     }
 
     /// <summary>The output as JSON; it is nothing else.</summary>
     public static JsonElement Json(Outcome outcome) => JsonDocument.Parse(outcome.Output).RootElement;
-
-    internal static async Task UntilAsync(Func<Task<bool>> holds)
-    {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (!await holds())
-        {
-            if (bound.IsCancellationRequested)
-            {
-                throw new TimeoutException();
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System); // Asking without a pause would take the fleet's processor time.
-        }
-    }
 }

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Mqtt;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 
@@ -22,19 +23,19 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
         var set = await fleet.AskAsync("fleet", "config", "edge-1", "--set", $"telemetry={Sensors}", "--set", """monitors=[{"dataset":"pumps","silentAfter":"3s","discovery":"homeassistant"}]""");
         Assert.True(set.Code == 0, set.Error);
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             await session.PublishAsync("plant/pump-1/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
             return Text(standing, "State").Contains("\"alarm\":false", StringComparison.Ordinal);
         });
-        await UntilAsync(() => Task.FromResult(Text(standing, "Discovery").Contains("flameedge/live/edge-1/pumps/pump-1/state", StringComparison.Ordinal)));
+        await Eventually.HoldsAsync(() => Task.FromResult(Text(standing, "Discovery").Contains("flameedge/live/edge-1/pumps/pump-1/state", StringComparison.Ordinal)));
 
-        await UntilAsync(() => Task.FromResult(Text(standing, "Alarm").Contains("pump-1: silent for ", StringComparison.Ordinal)));
+        await Eventually.HoldsAsync(() => Task.FromResult(Text(standing, "Alarm").Contains("pump-1: silent for ", StringComparison.Ordinal)));
         using var birth = JsonDocument.Parse((await fleet.AskAsync("fleet", "show", "edge-1")).Output);
         Assert.DoesNotContain("pumps", birth.RootElement.GetProperty("birth").GetProperty("datasets").GetRawText(), StringComparison.Ordinal);
 
         Assert.Equal(0, (await fleet.AskAsync("fleet", "config", "edge-1", "--set", "monitors=[]")).Code);
-        await UntilAsync(() => Task.FromResult(Text(standing, "State") + Text(standing, "Alarm") + Text(standing, "Discovery") == ""));
+        await Eventually.HoldsAsync(() => Task.FromResult(Text(standing, "State") + Text(standing, "Alarm") + Text(standing, "Discovery") == ""));
         await stopping.CancelAsync();
         await watching;
     }
@@ -49,7 +50,7 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         var set = await fleet.AskAsync("fleet", "config", "edge-1", "--set", $"telemetry={Sensors.Replace("\"features\"", "\"classes\":[\"tight\",\"leaky\"],\"features\"", StringComparison.Ordinal)}", "--set", """monitors=[{"dataset":"pumps"}]""");
         Assert.True(set.Code == 0, set.Error);
 
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             await session.PublishAsync("plant/pump-2/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
             await session.Live.PostAsync(new(new("edge-1"), "pumps", "pump-2", LiveKind.Command), "history 8h a1"u8.ToArray(), stopping.Token);
@@ -57,7 +58,7 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
             return Text(told, "History").Contains("\"id\":\"a1\"", StringComparison.Ordinal);
         });
         var refusal = RefusalAsync(session, stopping.Token);
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             await session.Live.PostAsync(new(new("edge-1"), "pumps", "pump-2", LiveKind.Answer), "leeky"u8.ToArray(), stopping.Token);
             await Task.WhenAny(refusal, Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System));
@@ -81,7 +82,7 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         var set = await fleet.AskAsync(
             "fleet", "config", "edge-2", "--set", $"telemetry={sensors}", "--set", """monitors=[{"dataset":"pumps"}]""");
         Assert.True(set.Code == 0, set.Error);
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             await session.PublishAsync("cellar/pump-3/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
             return paused.IsCompleted;

@@ -18,7 +18,7 @@ public sealed class LiveVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     {
         Assert.Equal(0, (await fleet.AskAsync("fleet", "config", "edge-1", "--set", $"telemetry={Sensors}", "--set", """monitors=[{"dataset":"pumps","silentAfter":"1h"}]""")).Code);
         await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("person"), cancellationToken: TestContext.Current.CancellationToken);
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             await session.PublishAsync("plant/Pump [1]/flow", "{\"flow\":3}"u8.ToArray(), retain: false, TestContext.Current.CancellationToken);
             return (await fleet.AskAsync("live", "--list")).Output.Contains("Pump [1]   ok", StringComparison.Ordinal);
@@ -53,7 +53,7 @@ public sealed class LiveVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("line-1"), cancellationToken: TestContext.Current.CancellationToken);
         await using var piped = RunningProgram.Start("/bin/sh", ["-c", $"dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' live --format json --agent line-1 --broker {fleet.Url} | head -n 1"]);
         var ending = piped.EndAsync();
-        await UntilAsync(async () =>
+        await Eventually.HoldsAsync(async () =>
         {
             var state = Devices.StateOf("press-1");
             await session.Live.PostAsync(state.Topic, state.Payload, TestContext.Current.CancellationToken);

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using FlameEdge.Channels;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Testing.Lines;
 using FlameEdge.Topology;
@@ -55,7 +56,7 @@ public sealed class BadLineTests : IAsyncLifetime
         await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
         var posted = Line.Count(PacketType.PubAck);
 
-        await QuickClock.UntilAsync(() => Line.Count(PacketType.PubAck) > posted);
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.PubAck) > posted);
 
         Assert.Null(session.LastLoss);
         Assert.Empty(log.Errors);
@@ -72,7 +73,7 @@ public sealed class BadLineTests : IAsyncLifetime
         await session.Bulletin.PostAsync(Birth, "1"u8.ToArray(), Never);
         await session.Bulletin.PostAsync(State, "1"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
-        await QuickClock.UntilAsync(() => Line.Count(PacketType.SubAck) >= subscribed); // A notice can overtake it. The next one is that to the new connection.
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= subscribed); // A notice can overtake it. The next one is that to the new connection.
         (birth, state) = (births.MoveNextAsync().AsTask(), states.MoveNextAsync().AsTask());
 
         Line.Answer(PacketType.SubAck, reason: 0x87);
@@ -84,7 +85,7 @@ public sealed class BadLineTests : IAsyncLifetime
         await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
         var before = Line.Count(PacketType.SubAck);
-        await QuickClock.UntilAsync(() => Line.Count(PacketType.SubAck) > before);
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) > before);
     }
 
     [Fact]
@@ -105,7 +106,7 @@ public sealed class BadLineTests : IAsyncLifetime
         line = new LineProxy(() => broker.Port);
         await using var session = await ConnectAsync(configure: static options => options.KeepAlive = TimeSpan.FromHours(1));
 
-        await QuickClock.UntilAsync(() => Line.Count(PacketType.PingResp) >= 2);
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.PingResp) >= 2);
         Assert.Null(session.LastLoss);
     }
 
@@ -120,7 +121,7 @@ public sealed class BadLineTests : IAsyncLifetime
 
         await using var messages = session.Feed.WatchAsync(["plant/+"], Never).GetAsyncEnumerator(Never);
         var next = messages.MoveNextAsync().AsTask();
-        await QuickClock.UntilAsync(() => Line.Count(PacketType.SubAck) >= 2);
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= 2);
         await session.PublishAsync("plant/motor", "1"u8.ToArray(), retain: false, Never);
 
         Assert.True(await next.WaitAsync(Seat.Bound, Never));
@@ -141,10 +142,10 @@ public sealed class BadLineTests : IAsyncLifetime
         var states = new ConcurrentQueue<string>();
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(Never);
         var reading = ReadAsync(reader, states, stopping.Token);
-        await QuickClock.UntilAsync(() => states.Count == 1);
+        await Eventually.HoldsAsync(() => states.Count == 1);
 
         Line.End(withReset: true);
-        await QuickClock.UntilAsync(() => states.Count == 3);
+        await Eventually.HoldsAsync(() => states.Count == 3);
 
         Assert.Equal(["ready", "lost", "ready"], states);
         await stopping.CancelAsync();
@@ -170,7 +171,7 @@ public sealed class BadLineTests : IAsyncLifetime
         await using var session = await ConnectAsync();
 
         Line.End();
-        await QuickClock.UntilAsync(() => session.LastLoss is not null);
+        await Eventually.HoldsAsync(() => session.LastLoss is not null);
 
         Assert.Equal(new ConnectionLoss(session.LastLoss!.Time, "the broker closed it"), session.LastLoss);
         Assert.InRange(session.LastLoss.Time, clock.Time.Start, clock.Time.GetUtcNow());

@@ -15,16 +15,6 @@ internal sealed class QuickClock : IAsyncDisposable
 
     public FakeTimeProvider Time { get; } = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
 
-    /// <summary>Waits until something has happened.</summary>
-    public static async Task UntilAsync(Func<bool> hasHappened)
-    {
-        using var bound = new CancellationTokenSource(Seat.Bound);
-        while (!hasHappened())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
-        }
-    }
-
     public async ValueTask DisposeAsync()
     {
         await stopping.CancelAsync();

@@ -36,7 +36,7 @@ public sealed class DeviceMessageTests : ITopicFeed
         await using var collector = await StartAsync(settings);
         Send("hall/a", """{"temp":1,"state":"cold"}""", """{"temp":1,"state":"cold"}""", """{"temp":5,"state":"cold"}""");
         Send("hall/a", """{"temp":9,"state":" Hot "}""", """{"temp":9,"state":"HOT"}""", """{"temp":7,"state":"hott"}""", """{"temp":7}""", """{"temp":7,"state":null}""");
-        var status = await UntilAsync(collector, status => status.Messages == 8);
+        var status = await collector.UntilAsync(status => status.Messages == 8);
 
         Assert.Equal([("cold", 1), ("hot", 1)], status.RowsByClass.Select(rows => (rows.Key, rows.Value)).Order());
         Assert.Equal([("no label state", 1), ("unknown label state", 1)], status.DroppedByField.Select(drop => (drop.Key, (int)drop.Value)).Order());
@@ -53,7 +53,7 @@ public sealed class DeviceMessageTests : ITopicFeed
         await using var collector = await StartAsync(settings);
         Send("label", "\"hot\"\n");
         Send("hall/a", """{"temp":1}{"temp":3}""");
-        var status = await UntilAsync(collector, status => status.Rows == 1);
+        var status = await collector.UntilAsync(status => status.Rows == 1);
 
         Assert.Equal(1, status.RowsByClass["hot"]);
         Assert.Empty(told);
@@ -73,7 +73,7 @@ public sealed class DeviceMessageTests : ITopicFeed
 
         // The door has not moved since: the next temperature takes the last values with it.
         Send("home/kitchen/temperature", "22", "23");
-        await UntilAsync(collector, status => status.Messages == 6);
+        await collector.UntilAsync(status => status.Messages == 6);
 
         await FeaturesAsync(collector, 21.5f, 40, 0, 22, 40, 0);
     }
@@ -89,7 +89,7 @@ public sealed class DeviceMessageTests : ITopicFeed
         Send("hall/sound", """{"sound":[1,2]}""");
         Send("hall/load", "8");
         Send("hall/sound", """{"sound":[4,5]}""");
-        await UntilAsync(collector, status => status.Rows == 2);
+        await collector.UntilAsync(status => status.Rows == 2);
 
         await FeaturesAsync(collector, 1.5f, 3, 4.5f, 8);
     }
@@ -104,7 +104,7 @@ public sealed class DeviceMessageTests : ITopicFeed
         settings.RateHz = rateHz;
         await using var collector = await StartAsync(settings);
         Send("hall/a", """{"current":[1,2,3]}""", """{"current":[4,5,6]}""");
-        await UntilAsync(collector, status => status.Messages == 2);
+        await collector.UntilAsync(status => status.Messages == 2);
 
         Assert.Equal(rows, Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken)).Rows);
         Assert.Equal(isWarned, told.Exists(text => text.Contains("name 'current.0', 'current.1' and 'current.2' in 'fields'", StringComparison.Ordinal)));
@@ -115,7 +115,7 @@ public sealed class DeviceMessageTests : ITopicFeed
     {
         await using var collector = await StartAsync(Settings("temp", "hum"));
         Send("hall/a", """{"temp":2,"hum":null}""", """{"temp":4,"hum":50}""", """{"temp":6,"hum":null}""", """{"temp":8,"hum":null}""");
-        await UntilAsync(collector, status => status.Rows == 2);
+        await collector.UntilAsync(status => status.Rows == 2);
 
         // Standardized, a missing value is the mean, 0. Without, a row that lacks one is left out, as a dropped message was.
         var standardized = await collector.LoadAsync(new() { Id = new("room"), Standardize = new() { Kind = "local" } }, TimeSpan.Zero, TestContext.Current.CancellationToken);
@@ -132,13 +132,13 @@ public sealed class DeviceMessageTests : ITopicFeed
         {
             Repeat("hall/a", "hall/b", "hall/c", "hall/d");
             Repeat("hall/a", "hall/b", "hall/c", "hall/d");
-            await UntilAsync(collector, status => status.Rows == 2);
+            await collector.UntilAsync(status => status.Rows == 2);
         }
 
         await using var again = await StartAsync(Settings("temp"));
         Repeat("hall/a", "hall/b", "hall/c", "hall/d");
         Send("hall/a", """{"temp":1}""", """{"temp":1}""");
-        var status = await UntilAsync(again, status => status.Messages == 2);
+        var status = await again.UntilAsync(status => status.Messages == 2);
 
         Assert.Equal(3, status.Rows);
     }
@@ -149,7 +149,7 @@ public sealed class DeviceMessageTests : ITopicFeed
         await using var collector = await StartAsync(Settings("temp", "hum"));
         Send("hall/a", [.. Enumerable.Repeat("""{"Temp":21,"hum":40}""", 20)]);
         Send("hall/a", """{"temp":21,"hum":"wet"}""");
-        var status = await UntilAsync(collector, status => status.Messages == 21);
+        var status = await collector.UntilAsync(status => status.Messages == 21);
 
         Assert.Equal((21, 20, 1), (status.Dropped["malformed"], status.DroppedByField["malformed temp"], status.DroppedByField["malformed hum"]));
         Assert.Equal(2, told.Count);
@@ -184,20 +184,5 @@ public sealed class DeviceMessageTests : ITopicFeed
     {
         var rows = await collector.LoadAsync(new() { Id = new("room") }, TimeSpan.Zero, TestContext.Current.CancellationToken);
         Assert.Equal(expected, rows.Features.ToArray());
-    }
-
-    private static async Task<TelemetryStatus> UntilAsync(TelemetryCollector collector, Func<TelemetryStatus, bool> holds)
-    {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(10));
-        while (true)
-        {
-            var status = (await collector.StatusAsync(bound.Token))[0];
-            if (holds(status))
-            {
-                return status;
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
-        }
     }
 }

@@ -5,6 +5,7 @@ using FlameEdge.Channels;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
@@ -140,14 +141,7 @@ public sealed class FollowedTelemetryTests : ITopicFeed
 
         public void Learn(IReadOnlyList<AnsweredWindows> answers) => Note($"{answers.Count} answers");
 
-        public async Task UntilAsync(string line)
-        {
-            using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(10));
-            while (!All.Contains(line))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
-            }
-        }
+        public Task UntilAsync(string line) => Eventually.HoldsAsync(() => All.Contains(line), () => string.Join('\n', All), line);
 
         private void Note(string line)
         {

@@ -42,7 +42,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
         {
             await using var collector = await StartAsync(Settings("10m"));
             Measure(devices, run * 200, 200);
-            await UntilAsync(collector, status => status.Windows == 200 * devices);
+            await collector.UntilAsync(status => status.Windows == 200 * devices);
 
             var learned = await collector.LoadAsync(dataset, TimeSpan.Zero, TestContext.Current.CancellationToken);
             var held = await collector.LoadAsync(dataset with { IsScored = true }, TimeSpan.Zero, TestContext.Current.CancellationToken);
@@ -79,7 +79,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
     {
         await using var collector = await StartAsync(Settings(null));
         Measure(1, 0, 5);
-        await UntilAsync(collector, static status => status.Rows == 5);
+        await collector.UntilAsync(static status => status.Rows == 5);
         var datasets = new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new()));
         var own = await datasets.SurveyAsync(s_dataset, TestContext.Current.CancellationToken);
         var counter = new MomentsCounter();
@@ -102,7 +102,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
         (settings.Label.Mean, settings.Label.Deviation) = (2, 4);
         await using var collector = await StartAsync(settings);
         Measure(1, 0, 3);
-        await UntilAsync(collector, static status => status.Rows == 3);
+        await collector.UntilAsync(static status => status.Rows == 3);
 
         var report = await new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new())).SurveyAsync(s_dataset, TestContext.Current.CancellationToken);
 
@@ -137,7 +137,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
     {
         await using var collector = await StartAsync(Settings(null));
         _messages.Writer.TryWrite(new("plant/a", """{"t":0,"speed":1,"power":"high"}"""u8.ToArray()));
-        await UntilAsync(collector, static status => status.Messages == 1);
+        await collector.UntilAsync(static status => status.Messages == 1);
 
         Assert.Contains("field 'power' holds '\"high\"', which is no number", Assert.Single(_told), StringComparison.Ordinal);
         Assert.Contains("list them under 'classes'", _told[0], StringComparison.Ordinal);
@@ -152,7 +152,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
         for (var minute = 0; minute < 5; minute++)
         {
             Measure(1, minute, 1);
-            await UntilAsync(collector, status => status.Windows == minute + 1);
+            await collector.UntilAsync(status => status.Windows == minute + 1);
             _time.Advance(TimeSpan.FromMinutes(1));
         }
 
@@ -165,7 +165,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
     {
         await using var collector = await StartAsync(settings);
         Measure(1, 0, minutes);
-        await UntilAsync(collector, status => status.Windows == minutes);
+        await collector.UntilAsync(status => status.Windows == minutes);
         return await collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken);
     }
 
@@ -200,15 +200,6 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
             {
                 _messages.Writer.TryWrite(new($"plant/{device}", Encoding.UTF8.GetBytes($$"""{"t":{{minute}},"speed":{{minute % 7}},"power":{{minute}}}""")));
             }
-        }
-    }
-
-    private static async Task UntilAsync(TelemetryCollector collector, Func<TelemetryStatus, bool> holds)
-    {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(10));
-        while (!holds((await collector.StatusAsync(bound.Token))[0]))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
         }
     }
 }

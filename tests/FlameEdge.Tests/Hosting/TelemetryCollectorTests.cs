@@ -44,7 +44,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
         Say("plant/a/label", "bad");
         Measure("a", 3, 3);
         Measure("b", 9, 9);
-        await UntilAsync(collector, status => status.Windows == 3);
+        await collector.UntilAsync(status => status.Windows == 3);
 
         var rows = await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
 
@@ -66,7 +66,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
         Say("plant/a/x", "{}");
         Say("plant/b/x", "{}");
         Measure("c", 1);
-        await UntilAsync(collector, status => status.Messages == 4);
+        await collector.UntilAsync(status => status.Messages == 4);
 
         Assert.Equal(["a", "a 3", "a", "c"], seen.All);
     }
@@ -92,7 +92,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
             Measure("a", value, value);
         }
 
-        await UntilAsync(collector, status => status.Rows == 4);
+        await collector.UntilAsync(status => status.Rows == 4);
         var people = await AnswerAsync(Settings());
 
         var rows = await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
@@ -144,7 +144,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
         await using var collector = await StartAsync(settings);
         Say("plant/a/x", """{"x":[1,1],"load":[2,3.9]}""");
         Say("plant/a/x", """{"x":[2,2],"load":[2.2,3.9]}""");
-        await UntilAsync(collector, status => status.Rows == 2);
+        await collector.UntilAsync(status => status.Rows == 2);
 
         var rows = await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
 
@@ -160,7 +160,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
         Say("plant/a/x", "\u0001{{{");
         Say("plant/a/x", "[]");
         Measure("a", 1, 1);
-        await UntilAsync(collector, status => status.Rows == 1);
+        await collector.UntilAsync(status => status.Rows == 1);
 
         var status = Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken));
 
@@ -180,7 +180,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
             Measure($"d{device}", 1);
         }
 
-        await UntilAsync(collector, status => status.Messages == 310);
+        await collector.UntilAsync(status => status.Messages == 310);
         var status = Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken));
 
         Assert.Equal((10, 44), (status.Dropped["too many"], status.Dropped["too many devices"]));
@@ -208,7 +208,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
                 Measure("a", value, value);
             }
 
-            await UntilAsync(collector, status => status.Windows == 6);
+            await collector.UntilAsync(status => status.Windows == 6);
             var kept = (await collector.LoadAsync(dataset, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray();
             var held = (await collector.LoadAsync(dataset with { IsScored = true }, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray();
 
@@ -226,7 +226,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
         Say("plant/a/label", "good");
         Measure("a", 1, 1);
         Measure("a", 3, 3);
-        await UntilAsync(collector, status => status.Windows == 2);
+        await collector.UntilAsync(status => status.Windows == 2);
         var datasets = new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new()));
         var dataset = Rows with { Standardize = new() { Kind = "pooled" }, ReportsSums = true };
         var own = await datasets.SurveyAsync(dataset, TestContext.Current.CancellationToken);
@@ -262,7 +262,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
         {
             Say("plant/a/label", "good");
             Measure("a", 4, 8);
-            await UntilAsync(collector, status => status.Rows == 4);
+            await collector.UntilAsync(status => status.Rows == 4);
 
             // Of the largest values only the last is known, and the mean of those known stands for the others.
             var standardized = await collector.LoadAsync(Rows with { Standardize = new() { Kind = "local" } }, TimeSpan.Zero, TestContext.Current.CancellationToken);
@@ -291,7 +291,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
                 Measure("a", value, value);
             }
 
-            await UntilAsync(collector, status => status.Rows == 3);
+            await collector.UntilAsync(status => status.Rows == 3);
         }
 
         settings.Classes = ["worn", "bad", "good"];
@@ -307,7 +307,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
             Assert.Contains("1 rows of other settings were deleted; 2 are kept", Assert.Single(told), StringComparison.Ordinal);
             Say("plant/a/label", "worn");
             Measure("a", 4, 4);
-            await UntilAsync(collector, status => status.Rows == 3);
+            await collector.UntilAsync(status => status.Rows == 3);
         }
 
         await using var last = await StartAsync(settings);
@@ -383,20 +383,11 @@ public sealed class TelemetryCollectorTests : ITopicFeed
             Measure("a", value, value);
         }
 
-        await UntilAsync(collector, status => status.Windows == values.Length);
+        await collector.UntilAsync(status => status.Windows == values.Length);
         return (await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray();
     }
 
     private void Measure(string device, params double[] x) => Say($"plant/{device}/x", $$"""{"x":[{{string.Join(',', x)}}]}""");
 
     private void Say(string topic, string text) => messages.Writer.TryWrite(new(topic, Encoding.UTF8.GetBytes(text)));
-
-    private static async Task UntilAsync(TelemetryCollector collector, Func<TelemetryStatus, bool> holds)
-    {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(10));
-        while (!holds((await collector.StatusAsync(bound.Token))[0]))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
-        }
-    }
 }

@@ -6,6 +6,7 @@ using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -96,12 +97,11 @@ internal sealed class ControllerBench : IAsyncDisposable
     /// <summary>Waits for something that must come; a controller that has stopped meanwhile says why.</summary>
     public async Task UntilAsync(Func<bool> holds, string otherwise)
     {
-        var bound = System.Diagnostics.Stopwatch.StartNew();
-        while (!holds())
-        {
-            Assert.True(bound.Elapsed < Bound && !Running.IsCompleted, $"{otherwise}: {Status()?.State} {Status()?.Reason} {Running.Exception?.InnerException?.Message}");
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System);
-        }
+        var hasHeld = false;
+        await Eventually.HoldsAsync(() => (hasHeld = holds()) || Running.IsCompleted, Why, otherwise);
+        Assert.True(hasHeld, $"{otherwise}: {Why()}");
+
+        string Why() => $"{Status()?.State} {Status()?.Reason} {Running.Exception?.InnerException?.Message}";
     }
 
     public async ValueTask DisposeAsync()

@@ -89,7 +89,7 @@ public class ReplicatedJobTests
         var others = new InMemoryJob(plan) { Workers = ReplicatedJobs.Others(plan, Second), Hub = hub, Observer = observer }.RunAsync(TestContext.Current.CancellationToken);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         died.SetResult();
-        await UntilAsync(() => observer.Rounds.Count >= 6);
+        await Eventually.HoldsAsync(() => observer.Rounds.Count >= 6);
         var again = new InMemoryJob(plan) { Workers = [Second], Hub = hub, State = state }.RunAsync(TestContext.Current.CancellationToken);
         await others;
         await again;
@@ -165,13 +165,4 @@ public class ReplicatedJobTests
     }
 
     private static List<WorkerVerdict> Counted(RoundResult round) => [.. round.Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null })];
-
-    private static async Task UntilAsync(Func<bool> isMet)
-    {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(20));
-        while (!isMet())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
-        }
-    }
 }
