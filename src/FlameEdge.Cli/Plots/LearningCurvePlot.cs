@@ -12,6 +12,15 @@ public static class LearningCurvePlot
     /// <summary>Height of the picture in pixels.</summary>
     public const int Height = 600;
 
+    /// <summary>Writes the picture of values without an upper limit; a file that is there is replaced.</summary>
+    /// <remarks>Programs that were compiled against the first release call this form.</remarks>
+    public static void Write(
+        string path,
+        string title,
+        string yLabel,
+        IReadOnlyList<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> series,
+        string xLabel) => Write(path, title, yLabel, series, xLabel, isShare: false);
+
     /// <summary>Writes the picture; a file that is there is replaced.</summary>
     /// <param name="path">The PNG file; its folder must exist.</param>
     /// <param name="title">Above the picture.</param>
