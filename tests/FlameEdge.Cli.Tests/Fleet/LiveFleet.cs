@@ -28,7 +28,8 @@ public sealed class LiveFleet : IAsyncLifetime
         running = Task.WhenAll(
             FlameEdgeHost.RunAsync(["controller", "--broker", Url, "--state", folder["controller"]], null, null, talk, talk, stopping.Token),
             AgentHost.RunAsync(["serve", "--name", "edge-1", "--broker", Url, "--state", folder["agent"], "--data", folder["data"]], null, null, talk, talk, stopping.Token));
-        await Eventually.HoldsAsync(async () => (await AskAsync("fleet", "list", "--format", "json")) is { Code: 0 } list && list.Output.Contains("\"ready\"", StringComparison.Ordinal));
+        await Eventually.HoldsAsync(async () => (await AskAsync("fleet", "list", "--format", "json"))
+            is { Code: 0 } list && list.Output.Contains("\"ready\"", StringComparison.Ordinal));
     }
 
     public async ValueTask DisposeAsync()
@@ -99,7 +100,8 @@ public sealed class LiveFleet : IAsyncLifetime
     {
         Directory.CreateDirectory(folder["data"]);
         var agent = new JoinedAgent(name, Url, folder[name], folder["data"]);
-        await Eventually.HoldsAsync(async () => (await AskAsync("fleet", "show", name)) is { Code: 0 } shown && shown.Output.Contains("\"ready\"", StringComparison.Ordinal));
+        await Eventually.HoldsAsync(async () => (await AskAsync("fleet", "show", name))
+            is { Code: 0 } shown && shown.Output.Contains("\"ready\"", StringComparison.Ordinal));
         return agent;
     }
 
@@ -109,7 +111,8 @@ public sealed class LiveFleet : IAsyncLifetime
         var port = broker!.Port; // not null: started before any test
         await broker.DisposeAsync();
         broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = port });
-        await Eventually.HoldsAsync(async () => await AskAsync("fleet", "list", "--format", "json") is { Code: 0 } list && Json(list).EnumerateArray().Count(agent => agents.Contains(agent.GetProperty("agent").GetString())) == agents.Length);
+        await Eventually.HoldsAsync(async () => await AskAsync("fleet", "list", "--format", "json") is { Code: 0 } list
+            && Json(list).EnumerateArray().Count(agent => agents.Contains(agent.GetProperty("agent").GetString())) == agents.Length);
     }
 
     /// <summary>Waits until no retained message speaks of this agent any more.</summary>

@@ -28,14 +28,15 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
             await session.PublishAsync("plant/pump-1/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
             return Text(standing, "State").Contains("\"alarm\":false", StringComparison.Ordinal);
         });
-        await Eventually.HoldsAsync(() => Task.FromResult(Text(standing, "Discovery").Contains("flameedge/live/edge-1/pumps/pump-1/state", StringComparison.Ordinal)));
+        await Eventually.HoldsAsync(() => 
+            Text(standing, "Discovery").Contains("flameedge/live/edge-1/pumps/pump-1/state", StringComparison.Ordinal));
 
-        await Eventually.HoldsAsync(() => Task.FromResult(Text(standing, "Alarm").Contains("pump-1: silent for ", StringComparison.Ordinal)));
+        await Eventually.HoldsAsync(() => Text(standing, "Alarm").Contains("pump-1: silent for ", StringComparison.Ordinal));
         using var birth = JsonDocument.Parse((await fleet.AskAsync("fleet", "show", "edge-1")).Output);
         Assert.DoesNotContain("pumps", birth.RootElement.GetProperty("birth").GetProperty("datasets").GetRawText(), StringComparison.Ordinal);
 
         Assert.Equal(0, (await fleet.AskAsync("fleet", "config", "edge-1", "--set", "monitors=[]")).Code);
-        await Eventually.HoldsAsync(() => Task.FromResult(Text(standing, "State") + Text(standing, "Alarm") + Text(standing, "Discovery") == ""));
+        await Eventually.HoldsAsync(() => Text(standing, "State") + Text(standing, "Alarm") + Text(standing, "Discovery") == "");
         await stopping.CancelAsync();
         await watching;
     }

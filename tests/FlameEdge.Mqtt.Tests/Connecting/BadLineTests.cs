@@ -73,7 +73,8 @@ public sealed class BadLineTests : IAsyncLifetime
         await session.Bulletin.PostAsync(Birth, "1"u8.ToArray(), Never);
         await session.Bulletin.PostAsync(State, "1"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
-        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= subscribed); // A notice can overtake it. The next one is that to the new connection.
+        // A notice can overtake it. The next one is that to the new connection.
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= subscribed);
         (birth, state) = (births.MoveNextAsync().AsTask(), states.MoveNextAsync().AsTask());
 
         Line.Answer(PacketType.SubAck, reason: 0x87);
