@@ -43,6 +43,7 @@ public partial class LayeringTests
     private static readonly string[][] Layers =
     [
         ["Diagnostics", "Files"],
+        ["Waiting"],
         ["Topology", "Parameters"],
         ["Rounds"],
         ["Channels", "Models", "State"],

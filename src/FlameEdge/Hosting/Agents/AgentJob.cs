@@ -3,6 +3,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
@@ -14,7 +15,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
     private readonly AgentCore core;
     private readonly ILogger logger;
     private readonly CancellationTokenSource stopping = new();
-    private readonly ChangeSignal pulse = new();
+    private readonly Signal pulse = new();
     private readonly Lock gate = new();
     private readonly Dictionary<string, AgentWorker> workers = new(StringComparer.Ordinal);
     private readonly Task running;
@@ -133,7 +134,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
             {
                 var changed = pulse.Next;
                 var isComplete = await StepAsync();
-                await ChangeSignal.AnyAsync(isComplete ? Timeout.InfiniteTimeSpan : Retry, core.Setup.Time, stopping.Token, changed);
+                await Signal.AnyAsync(isComplete ? Timeout.InfiniteTimeSpan : Retry, core.Setup.Time, stopping.Token, changed);
             }
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)

@@ -5,6 +5,7 @@ using FlameEdge.Federated;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
@@ -27,7 +28,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private readonly IStateStore state;
     private readonly ILogger logger;
     private readonly CancellationTokenSource stopping = new();
-    private readonly ChangeSignal pulse = new();
+    private readonly Signal pulse = new();
     private readonly Task running;
     private volatile WorkOrder order;
     private volatile WorkReport report;
@@ -100,7 +101,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 {
                     Tell(hold.Phase, hold.Reason);
                     await (hold.IsOfMemory ? core.Memory.GiveBackAgainAsync() : Task.CompletedTask);
-                    await ChangeSignal.AnyAsync(Look, core.Setup.Time, stopping.Token, changed);
+                    await Signal.AnyAsync(Look, core.Setup.Time, stopping.Token, changed);
                 }
                 else if (await RunAndGiveBackAsync())
                 {
@@ -169,7 +170,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         {
             // Without it the worker would begin at the beginning; the controller comes back.
             Tell(WorkPhase.Starting, $"waiting for its {(started.Checkpoint is null ? "model" : "checkpoint")}: {exception.Message}");
-            await ChangeSignal.AnyAsync(Look, core.Setup.Time, stopping.Token);
+            await Signal.AnyAsync(Look, core.Setup.Time, stopping.Token);
             return false;
         }
         catch (StateException exception) when (MayWaitForDisk(plan))
@@ -181,7 +182,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             }
 
             Tell(WorkPhase.Waiting, exception.Message);
-            await ChangeSignal.AnyAsync(DiskPause, core.Setup.Time, stopping.Token);
+            await Signal.AnyAsync(DiskPause, core.Setup.Time, stopping.Token);
             return false;
         }
         finally
@@ -221,7 +222,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 await runner.PlaceAsync(latest, stop.Token);
             }
 
-            await ChangeSignal.AnyAsync(judge.Left < Look ? judge.Left.Value : Look, core.Setup.Time, stopping.Token, run, changed);
+            await Signal.AnyAsync(judge.Left < Look ? judge.Left.Value : Look, core.Setup.Time, stopping.Token, run, changed);
             if (stopping.IsCancellationRequested)
             {
                 await StopAsync(run, null, stop);

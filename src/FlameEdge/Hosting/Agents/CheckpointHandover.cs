@@ -5,6 +5,7 @@ using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
@@ -23,7 +24,7 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
     // An answer may be lost on its way: then the controller still has an earlier one.
     private const int Remembered = 4;
     private readonly SnapshotSource source = new(state, worker);
-    private readonly ChangeSignal pulse = new();
+    private readonly Signal pulse = new();
     private readonly Lock gate = new();
     private readonly List<(string Hash, SnapshotText Text)> fetched = [];
     private TakenSnapshot? newest;
@@ -86,7 +87,7 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
 
                 var isThrough = await OfferAsync(cancellationToken);
                 await Task.Delay(Pause, time, cancellationToken);
-                await ChangeSignal.AnyAsync(isThrough ? Timeout.InfiniteTimeSpan : Retry, time, cancellationToken, next);
+                await Signal.AnyAsync(isThrough ? Timeout.InfiniteTimeSpan : Retry, time, cancellationToken, next);
                 cancellationToken.ThrowIfCancellationRequested();
             }
         }
@@ -109,7 +110,7 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
                 var next = pulse.Next;
                 if (!IsFetched())
                 {
-                    await ChangeSignal.AnyAsync(Look, time, either.Token, next);
+                    await Signal.AnyAsync(Look, time, either.Token, next);
                     either.Token.ThrowIfCancellationRequested();
                 }
             }

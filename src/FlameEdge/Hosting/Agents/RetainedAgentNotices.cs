@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
@@ -9,7 +10,7 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
 {
     private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PostBound = TimeSpan.FromSeconds(5);
-    private readonly ChangeSignal pulse = new();
+    private readonly Signal pulse = new();
     private readonly Dictionary<BulletinKind, byte[]> posted = [];
     private volatile bool mustRepeatBirth;
 

@@ -1,0 +1,31 @@
+using System.Threading.Channels;
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Waiting;
+
+/// <summary>Bounded queues whose writers never wait. What a full one drops is counted.</summary>
+internal static class Queues
+{
+    /// <summary>A queue that drops its oldest item.</summary>
+    /// <param name="capacity">The most items.</param>
+    /// <param name="onDropped">Counts a dropped item, on the writer's thread.</param>
+    public static Channel<T> DropOldest<T>(int capacity, Action<T> onDropped) =>
+        Channel.CreateBounded(new BoundedChannelOptions(capacity) { FullMode = BoundedChannelFullMode.DropOldest }, onDropped);
+
+    /// <summary>A queue that drops its oldest item, and counts it in <c>flameedge.message.dropped</c>.</summary>
+    /// <param name="capacity">The most items.</param>
+    /// <param name="name">Its name in the metric's reason.</param>
+    public static Channel<T> DropOldest<T>(int capacity, string name) => DropOldest(capacity, Count<T>(name));
+
+    /// <summary>A queue that drops the new item, and counts it in <c>flameedge.message.dropped</c>.</summary>
+    /// <param name="capacity">The most items.</param>
+    /// <param name="name">Its name in the metric's reason.</param>
+    public static Channel<T> DropNewest<T>(int capacity, string name) =>
+        Channel.CreateBounded(new BoundedChannelOptions(capacity) { FullMode = BoundedChannelFullMode.DropWrite }, Count<T>(name));
+
+    private static Action<T> Count<T>(string name)
+    {
+        var reason = $"full queue: {name}";
+        return _ => FlameEdgeMeter.Drop(reason);
+    }
+}

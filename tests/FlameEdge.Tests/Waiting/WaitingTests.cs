@@ -1,0 +1,83 @@
+using FlameEdge.Testing;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Time.Testing;
+
+namespace FlameEdge.Tests.Waiting;
+
+public sealed class WaitingTests
+{
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private readonly FakeTimeProvider _time = new();
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_deadline_tells_done_from_late_and_from_cancelled()
+    {
+        using var caller = new CancellationTokenSource();
+        var late = Deadline.TryAsync(s_minute, _time, ForeverAsync, Token);
+        var cancelled = Deadline.TryAsync(2 * s_minute, _time, ForeverAsync, caller.Token);
+
+        _time.Advance(s_minute);
+        await caller.CancelAsync();
+
+        Assert.True(await Deadline.TryAsync(s_minute, _time, static _ => Task.CompletedTask, Token));
+        Assert.False(await late);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
+    }
+
+    [Fact]
+    public async Task The_first_loop_that_fails_ends_the_others()
+    {
+        Task? other = null;
+
+        var run = TaskGroup.RunAsync(Token, token => other = ForeverAsync(token), static _ => throw new IOException("first"));
+
+        Assert.Equal("first", (await Assert.ThrowsAsync<IOException>(() => run)).Message);
+        Assert.True(other?.IsCanceled);
+    }
+
+    [Fact]
+    public async Task Work_that_fails_is_reported_and_starts_again()
+    {
+        var failures = 0;
+        var group = new TaskGroup(_ => Interlocked.Increment(ref failures));
+        group.StartAndRestart(s_minute, _time, token => failures < 3 ? throw new IOException() : ForeverAsync(token));
+
+        await Eventually.HoldsAsync(() =>
+        {
+            _time.Advance(s_minute);
+            return Volatile.Read(ref failures) == 3;
+        });
+        await group.DisposeAsync();
+        await group.DisposeAsync();
+
+        Assert.Equal(3, failures);
+    }
+
+    [Fact]
+    public async Task A_lock_lets_the_next_one_in_when_it_is_released()
+    {
+        var gate = new AsyncLock();
+        var first = await gate.EnterAsync(Token);
+        var second = gate.EnterAsync(Token).AsTask();
+        Assert.False(second.IsCompleted);
+
+        first.Dispose();
+
+        (await second).Dispose();
+    }
+
+    [Fact]
+    public void A_full_queue_hands_over_what_it_drops()
+    {
+        List<int> dropped = [];
+        var queue = Queues.DropOldest<int>(2, dropped.Add);
+
+        Assert.All([1, 2, 3, 4], item => Assert.True(queue.Writer.TryWrite(item)));
+
+        Assert.Equal([1, 2], dropped);
+    }
+
+    private Task ForeverAsync(CancellationToken cancellationToken) => Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
+}
