@@ -446,7 +446,19 @@ public sealed partial class Controller(IBulletin bulletin, IChannelBackend chann
         }
     }
 
-    private void Start(string what, Task fetch) => fetches[what] = fetch;
+    private void Start(string what, Task fetch) => fetches[what] = LogFailureAsync(what, fetch);
+
+    private async Task LogFailureAsync(string what, Task fetch)
+    {
+        try
+        {
+            await fetch;
+        }
+        catch (Exception error) when (error is not OperationCanceledException)
+        {
+            LogFailed(what, error);
+        }
+    }
 
     private async Task FetchCheckpointAsync(JobContentChannels desk, string job, string agent, CheckpointNote note, CancellationToken cancellationToken)
     {
@@ -456,7 +468,7 @@ public sealed partial class Controller(IBulletin bulletin, IChannelBackend chann
             await desk.FetchAsync(job, agent, note.Hash, cancellationToken);
             isThere = true;
         }
-        catch (ChannelException exception)
+        catch (FlameEdgeException exception)
         {
             LogNotFetched(job, exception.Message);
         }
@@ -484,7 +496,7 @@ public sealed partial class Controller(IBulletin bulletin, IChannelBackend chann
                 await desk.FetchAsync(submission.Job, submission.Operator, hash, cancellationToken);
             }
         }
-        catch (ChannelException exception)
+        catch (FlameEdgeException exception)
         {
             fault = exception.Message;
         }
@@ -538,6 +550,9 @@ public sealed partial class Controller(IBulletin bulletin, IChannelBackend chann
 
     [LoggerMessage(LogLevel.Warning, "the checkpoint of job {Job} could not be received: {Why}")]
     private partial void LogNotFetched(string job, string why);
+
+    [LoggerMessage(LogLevel.Error, "the controller's work on {What} has failed")]
+    private partial void LogFailed(string what, Exception error);
 
     [LoggerMessage(LogLevel.Warning, "the model of job {Job} cannot be used on live data: {Why}")]
     private partial void LogNoModel(string job, string why);

@@ -18,7 +18,9 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 {
     // The last content of each agent and job: the next snapshot differs little from it.
     private readonly ConcurrentDictionary<(string Job, string Agent), string> last = [];
-    private readonly Dictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> desks = new(StringComparer.Ordinal);
+
+    // Fetches read this while the controller's loop changes it.
+    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> desks = new(StringComparer.Ordinal);
 
     /// <summary>Opens, places anew and closes, so that exactly these agents are met for exactly these jobs.</summary>
     public async Task OpenAsync(IReadOnlyDictionary<string, HashSet<string>> wanted, long epoch, CancellationToken cancellationToken)
@@ -90,7 +92,7 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 
     private async Task CloseAsync(string job)
     {
-        if (desks.Remove(job, out var desk))
+        if (desks.TryRemove(job, out var desk))
         {
             foreach (var key in last.Keys.Where(key => key.Job == job))
             {

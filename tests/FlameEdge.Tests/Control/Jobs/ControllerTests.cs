@@ -4,6 +4,7 @@ using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Jobs;
@@ -24,6 +25,19 @@ public class ControllerTests
         var agent = await bench.MeetAsync("a");
         var document = FleetJson.Read(await FetchAsync(agent, bench.TaskOf("a")!.Jobs[0].Document), FleetJson.Default.JobDocument)!;
         Assert.Equal(Model, await FetchAsync(agent, document.Files["files/model.onnx"]));
+    }
+
+    [Fact]
+    public async Task A_file_that_cannot_be_stored_refuses_the_job_with_the_reason()
+    {
+        await using var bench = await StartedAsync();
+        await bench.MeetAsync("op", contents: Model);
+        bench.State.Disk.RefusesBlobs = true;
+
+        await bench.WishAsync(WithFile(ContentExchange.HashOf(Model)));
+
+        await bench.UntilAsync(() => bench.Status()?.State == JobPhase.Refused, "the job is not refused");
+        Assert.Contains(FullDiskStore.Why, bench.Status()!.Refusal, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Jobs;
@@ -7,7 +8,7 @@ namespace FlameEdge.Tests.Control.Jobs;
 /// <summary>A store that ends its user at a chosen commit, before it or after it, as a kill would.</summary>
 internal sealed class StoppingStore : IStateStore
 {
-    private readonly MemoryStateStore inner = new();
+    private readonly FullDiskStore inner = new();
     private int commits;
 
     /// <summary>Which commit is the last; null for none.</summary>
@@ -15,6 +16,8 @@ internal sealed class StoppingStore : IStateStore
 
     /// <summary>Whether that one still becomes durable.</summary>
     public bool IsAfter { get; set; }
+
+    public FullDiskStore Disk => inner;
 
     public int Commits => commits;
 
