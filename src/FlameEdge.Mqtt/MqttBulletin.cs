@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Mqtt.Signing;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt;
 
@@ -55,7 +56,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var watcher = new Watcher(topic, Channel.CreateBounded<Bulletin>(new BoundedChannelOptions(WatcherCapacity) { FullMode = BoundedChannelFullMode.DropOldest }));
+        var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(WatcherCapacity, "notices"));
         lock (gate)
         {
             watchers.Add(watcher);

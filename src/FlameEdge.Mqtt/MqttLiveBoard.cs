@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using MQTTnet;
 
 namespace FlameEdge.Mqtt;
@@ -29,7 +30,7 @@ internal sealed class MqttLiveBoard(MqttSession session) : ILiveBoard
     /// <inheritdoc/>
     public async IAsyncEnumerable<LiveMessage> WatchAsync(AgentId? agent, IReadOnlyList<LiveKind> kinds, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var messages = Channel.CreateBounded<LiveMessage>(new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true });
+        var messages = Queues.DropOldest<LiveMessage>(Capacity, "monitors");
         var reader = (agent, kinds, messages.Writer);
         lock (gate)
         {

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Threading.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Sessions;
@@ -21,7 +22,7 @@ internal sealed partial class RetainedPoster : IAsyncDisposable
     private readonly Func<string, byte[], CancellationToken, Task<bool>> publish;
     private readonly TimeProvider time;
     private readonly ILogger logger;
-    private readonly Channel<string> repeats = Channel.CreateBounded<string>(new BoundedChannelOptions(RepeatCapacity) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<string> repeats = Queues.DropNewest<string>(RepeatCapacity, "notices");
     private readonly RetryLater refused;
     private readonly CancellationTokenSource stopping = new();
     private Task repeating = Task.CompletedTask;

@@ -4,6 +4,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Operating;
 
@@ -21,7 +22,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private readonly Channel<Bulletin> merged = Channel.CreateBounded<Bulletin>(1024);
     private readonly Dictionary<BulletinTopic, Bulletin> last = [];
     private readonly HashSet<BulletinTopic> asked = [];
-    private readonly Channel<BulletinTopic> names = Channel.CreateBounded<BulletinTopic>(new BoundedChannelOptions(MostNames) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<BulletinTopic> names = Queues.DropNewest<BulletinTopic>(MostNames, "notices");
     private volatile bool isAnswered;
 
     /// <summary>How long the broker took to answer; by then it has begun to tell what stands retained.</summary>

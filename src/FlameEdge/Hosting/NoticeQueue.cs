@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting;
 
@@ -11,7 +12,7 @@ internal sealed class NoticeQueue : IAsyncDisposable
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
 
     // A broker that is away must not hold up the job: the newest notice tells more than the oldest.
-    private readonly Channel<(BulletinKind Kind, byte[] Json)> queue = Channel.CreateBounded<(BulletinKind, byte[])>(new BoundedChannelOptions(256) { FullMode = BoundedChannelFullMode.DropOldest });
+    private readonly Channel<(BulletinKind Kind, byte[] Json)> queue = Queues.DropOldest<(BulletinKind, byte[])>(256, "notices");
     private readonly CancellationTokenSource stopping = new();
     private readonly IBulletin bulletin;
     private readonly JobId job;

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Threading.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Channels.InMemory;
 
@@ -76,7 +77,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     /// <inheritdoc/>
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var notices = Channel.CreateBounded<Bulletin>(new BoundedChannelOptions(WatcherCapacity) { FullMode = BoundedChannelFullMode.DropOldest });
+        var notices = Queues.DropOldest<Bulletin>(WatcherCapacity, "notices");
         lock (gate)
         {
             foreach (var notice in retained.Values.Where(notice => topic.Covers(notice.Topic)))

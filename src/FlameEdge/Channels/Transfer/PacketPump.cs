@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Channels.Transfer;
 
@@ -59,7 +60,7 @@ internal sealed class PacketPump : IAsyncDisposable
     }
 
     private static Channel<Outbound> Bounded() =>
-        Channel.CreateBounded<Outbound>(new BoundedChannelOptions(QueueCapacity) { FullMode = BoundedChannelFullMode.DropOldest });
+        Queues.DropOldest<Outbound>(QueueCapacity, "packets");
 
     private async Task PumpSmallAsync()
     {

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Collaborative.Roles;
@@ -21,7 +22,7 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
     {
         if (!rounds.TryGetValue((channel, to), out var round))
         {
-            var letters = Channel.CreateBounded<Letter>(new BoundedChannelOptions(MostWaiting) { SingleReader = true, FullMode = BoundedChannelFullMode.DropOldest });
+            var letters = Queues.DropOldest<Letter>(MostWaiting, "Canoe");
             round = (letters.Writer, Task.Run(() => SendAsync(channel, to, letters.Reader)), 0);
             EndIdle();
         }

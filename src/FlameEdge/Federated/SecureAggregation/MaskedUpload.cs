@@ -9,6 +9,7 @@ using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated.SecureAggregation;
@@ -20,7 +21,7 @@ namespace FlameEdge.Federated.SecureAggregation;
 internal sealed partial class MaskedUpload : TrainerPart
 {
     private readonly Channel<(WorkerId From, int Round, SecureMessage Message)> arrivals =
-        Channel.CreateBounded<(WorkerId From, int Round, SecureMessage Message)>(new BoundedChannelOptions(16) { SingleReader = true, FullMode = BoundedChannelFullMode.DropOldest });
+        Queues.DropOldest<(WorkerId From, int Round, SecureMessage Message)>(16, "secure aggregation");
 
     private readonly Lock gate = new();
     private readonly CancellationTokenSource stopping = new();
