@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using MQTTnet;
 
 namespace FlameEdge.Mqtt;
@@ -18,7 +19,8 @@ internal sealed class MqttTopicFeed(MqttLink bulk) : ITopicFeed
     /// <inheritdoc/>
     public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var messages = Channel.CreateBounded<TopicMessage>(new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true });
+        var lost = 0L;
+        var messages = Queues.DropOldest<TopicMessage>(Capacity, onDropped: _ => Interlocked.Increment(ref lost));
         var reader = (filters, messages.Writer);
         lock (gate)
         {
@@ -30,7 +32,7 @@ internal sealed class MqttTopicFeed(MqttLink bulk) : ITopicFeed
             await bulk.SubscribeAsync([.. filters], cancellationToken);
             await foreach (var message in messages.Reader.ReadAllAsync(cancellationToken))
             {
-                yield return message;
+                yield return message with { LostBefore = Interlocked.Exchange(ref lost, 0) };
             }
         }
         finally

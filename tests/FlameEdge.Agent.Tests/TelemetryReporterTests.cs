@@ -29,6 +29,19 @@ public sealed class TelemetryReporterTests
     }
 
     [Fact]
+    public void A_fault_is_posted_also_if_no_message_has_come()
+    {
+        var reporter = new TelemetryReporter(time);
+        reporter.Announce(Of(messages: 0));
+        var failed = Of(messages: 0).ToDictionary(static one => one.Key, static one => one.Value with { Fault = "not collected" });
+
+        reporter.Update(failed);
+
+        Assert.True(reporter.Update(failed));
+        Assert.Equal("not collected", reporter.Announced["press"].Fault);
+    }
+
+    [Fact]
     public void Sensors_that_are_silent_are_reported_after_a_minute()
     {
         var reporter = new TelemetryReporter(time);

@@ -29,7 +29,10 @@ internal static class TelemetryFindings
 
     // Sensors may be silent for good reasons. Messages that bring nothing are a mistake, even where earlier rows are on board.
     private static bool IsWell(TelemetryFigures figures) =>
-        figures.Dropped.Count == 0 || figures.Messages == 0 || ((figures.Windows ?? figures.Rows.Values.Sum()) > 0 && figures.Dropped.Values.Sum() < figures.Messages);
+        figures.Fault is null && (figures.Dropped.Count == 0 || figures.Messages == 0 || BringsRows(figures));
+
+    private static bool BringsRows(TelemetryFigures figures) =>
+        (figures.Windows ?? figures.Rows.Values.Sum()) > 0 && figures.Dropped.Values.Sum() < figures.Messages;
 
     private static string Words(TelemetryFigures figures, string agent)
     {
@@ -37,6 +40,7 @@ internal static class TelemetryFindings
         var dropped = figures.Dropped.Count == 0 ? string.Empty : $"; dropped: {List(figures.Dropped)}";
         var remedy = (IsWell(figures), figures.Messages) switch
         {
+            _ when figures.Fault is { } fault => $"; {fault}",
             (false, _) => $"; the log of {agent} shows what came and how to correct it",
             (_, 0) => "; no message since the agent's start: check the topic and that the sensors send",
             _ => string.Empty,

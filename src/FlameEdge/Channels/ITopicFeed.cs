@@ -17,4 +17,7 @@ public readonly record struct TopicMessage(string Topic, ReadOnlyMemory<byte> Pa
 {
     /// <summary>True where the broker had kept the message, and sends it because of the subscription.</summary>
     public bool IsRetained { get; init; }
+
+    /// <summary>How many messages the feed has dropped since the one before, because its reader was too far behind.</summary>
+    internal long LostBefore { get; init; }
 }

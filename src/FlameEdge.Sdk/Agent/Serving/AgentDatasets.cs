@@ -15,6 +15,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Agent.Serving;
 
@@ -87,15 +88,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
     }
 
     /// <summary>Watches and counts until cancelled, and reports where the agent's birth is to be posted anew.</summary>
-    public async Task RunAsync(Action changed, CancellationToken cancellationToken)
-    {
-        using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] parts = [monitors.RunAsync(together.Token), CountAsync(changed, together.Token)];
-        var first = await Task.WhenAny(parts);
-        await together.CancelAsync();
-        await Task.WhenAll(parts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await first;
-    }
+    public Task RunAsync(Action changed, CancellationToken cancellationToken) =>
+        TaskGroup.RunAsync(cancellationToken, monitors.RunAsync, token => CountAsync(changed, token));
 
     private async Task CountAsync(Action changed, CancellationToken cancellationToken)
     {
@@ -135,6 +129,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Windows = status.IsLearnable ? null : status.Windows,
         Rows = Most(status.RowsByClass),
         Dropped = Most(status.DroppedByField),
+        Fault = status.Fault,
     };
 
     // A thousand classes would fill the message.

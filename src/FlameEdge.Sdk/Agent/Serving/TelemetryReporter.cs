@@ -42,7 +42,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
         lock (gate)
         {
             // The first messages are reported at the next update: half a burst would be shown for a minute.
-            hasBegun = latest.Values.Any(static dataset => dataset.Messages > 0);
+            hasBegun = latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null);
             latest = figures;
             if (!hasBegun || (announcedAt is { } last && time.GetElapsedTime(last) < Interval) || !figures.Any(dataset => IsWorthReporting(announced.GetValueOrDefault(dataset.Key), dataset.Value)))
             {
@@ -72,6 +72,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
     private static bool IsWorthReporting(TelemetryFigures? before, TelemetryFigures now) =>
         before is null
         || (before.Messages == 0 && now.Messages > 0)
+        || now.Fault != before.Fault
         || now.Dropped.Keys.Except(before.Dropped.Keys).Any()
         || HasChanged(before.Rows.Values.Sum(), now.Rows.Values.Sum())
         || HasChanged(before.Dropped.Values.Sum(), now.Dropped.Values.Sum());

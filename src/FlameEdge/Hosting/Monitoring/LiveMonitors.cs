@@ -9,6 +9,7 @@ using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Monitoring;
 
@@ -25,8 +26,8 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
 
     private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMinutes(1);
     private readonly MonitorStore store = new(host.State);
-    private readonly SemaphoreSlim hurry = new(0, 1);
-    private readonly SemaphoreSlim gate = new(1, 1);
+    private readonly Signal hurry = new();
+    private readonly AsyncLock gate = new();
     private readonly TaskCompletionSource needed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile MonitorRun[] monitors = [];
@@ -47,8 +48,7 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
                       from dataset in datasets
                       where dataset.Name == monitor.Dataset
                       select MonitorTerms.Of(monitor, dataset) with { IsMetered = isMetered }).ToList();
-        await gate.WaitAsync(cancellationToken);
-        try
+        using (await gate.EnterAsync(cancellationToken))
         {
             var kept = monitors.Where(monitor => wanted.Any(terms => terms.IsSame(monitor.Monitor.Terms))).ToList();
             var added = wanted.Where(terms => kept.TrueForAll(monitor => !terms.IsSame(monitor.Monitor.Terms))).ToList();
@@ -73,7 +73,9 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
             var known = await store.LoadAsync(cancellationToken);
             foreach (var terms in added)
             {
-                var monitor = new DatasetMonitor(terms, host.Time, terms.IsAnnounced ? new DeviceAnnouncement(host.Board, host.Agent, terms).Of : null) { Hurry = Hurry };
+                var monitor = new DatasetMonitor(
+                    terms, host.Time, terms.IsAnnounced ? new DeviceAnnouncement(host.Board, host.Agent, terms).Of : null)
+                    { Hurry = hurry.Send };
                 monitor.Restore(known.Where(memory => memory.Dataset == terms.Dataset));
                 kept.Add(new(monitor, host with { LearnerOf = collector.LearnerOf }));
             }
@@ -84,83 +86,57 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
             await collector.ObserveAsync(Of, cancellationToken);
             await ClearAsync([.. known.Where(memory => memory.IsPosted && !wanted.Any(terms => terms.Dataset == memory.Dataset))], cancellationToken);
         }
-        finally
-        {
-            gate.Release();
-        }
 
         if (monitors.Length > 0)
         {
             needed.TrySetResult();
         }
 
-        Hurry();
+        hurry.Send();
     }
 
     /// <summary>Tells what the monitors find, and does what people want, until cancelled.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] parts = [TurnAsync(together.Token), ListenAsync(together.Token)];
-        var first = await Task.WhenAny(parts);
-        await together.CancelAsync();
-        await Task.WhenAll(parts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await first;
-    }
+    public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync);
 
     /// <summary>Writes what the monitors know. What they have posted stays: the agent comes back.</summary>
     public async ValueTask DisposeAsync()
     {
-        await gate.WaitAsync();
+        using var held = await gate.EnterAsync(CancellationToken.None);
         foreach (var monitor in monitors)
         {
             await monitor.EndAsync(CancellationToken.None);
         }
 
         LiveMetrics.Unwatch(host.Agent.Value);
-        hurry.Dispose();
-        gate.Dispose();
     }
 
     private DatasetMonitor? Of(string dataset) => Array.Find(monitors, run => run.Monitor.Terms.Dataset == dataset)?.Monitor;
 
-    private void Hurry()
-    {
-        try
-        {
-            hurry.Release();
-        }
-        catch (SemaphoreFullException)
-        {
-            // It is on its way.
-        }
-    }
+    private bool IsListening(MonitorRun run) => host.IsListening() && collector.IsReading(run.Monitor.Terms.Dataset);
 
     private async Task TurnAsync(CancellationToken cancellationToken)
     {
         // Who sees a device's first state may answer at once.
         await listening.Task.WaitAsync(cancellationToken);
         var turnedAt = host.Time.GetTimestamp();
+        var hurried = Task.CompletedTask;
         while (true)
         {
             // Without monitors nothing turns.
-            await WaitAsync(monitors.Length == 0 ? null : Turn, cancellationToken);
-            await gate.WaitAsync(cancellationToken);
-            try
+            await Deadline.TryAsync(
+                monitors.Length == 0 ? Timeout.InfiniteTimeSpan : Turn, host.Time, hurried.WaitAsync, cancellationToken);
+            hurried = hurry.Next;
+            using (await gate.EnterAsync(cancellationToken))
             {
                 foreach (var monitor in monitors)
                 {
-                    if (!host.IsListening() || host.Time.GetElapsedTime(turnedAt) > LongestStall)
+                    if (!IsListening(monitor) || host.Time.GetElapsedTime(turnedAt) > LongestStall)
                     {
                         monitor.Monitor.Excuse();
                     }
 
                     await monitor.TurnAsync(cancellationToken);
                 }
-            }
-            finally
-            {
-                gate.Release();
             }
 
             turnedAt = host.Time.GetTimestamp();
@@ -236,20 +212,6 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
         if (why is not null)
         {
             await host.RefuseAsync(message.Topic, why, cancellationToken);
-        }
-    }
-
-    private async Task WaitAsync(TimeSpan? wait, CancellationToken cancellationToken)
-    {
-        using var timer = new CancellationTokenSource(wait ?? Timeout.InfiniteTimeSpan, host.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
-        try
-        {
-            await hurry.WaitAsync(both.Token);
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // A turn is over.
         }
     }
 }

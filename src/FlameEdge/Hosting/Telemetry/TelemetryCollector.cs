@@ -7,6 +7,7 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Telemetry;
 
@@ -22,8 +23,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     internal const int EnoughForScale = 30;
 
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(10);
-    private readonly SemaphoreSlim gate = new(1, 1);
+    private readonly AsyncLock gate = new();
     private readonly DatasetLoader loader = new();
     private readonly Dictionary<string, IWindowLearner> learners = new(StringComparer.Ordinal);
     private Running[] running = [];
@@ -32,13 +32,12 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <exception cref="StateException">The state cannot be read or written.</exception>
     public async Task ApplyAsync(IReadOnlyList<TelemetrySettings> settings, CancellationToken cancellationToken)
     {
-        await gate.WaitAsync(cancellationToken);
-        try
+        using (await gate.EnterAsync(cancellationToken))
         {
             var wanted = settings.ToDictionary(TextOf, StringComparer.Ordinal);
             foreach (var ended in running.Where(one => !wanted.ContainsKey(one.Text)))
             {
-                await ended.DisposeAsync();
+                await ended.Source.DisposeAsync();
             }
 
             var kept = running.Where(one => wanted.ContainsKey(one.Text)).ToList();
@@ -50,14 +49,11 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                     await source.FollowAsync(learner, withPast: false, cancellationToken);
                 }
 
-                kept.Add(new(text, source, CollectAsync));
+                source.Start(feed);
+                kept.Add(new(text, source));
             }
 
             running = [.. kept];
-        }
-        finally
-        {
-            gate.Release();
         }
     }
 
@@ -73,8 +69,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>Lets somebody learn from a dataset from now on, through all changes of its settings; null for nobody.</summary>
     internal async Task FollowAsync(DatasetId dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
     {
-        await gate.WaitAsync(cancellationToken);
-        try
+        using (await gate.EnterAsync(cancellationToken))
         {
             lock (learners)
             {
@@ -86,10 +81,6 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             }
 
             await (Find(dataset)?.FollowAsync(learner, withPast, cancellationToken) ?? Task.CompletedTask);
-        }
-        finally
-        {
-            gate.Release();
         }
     }
 
@@ -127,6 +118,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             return learners.GetValueOrDefault(dataset);
         }
     }
+
+    /// <summary>False while a dataset's subscription has failed. Missing messages then say nothing about its devices.</summary>
+    internal bool IsReading(string dataset) => Array.Find(running, one => one.Source.Settings.Name == dataset)?.Source.IsReading != false;
 
     /// <summary>Whether a dataset of this name is collected here.</summary>
     public bool Has(DatasetId dataset) => Find(dataset) is not null;
@@ -173,15 +167,10 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>Stops and writes what is not on disk yet.</summary>
     public async ValueTask DisposeAsync()
     {
-        await gate.WaitAsync();
-        try
+        using (await gate.EnterAsync(CancellationToken.None))
         {
-            await Task.WhenAll(running.Select(one => one.DisposeAsync().AsTask()));
+            await Task.WhenAll(running.Select(one => one.Source.DisposeAsync().AsTask()));
             running = [];
-        }
-        finally
-        {
-            gate.Release();
         }
     }
 
@@ -212,51 +201,5 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     private TelemetrySource? Find(DatasetId dataset) => running.FirstOrDefault(one => one.Source.Settings.Name == dataset.Value)?.Source;
 
-    // A refused subscription or a full disk may be cured while the agent runs.
-    private async Task CollectAsync(TelemetrySource source, CancellationToken cancellationToken)
-    {
-        var isTold = false;
-        while (true)
-        {
-            try
-            {
-                await source.RunAsync(feed, cancellationToken);
-            }
-            catch (FlameEdgeException error) when (!cancellationToken.IsCancellationRequested)
-            {
-                if (!isTold)
-                {
-                    tell($"telemetry '{source.Settings.Name}' is not collected: {error.Message}");
-                    isTold = true;
-                }
-            }
-
-            await Task.Delay(RestartAfter, time, cancellationToken);
-        }
-    }
-
-    private sealed class Running : IAsyncDisposable
-    {
-        private readonly CancellationTokenSource stopping = new();
-        private readonly Task work;
-
-        public Running(string text, TelemetrySource source, Func<TelemetrySource, CancellationToken, Task> collect)
-        {
-            Text = text;
-            Source = source;
-            work = Task.Run(() => collect(source, stopping.Token), CancellationToken.None);
-        }
-
-        public string Text { get; }
-
-        public TelemetrySource Source { get; }
-
-        public async ValueTask DisposeAsync()
-        {
-            await stopping.CancelAsync();
-            await work.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            stopping.Dispose();
-            await Source.DisposeAsync();
-        }
-    }
+    private sealed record Running(string Text, TelemetrySource Source);
 }

@@ -1,10 +1,12 @@
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Live.Answers;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Telemetry;
 
@@ -14,6 +16,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private const int UnsavedAtMost = 256;
     private static readonly TimeSpan UnsavedFor = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(10);
 
     private readonly TelemetrySettings settings;
     private readonly NumberTerms? numbers;
@@ -22,7 +25,9 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private readonly TelemetryIntake intake;
     private readonly PeoplesTelemetry people;
     private readonly TimeProvider time;
-    private readonly SemaphoreSlim gate = new(1, 1);
+    private readonly TelemetryFaults faults;
+    private readonly TaskGroup tasks;
+    private readonly AsyncLock gate = new();
     private long savedAt;
 
     private TelemetrySource(TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell)
@@ -34,55 +39,59 @@ internal sealed class TelemetrySource : IAsyncDisposable
         store = new(state, settings);
         intake = new(settings, time, tell);
         people = new(state, settings);
+        faults = new(settings.Name, tell);
+        tasks = new(faults.ReadingFailed);
         savedAt = time.GetTimestamp();
     }
 
     /// <summary>The settings it was made of.</summary>
     public TelemetrySettings Settings => settings;
 
+    /// <summary>False while its subscription has failed.</summary>
+    public bool IsReading => faults.IsReading;
+
     /// <summary>Lets somebody see all windows from now on; null for nobody.</summary>
-    public Task ObserveAsync(IWindowObserver? observer, CancellationToken cancellationToken) => LockedAsync(
-        () =>
-        {
-            intake.Observer = observer;
-            return Task.CompletedTask;
-        },
-        cancellationToken);
+    public async Task ObserveAsync(IWindowObserver? observer, CancellationToken cancellationToken)
+    {
+        using var held = await gate.EnterAsync(cancellationToken);
+        intake.Observer = observer;
+    }
 
     /// <summary>Lets somebody learn from all windows from now on; null for nobody.</summary>
     /// <param name="learner">Who learns.</param>
     /// <param name="withPast">Whether he learns first what is kept.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public Task FollowAsync(IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) => LockedAsync(
-        () =>
+    public async Task FollowAsync(IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
+    {
+        using var held = await gate.EnterAsync(cancellationToken);
+        intake.Learner = learner;
+        learner?.Begin(RowForm.Of(settings));
+        if (withPast && learner is not null && numbers is null)
         {
-            intake.Learner = learner;
-            learner?.Begin(RowForm.Of(settings));
-            foreach (var row in withPast && learner is not null && numbers is null ? reservoir.Rows.OrderBy(static row => row.Number) : Enumerable.Empty<TelemetryRow>())
+            foreach (var row in reservoir.Rows.OrderBy(static row => row.Number))
             {
-                learner!.Learn(null, row.Features, settings.Classes[row.Label]); // not null: else there are no rows
+                learner.Learn(null, row.Features, settings.Classes[row.Label]);
             }
-
-            return Task.CompletedTask;
-        },
-        cancellationToken);
+        }
+    }
 
     /// <summary>What its devices show: the rows that are kept, and the latest windows without a class.</summary>
     public async Task<Dataset> WindowsAsync(CancellationToken cancellationToken)
     {
-        IReadOnlyList<float[]> windows = [];
-        await LockedAsync(
-            () =>
-            {
-                windows = [.. numbers is null ? reservoir.Rows.Select(static row => row.Features) : [], .. intake.Latest()];
-                return Task.CompletedTask;
-            },
-            cancellationToken);
+        using var held = await gate.EnterAsync(cancellationToken);
+        IReadOnlyList<float[]> windows = [.. numbers is null ? reservoir.Rows.Select(static row => row.Features) : [], .. intake.Latest()];
         return new(settings.Name, [WindowFeatures.CountOf(settings)], Math.Max(1, settings.Classes.Count), windows.SelectMany(static window => window).ToArray(), new int[windows.Count]);
     }
 
     /// <summary>Hands the learner the answers that it lacks.</summary>
-    public Task TellAnswersAsync(CancellationToken cancellationToken) => LockedAsync(() => intake.Learner is { } learner ? people.TellAsync(learner, intake.Observer, cancellationToken) : Task.CompletedTask, cancellationToken);
+    public async Task TellAnswersAsync(CancellationToken cancellationToken)
+    {
+        using var held = await gate.EnterAsync(cancellationToken);
+        if (intake.Learner is { } learner)
+        {
+            await people.TellAsync(learner, intake.Observer, cancellationToken);
+        }
+    }
 
     /// <summary>A source that goes on with the rows an earlier run kept.</summary>
     public static async Task<TelemetrySource> OpenAsync(TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell, CancellationToken cancellationToken)
@@ -96,22 +105,17 @@ internal sealed class TelemetrySource : IAsyncDisposable
         return source;
     }
 
-    /// <summary>Collects until cancelled; the first fault ends it.</summary>
-    public async Task RunAsync(ITopicFeed feed, CancellationToken cancellationToken)
-    {
-        using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] parts = [CollectAsync(feed, together.Token), SaveAsync(together.Token)];
-        var first = await Task.WhenAny(parts);
-        await together.CancelAsync();
-        await Task.WhenAll(parts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await first;
-    }
+    /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
+    public void Start(ITopicFeed feed) =>
+        tasks.StartAndRestart(RestartAfter, time, token => TaskGroup.RunAsync(token, both => CollectAsync(feed, both), SaveAsync));
 
-    /// <summary>Writes what is not on disk yet. A job may still be loading: the gate stays.</summary>
+    /// <summary>Stops, and writes what is not on disk yet. A job may still be loading, and a failed write can be tried again.</summary>
     public async ValueTask DisposeAsync()
     {
+        await tasks.DisposeAsync();
         using var bound = new CancellationTokenSource(Farewell, time);
-        await LockedAsync(() => WriteAsync(bound.Token), bound.Token);
+        using var held = await gate.EnterAsync(bound.Token);
+        await store.SaveAsync(reservoir.Seen, intake.Taken, bound.Token);
     }
 
     /// <summary>The rows as they are now.</summary>
@@ -120,45 +124,47 @@ internal sealed class TelemetrySource : IAsyncDisposable
     /// <param name="cancellationToken">Gives up.</param>
     public async Task<Dataset> SnapshotAsync(bool isComplete, bool isInOrder, CancellationToken cancellationToken)
     {
-        Dataset? dataset = null;
-        await LockedAsync(async () =>
+        using var held = await gate.EnterAsync(cancellationToken);
+        TelemetryRow[] kept = [.. isInOrder || numbers is not null ? reservoir.Rows.OrderBy(row => row.Number) : reservoir.Rows];
+        var all = numbers is null ? await people.JoinAsync(kept, cancellationToken) : kept;
+        TelemetryRow[] rows = [.. all.Where(row => !isComplete || !row.Features.Any(float.IsNaN))];
+        if (rows.Length < all.Length)
         {
-            TelemetryRow[] kept = [.. isInOrder || numbers is not null ? reservoir.Rows.OrderBy(row => row.Number) : reservoir.Rows];
-            var all = numbers is null ? await people.JoinAsync(kept, cancellationToken) : kept;
-            TelemetryRow[] rows = [.. all.Where(row => !isComplete || !row.Features.Any(float.IsNaN))];
-            if (rows.Length < all.Length)
-            {
-                intake.Drops.Warn("incomplete rows", $"{all.Length - rows.Length} of {all.Length} rows lack a value, and a job without 'standardize' leaves them out; with 'standardize: local' the mean stands for a missing value");
-            }
+            intake.Drops.Warn("incomplete rows",
+                $"{all.Length - rows.Length} of {all.Length} rows lack a value, and a job without 'standardize' leaves them out; "
+                + "with 'standardize: local' the mean stands for a missing value");
+        }
 
-            if (numbers is not null)
-            {
-                dataset = MeasuredTelemetry.DatasetOf(settings, rows);
-                return;
-            }
+        if (numbers is not null)
+        {
+            return MeasuredTelemetry.DatasetOf(settings, rows);
+        }
 
-            float[] features = [.. rows.SelectMany(row => row.Features)];
-            dataset = new(settings.Name, [WindowFeatures.CountOf(settings)], settings.Classes.Count, features, Array.ConvertAll(rows, row => row.Label));
-        }, cancellationToken);
-        return dataset!; // The lock was held, or it has thrown.
+        float[] features = [.. rows.SelectMany(row => row.Features)];
+        return new(
+            settings.Name, [WindowFeatures.CountOf(settings)], settings.Classes.Count, features, Array.ConvertAll(rows, row => row.Label));
     }
 
     /// <summary>Its figures.</summary>
     public async Task<TelemetryStatus> StatusAsync(CancellationToken cancellationToken)
     {
-        TelemetryStatus? status = null;
-        await LockedAsync(async () =>
+        using var held = await gate.EnterAsync(cancellationToken);
+        var answered = await people.CountAsync(intake.Observer, cancellationToken);
+        var byClass = settings.Classes.Select((name, label) => (Name: name, Rows: reservoir.Counts[label] + answered[label]))
+            .Where(static one => one.Rows > 0)
+            .ToDictionary(one => one.Name, one => one.Rows, StringComparer.Ordinal);
+        if (numbers is not null && reservoir.Count > 0)
         {
-            var answered = await people.CountAsync(intake.Observer, cancellationToken);
-            var byClass = settings.Classes.Select((name, label) => (Name: name, Rows: reservoir.Counts[label] + answered[label])).Where(static one => one.Rows > 0).ToDictionary(one => one.Name, one => one.Rows, StringComparer.Ordinal);
-            if (numbers is not null && reservoir.Count > 0)
-            {
-                byClass = new(StringComparer.Ordinal) { [string.Join(" and ", numbers.Labels.Select(static label => label.Column))] = reservoir.Count };
-            }
+            byClass = new(StringComparer.Ordinal)
+                { [string.Join(" and ", numbers.Labels.Select(static label => label.Column))] = reservoir.Count };
+        }
 
-            status = new(settings.Name, byClass.Values.Sum(), byClass, intake.Windows, intake.Messages, intake.Drops.ByReason, intake.Gaps) { DroppedByField = intake.Drops.ByField, IsLearnable = settings.Label.IsGiven || byClass.Count > 0 };
-        }, cancellationToken);
-        return status!; // The lock was held, or it has thrown.
+        return new(settings.Name, byClass.Values.Sum(), byClass, intake.Windows, intake.Messages, intake.Drops.ByReason, intake.Gaps)
+        {
+            DroppedByField = intake.Drops.ByField,
+            IsLearnable = settings.Label.IsGiven || byClass.Count > 0,
+            Fault = faults.Text,
+        };
     }
 
     // One stream for labels and readings: a label counts for what comes after it.
@@ -166,52 +172,69 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         await foreach (var message in feed.WatchAsync(intake.Filters, cancellationToken))
         {
-            await LockedAsync(() => KeepAsync(intake.Take(message), cancellationToken), cancellationToken);
-        }
-    }
-
-    private async Task KeepAsync(IReadOnlyList<TelemetryRow> rows, CancellationToken cancellationToken)
-    {
-        foreach (var row in rows)
-        {
-            if (reservoir.Offer(row) is { } kept)
+            using var held = await gate.EnterAsync(cancellationToken);
+            faults.ReadingWorks();
+            Keep(message);
+            if (store.UnsavedCount >= UnsavedAtMost && faults.IsStoring)
             {
-                store.Put(kept.Place, kept.Row);
+                await WriteAsync(cancellationToken);
             }
         }
+    }
 
-        if (store.UnsavedCount >= UnsavedAtMost)
+    private void Keep(TopicMessage message)
+    {
+        if (message.LostBefore > 0)
         {
-            await WriteAsync(cancellationToken);
+            intake.Drops.Add("too slow", string.Empty, "messages have come faster than the agent could read them", message.LostBefore);
+        }
+
+        try
+        {
+            foreach (var row in intake.Take(message))
+            {
+                if (reservoir.Offer(row) is { } kept)
+                {
+                    store.Put(kept.Place, kept.Row);
+                }
+            }
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            // One message must not end the subscription of all devices.
+            intake.Drops.Add("failed", error.GetType().Name, $"a message on {ReceivedText.Quote(message.Topic)} has caused {error}");
         }
     }
 
-    // Rows that trickle in are written by time.
+    // Rows that trickle in are written by time, and so are those of a failed write.
     private async Task SaveAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
             await Task.Delay(UnsavedFor, time, cancellationToken);
-            await LockedAsync(() => time.GetElapsedTime(savedAt) >= UnsavedFor ? WriteAsync(cancellationToken) : Task.CompletedTask, cancellationToken);
+            using var held = await gate.EnterAsync(cancellationToken);
+
+            // A subscription that has lasted so long works, also if no device sends.
+            faults.ReadingWorks();
+            if (time.GetElapsedTime(savedAt) >= UnsavedFor || !faults.IsStoring)
+            {
+                await WriteAsync(cancellationToken);
+            }
         }
     }
 
+    // Unsaved rows are places of the reservoir, so they need no more memory than it has.
     private async Task WriteAsync(CancellationToken cancellationToken)
     {
-        await store.SaveAsync(reservoir.Seen, intake.Taken, cancellationToken);
-        savedAt = time.GetTimestamp();
-    }
-
-    private async Task LockedAsync(Func<Task> work, CancellationToken cancellationToken)
-    {
-        await gate.WaitAsync(cancellationToken);
         try
         {
-            await work();
+            await store.SaveAsync(reservoir.Seen, intake.Taken, cancellationToken);
+            savedAt = time.GetTimestamp();
+            faults.StoringWorks();
         }
-        finally
+        catch (StateException error)
         {
-            gate.Release();
+            faults.StoringFailed(error);
         }
     }
 }

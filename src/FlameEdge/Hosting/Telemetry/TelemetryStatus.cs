@@ -14,6 +14,9 @@ public sealed record TelemetryStatus(
     /// <summary>True where something gives labels, so that jobs can learn from it.</summary>
     public bool IsLearnable { get; init; } = true;
 
+    /// <summary>Why its messages are not read, or its rows not stored; null if they are.</summary>
+    internal string? Fault { get; init; }
+
     /// <summary>The same as <see cref="Dropped"/> by reason and field, such as <c>malformed temperature</c>.</summary>
     public IReadOnlyDictionary<string, long> DroppedByField { get; init; } = new Dictionary<string, long>(StringComparer.Ordinal);
 }

@@ -1,0 +1,56 @@
+using FlameEdge.Channels;
+using FlameEdge.Hosting.Telemetry;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.State;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Mqtt.Tests;
+
+public sealed class SlowReaderTests
+{
+    private const int Sent = 1100;
+
+    [Fact]
+    public async Task Each_message_that_a_slow_reader_loses_is_counted_in_its_dataset()
+    {
+        var token = TestContext.Current.CancellationToken;
+        await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        await using var session = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("edge-1"), cancellationToken: token);
+        var feed = new HeldFeed(session.Feed);
+        await using var collector = new TelemetryCollector(feed, new MemoryStateStore(), TimeProvider.System, static _ => { });
+        var settings = new TelemetrySettings { Name = "rows", Filter = "plant/x", Fields = ["x"], Window = new() { Samples = 2 } };
+        await collector.ApplyAsync([settings], token);
+        await session.PublishAsync("plant/x", """{"x":1}"""u8.ToArray(), retain: true, token);
+        await feed.Held.Task.WaitAsync(token);
+
+        // A message behind the others shows that they have all arrived.
+        await using var last = session.Feed.WatchAsync(["plant/last"], token).GetAsyncEnumerator(token);
+        var arrived = last.MoveNextAsync().AsTask();
+        for (var message = 0; message < Sent; message++)
+        {
+            await session.PublishAsync("plant/x", """{"x":2}"""u8.ToArray(), retain: false, token);
+        }
+
+        await session.PublishAsync("plant/last", "1"u8.ToArray(), retain: true, token);
+        await arrived;
+        feed.Released.SetResult();
+
+        var status = await Eventually.ValueAsync(async () => (await collector.StatusAsync(token))[0], static one => one.Messages > 1024);
+        Assert.InRange(status.Dropped["too slow"], Sent - 1024, Sent - 1024 + 1); // The retained message may come twice.
+    }
+
+    private sealed class HeldFeed(ITopicFeed inner) : ITopicFeed
+    {
+        public TaskCompletionSource Held { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TaskCompletionSource Released { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
+            inner.WatchAsync(filters, cancellationToken).Select(async (TopicMessage message, CancellationToken token) =>
+            {
+                Held.TrySetResult();
+                await Released.Task.WaitAsync(token);
+                return message;
+            });
+    }
+}

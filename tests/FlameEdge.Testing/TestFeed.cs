@@ -1,0 +1,41 @@
+using System.Runtime.CompilerServices;
+using System.Text;
+using System.Threading.Channels;
+using FlameEdge.Channels;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Testing;
+
+/// <summary>Sensors' messages for one reader. None is lost, also while nobody reads.</summary>
+public sealed class TestFeed : ITopicFeed
+{
+    private readonly Channel<TopicMessage> _messages = Channel.CreateUnbounded<TopicMessage>();
+
+    /// <summary>What a subscription throws at its start or its next message; null for nothing.</summary>
+    public Exception? Fault { get; set; }
+
+    /// <summary>Publishes a message.</summary>
+    public void Publish(string topic, string text) => Publish(new(topic, Encoding.UTF8.GetBytes(text)));
+
+    /// <inheritdoc cref="Publish(string, string)"/>
+    public void Publish(TopicMessage message) => _messages.Writer.TryWrite(message);
+
+    /// <inheritdoc/>
+    public async IAsyncEnumerable<TopicMessage> WatchAsync(
+        IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        do
+        {
+            if (Fault is { } fault)
+            {
+                throw fault;
+            }
+
+            if (_messages.Reader.TryRead(out var message) && filters.Any(filter => TopicFilter.Matches(filter, message.Topic)))
+            {
+                yield return message;
+            }
+        }
+        while (await _messages.Reader.WaitToReadAsync(cancellationToken));
+    }
+}

@@ -1,0 +1,145 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using FlameEdge.Channels;
+using FlameEdge.Hosting.Monitoring;
+using FlameEdge.Hosting.Telemetry;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Testing;
+using FlameEdge.Topology;
+using Microsoft.Extensions.Time.Testing;
+
+namespace FlameEdge.Tests.Hosting;
+
+/// <summary>Ten devices, their dataset and its monitor, on the test's clock.</summary>
+internal sealed class WatchedPlant : ILiveBoard, IAsyncDisposable
+{
+    public const int MessagesOfStep = 40;
+    public static readonly TelemetrySettings Settings = new()
+    {
+        Name = "presses",
+        Filter = "plant/+/data",
+        DeviceLevel = 1,
+        Fields = ["x"],
+        Features = ["mean"],
+        Window = new() { Samples = 2 },
+        Classes = ["ok", "worn"],
+        Label = new() { Field = "state" },
+    };
+
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly LiveMonitors _monitors;
+    private Task _running = Task.CompletedTask;
+    private int _turns;
+    private long _sent;
+
+    public WatchedPlant()
+    {
+        Collector = new(Feed, Disk, Time, Log.Enqueue);
+        _monitors = new(Collector, new()
+        {
+            Agent = new("line-1"),
+            Board = this,
+            State = Disk,
+            DataFolder = ".",
+            Open = static (_, _, _, _) => throw new NotSupportedException(),
+            IsListening = () => Interlocked.Increment(ref _turns) > 0,
+            Refuse = static (_, _, _) => Task.CompletedTask,
+            Tell = Log.Enqueue,
+            Time = Time,
+        });
+    }
+
+    public FakeTimeProvider Time { get; } = new(new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero));
+
+    public TestFeed Feed { get; } = new();
+
+    public FullDiskStore Disk { get; } = new();
+
+    public TelemetryCollector Collector { get; }
+
+    public ConcurrentQueue<string> Log { get; } = [];
+
+    public ConcurrentQueue<LiveTopic> Alarms { get; } = [];
+
+    public async Task StartAsync()
+    {
+        await Collector.ApplyAsync([Settings], _stopping.Token);
+        await _monitors.ApplyAsync([new() { Dataset = Settings.Name, SilentAfter = "1m" }], [Settings], isMetered: false, _stopping.Token);
+        _running = _monitors.RunAsync(_stopping.Token);
+    }
+
+    /// <summary>Each step has four messages of each device, and takes two seconds.</summary>
+    public async Task PlayAsync(int steps)
+    {
+        for (var step = 0; step < steps; step++)
+        {
+            Publish();
+            await Collector.UntilAsync(status => status.Messages == _sent);
+            await PassAsync(steps: 1);
+        }
+    }
+
+    public void Publish()
+    {
+        for (var message = 0; message < MessagesOfStep; message++)
+        {
+            Feed.Publish($"plant/press-{message % 10}/data", $$"""{"x":{{_sent++ % 7}},"state":"ok"}""");
+        }
+    }
+
+    /// <summary>Lets steps pass without a message, each with a turn of the monitor.</summary>
+    public async Task PassAsync(int steps)
+    {
+        for (var step = 0; step < steps; step++)
+        {
+            var turns = Volatile.Read(ref _turns);
+            Time.Advance(TimeSpan.FromSeconds(2));
+            await Eventually.HoldsAsync(() => HasTurned(turns));
+        }
+    }
+
+    public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
+    {
+        if (topic.Kind == LiveKind.Alarm)
+        {
+            Alarms.Enqueue(topic);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public async IAsyncEnumerable<LiveMessage> WatchAsync(
+        AgentId? agent, IReadOnlyList<LiveKind> kinds, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await Task.Yield();
+        yield break;
+    }
+
+    public string TextOf(LiveTopic topic) => $"{topic.Device}/{topic.Kind}";
+
+    public string AliveTextOf(AgentId agent) => agent.Value;
+
+    public async ValueTask DisposeAsync()
+    {
+        Disk.RefusesCommits = false;
+        await _stopping.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _running);
+        await _monitors.DisposeAsync();
+        await Collector.DisposeAsync();
+        _stopping.Dispose();
+    }
+
+    // The monitor may set its timer only after the step has passed.
+    private bool HasTurned(int turnsBefore)
+    {
+        if (Volatile.Read(ref _turns) > turnsBefore)
+        {
+            return true;
+        }
+
+        Time.Advance(TimeSpan.FromSeconds(0.25));
+        return false;
+    }
+}
