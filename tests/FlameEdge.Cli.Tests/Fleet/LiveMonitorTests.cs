@@ -28,7 +28,7 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
             await session.PublishAsync("plant/pump-1/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
             return Text(standing, "State").Contains("\"alarm\":false", StringComparison.Ordinal);
         });
-        await Eventually.HoldsAsync(() => 
+        await Eventually.HoldsAsync(() =>
             Text(standing, "Discovery").Contains("flameedge/live/edge-1/pumps/pump-1/state", StringComparison.Ordinal));
 
         await Eventually.HoldsAsync(() => Text(standing, "Alarm").Contains("pump-1: silent for ", StringComparison.Ordinal));
