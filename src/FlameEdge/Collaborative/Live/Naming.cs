@@ -16,7 +16,7 @@ internal readonly record struct Naming(int Class, float Confidence, (int Own, in
     public string? From { get; init; }
 
     /// <summary>
-    /// True where no label supports the class yet: it comes from an unproven neighbour, or from a network that cannot know it.
+    /// True if the class is a guess: labels have not tested the borrowed model yet, or the network has not learned the class.
     /// </summary>
     public bool IsGuess { get; init; }
 

@@ -38,7 +38,7 @@ internal sealed class RowMaker
     /// <summary>The names of a row's values, such as <c>motor.amps mean</c>.</summary>
     public IReadOnlyList<string> Names => field ??= [.. description.Features.Select(static feature => feature.Column)];
 
-    /// <summary>The job's values of a window as they were measured, NaN where one is missing; null where windows cannot be used.</summary>
+    /// <summary>A window's measured values in the job's order, with NaN for missing ones. Null if the window does not fit the job.</summary>
     public float[]? ValuesOf(ReadOnlySpan<float> window)
     {
         if (places is not { } known)
@@ -57,7 +57,7 @@ internal sealed class RowMaker
     }
 
     /// <summary>
-    /// The row; null where windows cannot be used. A value that is missing, or that is not measured here, counts as the mean.
+    /// A window's values on the common scale; a missing value counts as the mean. Null if the window does not fit the job.
     /// </summary>
     public float[]? Of(ReadOnlySpan<float> window)
     {
