@@ -38,7 +38,7 @@ internal sealed class RowMaker
     /// <summary>The names of a row's values, such as <c>motor.amps mean</c>.</summary>
     public IReadOnlyList<string> Names => field ??= [.. description.Features.Select(static feature => feature.Column)];
 
-    /// <summary>A window's measured values in the job's order, with NaN for missing ones. Null if the window does not fit the job.</summary>
+    /// <summary>A window's values in the job's order, with NaN for missing ones. Null if the window does not fit the job.</summary>
     public float[]? ValuesOf(ReadOnlySpan<float> window)
     {
         if (places is not { } known)
