@@ -1,8 +1,29 @@
 namespace FlameEdge.Waiting;
 
-/// <summary>Waits with a limit.</summary>
-internal static class Deadline
+/// <summary>A limit for a wait: a token that is cancelled when the time is over, or when the caller gives up.</summary>
+internal sealed class Deadline : IDisposable
 {
+    private readonly CancellationTokenSource _timer;
+    private readonly CancellationTokenSource _either;
+    private readonly CancellationToken _caller;
+
+    /// <summary>Starts the time.</summary>
+    /// <param name="limit">How long it lasts; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="cancellationToken">The caller's.</param>
+    public Deadline(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
+    {
+        _caller = cancellationToken;
+        _timer = new(limit, time);
+        _either = CancellationTokenSource.CreateLinkedTokenSource(_timer.Token, cancellationToken);
+    }
+
+    /// <summary>The token to wait with.</summary>
+    public CancellationToken Token => _either.Token;
+
+    /// <summary>True if the time is over and the caller has not given up.</summary>
+    public bool IsOver => _timer.IsCancellationRequested && !_caller.IsCancellationRequested;
+
     /// <summary>Runs work until it ends or the time is over.</summary>
     /// <param name="limit">How long it may take; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
     /// <param name="time">The clock.</param>
@@ -12,16 +33,22 @@ internal static class Deadline
     public static async Task<bool> TryAsync(
         TimeSpan limit, TimeProvider time, Func<CancellationToken, Task> work, CancellationToken cancellationToken)
     {
-        using var timer = new CancellationTokenSource(limit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
+        using var deadline = new Deadline(limit, time, cancellationToken);
         try
         {
-            await work(either.Token);
+            await work(deadline.Token);
             return true;
         }
-        catch (OperationCanceledException) when (timer.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (deadline.IsOver)
         {
             return false;
         }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        _either.Dispose();
+        _timer.Dispose();
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Threading.Channels;
 using FlameEdge.Diagnostics;
 
@@ -6,6 +7,11 @@ namespace FlameEdge.Waiting;
 /// <summary>Bounded queues whose writers never wait. What a full one drops is counted.</summary>
 internal static class Queues
 {
+    private static readonly ConcurrentDictionary<string, long> s_dropped = new(StringComparer.Ordinal);
+
+    /// <summary>How many items the named queues of this process have dropped, by name.</summary>
+    public static IReadOnlyDictionary<string, long> Dropped => s_dropped;
+
     /// <summary>A queue that drops its oldest item.</summary>
     /// <param name="capacity">The most items.</param>
     /// <param name="onDropped">Counts a dropped item, on the writer's thread.</param>
@@ -26,6 +32,10 @@ internal static class Queues
     private static Action<T> Count<T>(string name)
     {
         var reason = $"full queue: {name}";
-        return _ => FlameEdgeMeter.Drop(reason);
+        return _ =>
+        {
+            s_dropped.AddOrUpdate(name, 1, static (_, count) => count + 1);
+            FlameEdgeMeter.Drop(reason);
+        };
     }
 }

@@ -1,12 +1,26 @@
 namespace FlameEdge.Waiting;
 
 /// <summary>Owns work in the background. Disposing it cancels the work and waits for it. Thread-safe.</summary>
-/// <param name="onFailure">Gets each failure at once.</param>
-internal sealed class TaskGroup(Action<Exception> onFailure) : IAsyncDisposable
+internal sealed class TaskGroup : IAsyncDisposable
 {
     // It has no timer and no link, so it needs no disposal, and the group can be disposed twice.
     private readonly CancellationTokenSource _stopping = new();
+    private readonly CancellationTokenRegistration _link;
+    private readonly Action<Exception> _onFailure;
     private readonly List<Task> _tasks = [];
+    private int _tidyAt = 16;
+
+    /// <summary>Creates an empty group.</summary>
+    /// <param name="onFailure">Gets each failure at once, on any thread. It must not throw.</param>
+    /// <param name="cancellationToken">Cancels all work of the group.</param>
+    public TaskGroup(Action<Exception> onFailure, CancellationToken cancellationToken = default)
+    {
+        _onFailure = onFailure;
+        _link = cancellationToken.UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), _stopping);
+    }
+
+    /// <summary>Is cancelled when the group stops.</summary>
+    public CancellationToken Stopping => _stopping.Token;
 
     /// <summary>Runs loops side by side. When the first one ends, the others are cancelled and awaited.</summary>
     /// <returns>The first one's outcome. What the others throw while they stop follows from it, and is left out.</returns>
@@ -20,47 +34,76 @@ internal sealed class TaskGroup(Action<Exception> onFailure) : IAsyncDisposable
         await first;
     }
 
-    /// <summary>Starts work, and starts it again a pause after each end.</summary>
-    public void StartAndRestart(TimeSpan pause, TimeProvider time, Func<CancellationToken, Task> work)
+    /// <summary>Starts work. It runs on the caller's thread until its first wait.</summary>
+    /// <returns>A task that completes when the work has ended in any way. It never fails.</returns>
+    public Task Start(Func<CancellationToken, Task> work)
     {
+        var task = GuardAsync(work);
         lock (_tasks)
         {
-            _tasks.Add(Task.Run(() => RepeatAsync(pause, time, work), CancellationToken.None));
+            if (_tasks.Count >= _tidyAt)
+            {
+                _tasks.RemoveAll(static known => known.IsCompleted);
+                _tidyAt = Math.Max(16, 2 * _tasks.Count);
+            }
+
+            _tasks.Add(task);
+        }
+
+        return task;
+    }
+
+    /// <summary>Starts work on another thread, and starts it again a pause after each end.</summary>
+    public void StartAndRestart(TimeSpan pause, TimeProvider time, Func<CancellationToken, Task> work) =>
+        Start(stopping => Task.Run(() => RepeatAsync(pause, time, work), stopping));
+
+    /// <summary>Waits until all work has ended, also work that starts meanwhile. It cancels nothing.</summary>
+    public async Task WaitAsync()
+    {
+        while (Running() is { Length: > 0 } running)
+        {
+            await Task.WhenAll(running);
         }
     }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        _link.Unregister();
         await _stopping.CancelAsync();
-        Task all;
+        await WaitAsync();
+    }
+
+    private Task[] Running()
+    {
         lock (_tasks)
         {
-            all = Task.WhenAll(_tasks);
+            return [.. _tasks.Where(static task => !task.IsCompleted)];
         }
+    }
 
-        await all;
+    private async Task GuardAsync(Func<CancellationToken, Task> work)
+    {
+        try
+        {
+            await work(Stopping);
+        }
+        catch (OperationCanceledException) when (Stopping.IsCancellationRequested)
+        {
+            // The group has asked for it.
+        }
+        catch (Exception error)
+        {
+            _onFailure(error);
+        }
     }
 
     private async Task RepeatAsync(TimeSpan pause, TimeProvider time, Func<CancellationToken, Task> work)
     {
-        var stopping = _stopping.Token;
-        while (!stopping.IsCancellationRequested)
+        while (true)
         {
-            try
-            {
-                await work(stopping);
-            }
-            catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (Exception error)
-            {
-                onFailure(error);
-            }
-
-            await Task.Delay(pause, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await GuardAsync(work);
+            await Task.Delay(pause, time, Stopping);
         }
     }
 }

@@ -25,7 +25,6 @@ public partial class LayeringTests
     private static readonly Dictionary<string, string> Owners = new(StringComparer.Ordinal)
     {
         ["MQTTnet"] = "FlameEdge.Mqtt",
-        ["Polly"] = "FlameEdge.Mqtt",
         ["LiteDB"] = "FlameEdge.LiteDb",
         ["Microsoft.ML.OnnxRuntime"] = "FlameEdge.Onnx",
         ["Google.Protobuf"] = "FlameEdge.Onnx",

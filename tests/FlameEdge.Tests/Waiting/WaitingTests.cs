@@ -79,5 +79,58 @@ public sealed class WaitingTests
         Assert.Equal([1, 2], dropped);
     }
 
+    [Fact]
+    public void A_full_queue_counts_what_it_drops_under_its_name()
+    {
+        var queue = Queues.DropNewest<int>(1, "tested");
+
+        Assert.All([1, 2, 3], item => Assert.True(queue.Writer.TryWrite(item)));
+
+        Assert.True(queue.Reader.TryRead(out var kept));
+        Assert.Equal(1, kept);
+        Assert.Equal(2, Queues.Dropped["tested"]);
+    }
+
+    [Fact]
+    public async Task Calls_before_a_wait_end_that_wait_and_no_other()
+    {
+        var wakeup = new Wakeup();
+        wakeup.Send();
+        wakeup.Send();
+
+        Assert.True(await wakeup.WaitAsync(s_minute, _time, Token));
+        var second = wakeup.WaitAsync(s_minute, _time, Token);
+        _time.Advance(s_minute);
+
+        Assert.False(await second);
+    }
+
+    [Fact]
+    public async Task A_group_reports_a_failure_at_once_and_stops_with_its_parent()
+    {
+        using var parent = new CancellationTokenSource();
+        List<Exception> failures = [];
+        await using var group = new TaskGroup(failures.Add, parent.Token);
+        var waiting = group.Start(ForeverAsync);
+
+        await group.Start(static _ => throw new IOException("broken"));
+        Assert.False(waiting.IsCompleted);
+        await parent.CancelAsync();
+        await group.WaitAsync();
+
+        Assert.Equal("broken", Assert.Single(failures).Message);
+    }
+
+    [Fact]
+    public async Task A_retry_repeats_passing_failures_and_throws_others()
+    {
+        var failures = new Queue<string>(["passing", "passing", "lasting"]);
+        var retry = Retry.While<IOException>(error => error.Message == "passing", TimeSpan.Zero, _time);
+
+        var run = retry.ExecuteAsync(_ => ValueTask.FromException(new IOException(failures.Dequeue())), Token).AsTask();
+
+        Assert.Equal("lasting", (await Assert.ThrowsAsync<IOException>(() => run)).Message);
+    }
+
     private Task ForeverAsync(CancellationToken cancellationToken) => Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
 }
