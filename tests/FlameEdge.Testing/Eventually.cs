@@ -6,8 +6,10 @@ namespace FlameEdge.Testing;
 /// <summary>Waits for what must come. The one limit is far above what a busy machine needs, so it only ends a test that hangs.</summary>
 public static class Eventually
 {
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan s_shortestPause = TimeSpan.FromMilliseconds(5);
+    /// <summary>How long a test waits.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+
+    private static readonly TimeSpan s_shortestPause = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Waits until a condition holds.</summary>
@@ -19,23 +21,9 @@ public static class Eventually
         HoldsAsync(() => Task.FromResult(condition()), log, what);
 
     /// <inheritdoc cref="HoldsAsync(Func{bool}, Func{string}?, string)"/>
-    public static async Task HoldsAsync(
-        Func<Task<bool>> condition, Func<string>? log = null, [CallerArgumentExpression(nameof(condition))] string what = "")
-    {
-        var began = TimeProvider.System.GetTimestamp();
-        while (!await condition())
-        {
-            var waited = TimeProvider.System.GetElapsedTime(began);
-            if (waited > s_limit)
-            {
-                Assert.Fail($"This did not come in {s_limit.TotalSeconds} s: {what}\n{log?.Invoke()}");
-            }
-
-            // Asking often would take the processor from those that the test waits for.
-            var pause = TimeSpan.FromTicks(Math.Clamp(waited.Ticks / 10, s_shortestPause.Ticks, s_longestPause.Ticks));
-            await Task.Delay(pause, TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-    }
+    public static Task HoldsAsync(
+        Func<Task<bool>> condition, Func<string>? log = null, [CallerArgumentExpression(nameof(condition))] string what = "") =>
+        WaitAsync(condition, log, what, Limit);
 
     /// <summary>Reads a value until it fits, and returns it. A failure shows the last one.</summary>
     public static async Task<T> ValueAsync<T>(
@@ -48,5 +36,44 @@ public static class Eventually
         }
 
         return value;
+    }
+
+    /// <summary>Sends again and again until a task has ended. A receiver that has just started may not listen yet.</summary>
+    public static async Task RepeatAsync(Func<Task> send, Task until, [CallerArgumentExpression(nameof(until))] string what = "")
+    {
+        await WaitAsync(HasEndedAsync, log: null, what, Limit, () => until);
+        await until;
+
+        async Task<bool> HasEndedAsync()
+        {
+            if (!until.IsCompleted)
+            {
+                await send();
+            }
+
+            return until.IsCompleted;
+        }
+    }
+
+    /// <summary>Checks a condition after each pause, and at once when the task of <paramref name="nextChange"/> completes.</summary>
+    internal static async Task WaitAsync(
+        Func<Task<bool>> condition, Func<string>? log, string what, TimeSpan limit, Func<Task>? nextChange = null)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        for (var change = nextChange?.Invoke(); !await condition(); change = nextChange?.Invoke())
+        {
+            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
+            var waited = TimeProvider.System.GetElapsedTime(began);
+            if (waited > limit)
+            {
+                Assert.Fail($"This did not come in {limit.TotalSeconds} s: {what}\n{log?.Invoke()}");
+            }
+
+            var ticks = Math.Clamp(waited.Ticks / 10, s_shortestPause.Ticks, s_longestPause.Ticks);
+
+            // Asking without a pause would take the processor from those that the test waits for.
+            var pause = Task.Delay(TimeSpan.FromTicks(ticks), TimeProvider.System);
+            await Task.WhenAny(pause, change ?? pause);
+        }
     }
 }

@@ -79,22 +79,11 @@ public sealed class RunningProgram : IAsyncDisposable
     /// <summary>Waits until it has said something that holds <paramref name="text"/>, and gives that line.</summary>
     public async Task<string> SaidAsync(string text)
     {
-        using var bound = new CancellationTokenSource(Patience);
-        while (true)
-        {
-            var hasEnded = HasEnded;
-            lock (gate)
-            {
-                if ((output.ToString() + error).Split('\n').FirstOrDefault(line => line.Contains(text, StringComparison.Ordinal)) is { } line)
-                {
-                    return line;
-                }
+        await Eventually.HoldsAsync(() => HasEnded || Find() is not null, Written, text);
+        Assert.True(Find() is not null, $"it ended without a word of '{text}': {Written()}");
+        return Find()!;
 
-                Assert.False(hasEnded, $"it ended without a word of '{text}': {error}{output}");
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, bound.Token);
-        }
+        string? Find() => Written().Split('\n').FirstOrDefault(line => line.Contains(text, StringComparison.Ordinal));
     }
 
     /// <summary>
@@ -141,6 +130,14 @@ public sealed class RunningProgram : IAsyncDisposable
         }
 
         process.Dispose();
+    }
+
+    private string Written()
+    {
+        lock (gate)
+        {
+            return output.ToString() + error;
+        }
     }
 
     private void Keep(StringBuilder kept, string? line)

@@ -5,6 +5,8 @@ namespace FlameEdge.Testing.Channels;
 /// <summary>A broker's program with a folder of its own; killed and removed when disposed.</summary>
 public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
 {
+    private const int MostStarts = 3;
+
     private Process? process;
 
     /// <summary>The port it listens on for MQTT; the same after a restart.</summary>
@@ -20,7 +22,7 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
     protected string Folder => folder;
 
     /// <summary>How long a start may take.</summary>
-    protected virtual TimeSpan StartTimeout => TimeSpan.FromSeconds(10);
+    protected virtual TimeSpan StartTimeout => Eventually.Limit;
 
     /// <summary>Starts it again on the same port, with what it had saved or without.</summary>
     public async Task StartAgainAsync(bool keepsData = true)
@@ -39,6 +41,27 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         await ListensAsync(port);
+    }
+
+    /// <summary>Starts a new broker. If another program has taken its port meanwhile, it starts again on another.</summary>
+    /// <param name="configure">Chooses ports and writes the broker's files.</param>
+    /// <param name="morePorts">Further ports on which it must listen.</param>
+    protected static async Task<T> StartOnFreePortAsync<T>(Func<Task<T>> configure, Func<T, int[]>? morePorts = null)
+        where T : BrokerProcess
+    {
+        for (var start = 1; ; start++)
+        {
+            var broker = await configure();
+            try
+            {
+                await broker.StartFirstAsync(morePorts?.Invoke(broker) ?? []);
+                return broker;
+            }
+            catch (InvalidOperationException) when (start < MostStarts)
+            {
+                await broker.DisposeAsync();
+            }
+        }
     }
 
     /// <summary>Waits until it listens on one of its ports.</summary>
@@ -86,4 +109,15 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
 
     /// <summary>Removes what it has saved.</summary>
     protected abstract void Forget();
+
+    private async Task StartFirstAsync(int[] morePorts)
+    {
+        if (await FreePort.IsOpenAsync(port))
+        {
+            throw new InvalidOperationException($"another program listens on port {port}");
+        }
+
+        await StartAgainAsync();
+        await Task.WhenAll(morePorts.Select(ListensAsync));
+    }
 }

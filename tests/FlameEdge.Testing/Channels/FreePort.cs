@@ -19,21 +19,16 @@ public static class FreePort
     /// <param name="bound">How long.</param>
     /// <param name="hasEnded">True when whoever should listen has ended.</param>
     /// <exception cref="InvalidOperationException">It has ended.</exception>
-    public static async Task UntilOpenAsync(int port, TimeSpan bound, Func<bool>? hasEnded = null)
-    {
-        using var patience = new CancellationTokenSource(bound);
-        while (!await IsOpenAsync(port))
-        {
-            if (hasEnded?.Invoke() == true)
-            {
-                throw new InvalidOperationException($"it ended before it listened on port {port}");
-            }
+    public static Task UntilOpenAsync(int port, TimeSpan bound, Func<bool>? hasEnded = null) => Eventually.WaitAsync(
+        async () => hasEnded?.Invoke() == true
+            ? throw new InvalidOperationException($"it ended before it listened on port {port}")
+            : await IsOpenAsync(port),
+        log: null,
+        $"a listener on port {port}",
+        bound);
 
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, patience.Token);
-        }
-    }
-
-    private static async Task<bool> IsOpenAsync(int port)
+    /// <summary>True if a program listens there.</summary>
+    internal static async Task<bool> IsOpenAsync(int port)
     {
         try
         {

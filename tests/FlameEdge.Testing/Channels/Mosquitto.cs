@@ -25,7 +25,10 @@ public sealed class Mosquitto : BrokerProcess
 
     /// <summary>Starts a broker with a configuration of somebody's own; what it says of relative paths is relative to the broker's folder.</summary>
     /// <param name="configuration">The lines of its file, from the broker's folder and port.</param>
-    public static async Task<Mosquitto> StartAsync(Func<string, int, IEnumerable<string>> configuration)
+    public static Task<Mosquitto> StartAsync(Func<string, int, IEnumerable<string>> configuration) =>
+        StartOnFreePortAsync(() => ConfigureAsync(configuration));
+
+    private static async Task<Mosquitto> ConfigureAsync(Func<string, int, IEnumerable<string>> configuration)
     {
         var installed = Require(Absent, [.. Candidates()]);
         var home = Directory.CreateTempSubdirectory("flameedge-mosquitto-").FullName;
@@ -35,9 +38,7 @@ public sealed class Mosquitto : BrokerProcess
             .. configuration(home, port),
             .. Environment.UserName == "root" ? new[] { "user root" } : [],
         ]);
-        var mosquitto = new Mosquitto(installed, home, port);
-        await mosquitto.StartAgainAsync();
-        return mosquitto;
+        return new Mosquitto(installed, home, port);
     }
 
     protected override ProcessStartInfo Command() => new(program, ["-c", Path.Combine(Folder, "mosquitto.conf")]) { UseShellExecute = false };

@@ -15,7 +15,9 @@ public sealed class NatsServer : BrokerProcess
 
     /// <summary>Starts one.</summary>
     /// <param name="tls">The files of its TLS listener: every client shows a certificate, whose subject is its user. Null for plain text.</param>
-    public static async Task<NatsServer> StartAsync(TlsFiles? tls = null)
+    public static Task<NatsServer> StartAsync(TlsFiles? tls = null) => StartOnFreePortAsync(() => ConfigureAsync(tls));
+
+    private static async Task<NatsServer> ConfigureAsync(TlsFiles? tls)
     {
         var program = Require(Absent, "/usr/sbin/nats-server", "/usr/bin/nats-server", "/usr/local/bin/nats-server", "/opt/homebrew/bin/nats-server");
         var folder = Directory.CreateTempSubdirectory("flameedge-nats-").FullName;
@@ -29,7 +31,6 @@ public sealed class NatsServer : BrokerProcess
             include "acl.conf"
             """);
         await File.WriteAllTextAsync(nats.Rules, string.Empty);
-        await nats.StartAgainAsync();
         return nats;
     }
 

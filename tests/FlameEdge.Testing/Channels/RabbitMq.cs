@@ -15,9 +15,6 @@ public sealed class RabbitMq : BrokerProcess
     private RabbitMq(string programs, string folder, int port)
         : base(folder, port) => this.programs = programs;
 
-    // Ports that were free may be taken before it has come to them.
-    private const int MostStarts = 3;
-
     // A virtual machine, a database and plugins: seconds on an idle machine, more on a busy one.
     protected override TimeSpan StartTimeout => TimeSpan.FromSeconds(180);
 
@@ -29,28 +26,8 @@ public sealed class RabbitMq : BrokerProcess
 
     /// <summary>Starts one that lets anybody in.</summary>
     /// <param name="tls">The files of a second listener, for clients with certificates, and of users whose rights the management plugin gives; null for neither.</param>
-    public static async Task<RabbitMq> StartAsync(TlsFiles? tls = null)
-    {
-        for (var start = 1; ; start++)
-        {
-            var rabbit = await ConfigureAsync(tls);
-            try
-            {
-                await rabbit.StartAgainAsync();
-                if (tls is not null)
-                {
-                    await rabbit.ListensAsync(rabbit.TlsPort);
-                    await rabbit.ListensAsync(rabbit.ManagementPort);
-                }
-
-                return rabbit;
-            }
-            catch (InvalidOperationException) when (start < MostStarts)
-            {
-                await rabbit.DisposeAsync();
-            }
-        }
-    }
+    public static Task<RabbitMq> StartAsync(TlsFiles? tls = null) =>
+        StartOnFreePortAsync(() => ConfigureAsync(tls), rabbit => tls is null ? [] : [rabbit.TlsPort, rabbit.ManagementPort]);
 
     /// <summary>Runs its tool against this node: users, permissions.</summary>
     public async Task ControlAsync(params string[] arguments)

@@ -14,7 +14,7 @@ public sealed class Seat : IAsyncDisposable
     private readonly Lock gate = new();
     private readonly List<ChannelEvent> events = [];
     private readonly Task reading;
-    private TaskCompletionSource changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Changes changes = new();
 
     public Seat(IChannel channel)
     {
@@ -45,34 +45,8 @@ public sealed class Seat : IAsyncDisposable
     }
 
     /// <summary>Waits until what happened so far satisfies <paramref name="condition"/>.</summary>
-    public async Task UntilAsync(Func<IReadOnlyList<ChannelEvent>, bool> condition, string what)
-    {
-        using var bound = new CancellationTokenSource(Bound);
-        while (true)
-        {
-            Task next;
-            IReadOnlyList<ChannelEvent> soFar;
-            lock (gate)
-            {
-                next = changed.Task;
-                soFar = [.. events];
-            }
-
-            if (condition(soFar))
-            {
-                return;
-            }
-
-            try
-            {
-                await next.WaitAsync(bound.Token);
-            }
-            catch (OperationCanceledException exception)
-            {
-                throw new TimeoutException($"{Channel.Endpoint.Self} waited {Bound.TotalSeconds:0} s for: {what}. It saw: {string.Join(", ", soFar)}", exception);
-            }
-        }
-    }
+    public Task UntilAsync(Func<IReadOnlyList<ChannelEvent>, bool> condition, string what) =>
+        changes.UntilAsync(() => condition(Events), () => $"{Channel.Endpoint.Self} saw: {string.Join(", ", Events)}", what);
 
     public Task MeetsAsync(params WorkerId[] workers) =>
         UntilAsync(_ => workers.All(worker => Channel.Peers.Any(peer => peer.Worker == worker)), $"presence of {string.Join(", ", workers)}");
@@ -102,9 +76,9 @@ public sealed class Seat : IAsyncDisposable
                 lock (gate)
                 {
                     events.Add(kept);
-                    changed.TrySetResult();
-                    changed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 }
+
+                changes.Report();
             }
         }
         catch (OperationCanceledException)

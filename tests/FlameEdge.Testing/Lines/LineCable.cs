@@ -81,6 +81,7 @@ internal sealed class LineCable
             {
                 if (bytesPerSecond is { } rate)
                 {
+                    // A slow line carries real sockets, so its bytes take real time.
                     await Task.Delay(TimeSpan.FromSeconds((double)read / rate), TimeProvider.System);
                 }
 

@@ -1,0 +1,129 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace FlameEdge.Testing;
+
+/// <summary>A fake clock that knows its timers. With a real broker or disk, a test advances it after an event that it has seen.</summary>
+/// <param name="start">What it shows first; by default noon of 1 January 2026.</param>
+public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ?? new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero))
+{
+    private readonly ConcurrentDictionary<WatchedTimer, Setting> _timers = new();
+    private readonly SemaphoreSlim _timerSet = new(0);
+
+    /// <summary>The time since its start.</summary>
+    public TimeSpan Elapsed => GetUtcNow() - Start;
+
+    /// <summary>The time until the next timer fires; null if none is set.</summary>
+    protected TimeSpan? UntilNextTimer => UntilFirst(static _ => true);
+
+    /// <summary>True if a timer is set that began with this length.</summary>
+    public bool HasTimerOf(TimeSpan length) => _timers.Values.Any(timer => timer.Length == length);
+
+    /// <summary>Blocks until at least so many timers are set, and returns true, so that it can serve as a condition.</summary>
+    public bool WaitForTimers(int count)
+    {
+        while (_timers.Count < count)
+        {
+            Assert.True(_timerSet.Wait(Eventually.Limit), $"Only {_timers.Count} of {count} timers are set at {Elapsed}.");
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Waits for a condition, and meanwhile ends each pause of at most <paramref name="longest"/>. Without such a pause the clock
+    /// stands still, so a longer timeout does not expire because the machine is slow.
+    /// </summary>
+    public Task SkipPausesAsync(TimeSpan longest, Func<bool> until, [CallerArgumentExpression(nameof(until))] string what = "") =>
+        Eventually.HoldsAsync(
+            () =>
+            {
+                if (until())
+                {
+                    return true;
+                }
+
+                Advance(UntilFirst(timer => !timer.Repeats && timer.Length <= longest) ?? TimeSpan.Zero);
+                return false;
+            },
+            () => $"The clock has advanced by {Elapsed}.",
+            what);
+
+    /// <summary>The same until a task has ended.</summary>
+    public async Task<T> SkipPausesAsync<T>(TimeSpan longest, Task<T> work)
+    {
+        await SkipPausesAsync(longest, () => work.IsCompleted);
+        return await work;
+    }
+
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+    {
+        var timer = new WatchedTimer(this, () => callback(state));
+        timer.Change(dueTime, period);
+        return timer;
+    }
+
+    private ITimer CreateIdleTimer(Action fire) => base.CreateTimer(_ => fire(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+
+    private TimeSpan? UntilFirst(Func<Setting, bool> fits)
+    {
+        var left = _timers.Values.Where(fits).Min(timer => (DateTimeOffset?)timer.Due) - GetUtcNow();
+        return left < TimeSpan.Zero ? TimeSpan.Zero : left;
+    }
+
+    private sealed record Setting(DateTimeOffset Due, TimeSpan Length, TimeSpan Period)
+    {
+        public bool Repeats => Period > TimeSpan.Zero;
+    }
+
+    private sealed class WatchedTimer : ITimer
+    {
+        private readonly TestClock _clock;
+        private readonly ITimer _inner;
+
+        public WatchedTimer(TestClock clock, Action callback)
+        {
+            _clock = clock;
+            _inner = clock.CreateIdleTimer(() => Fire(callback));
+        }
+
+        public bool Change(TimeSpan dueTime, TimeSpan period)
+        {
+            if (dueTime == Timeout.InfiniteTimeSpan)
+            {
+                _clock._timers.TryRemove(this, out _);
+            }
+            else
+            {
+                _clock._timers[this] = new(_clock.GetUtcNow() + dueTime, dueTime, period);
+                _clock._timerSet.Release();
+            }
+
+            return _inner.Change(dueTime, period);
+        }
+
+        public void Dispose()
+        {
+            _inner.Dispose();
+            _clock._timers.TryRemove(this, out _);
+        }
+
+        public ValueTask DisposeAsync()
+        {
+            Dispose();
+            return ValueTask.CompletedTask;
+        }
+
+        private void Fire(Action callback)
+        {
+            if (_clock._timers.TryRemove(this, out var setting) && setting.Repeats)
+            {
+                _clock._timers[this] = setting with { Due = setting.Due + setting.Period };
+            }
+
+            callback();
+        }
+    }
+}

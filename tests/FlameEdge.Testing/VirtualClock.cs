@@ -1,0 +1,120 @@
+using System.Diagnostics;
+using Xunit;
+using ThreadState = System.Diagnostics.ThreadState;
+
+namespace FlameEdge.Testing;
+
+/// <summary>A clock that advances only while no thread of the process works, so a slow machine misses no deadline.</summary>
+/// <remarks>
+/// It cannot see sockets, and needs the process for itself: its tests are in the collection <see cref="Alone"/>.
+/// The option <c>-longRunning</c> of xunit keeps the process busy, so this clock does not advance with it.
+/// </remarks>
+/// <param name="start">What it shows first.</param>
+public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start)
+{
+    /// <summary>The name of the collection whose tests run one at a time, after all others.</summary>
+    public const string Alone = "alone";
+
+    // Threads are read one after the other, so one look can miss work that moves between them.
+    private const int CalmLooks = 3;
+
+    /// <summary>Lets time pass, timer by timer. Afterwards all work that was due is done.</summary>
+    public void Pass(TimeSpan time)
+    {
+        var end = Elapsed + time;
+        Settle();
+        while (Elapsed < end)
+        {
+            var left = end - Elapsed;
+            Advance(UntilNextTimer is { } next && next < left ? next : left);
+            Settle();
+        }
+    }
+
+    /// <summary>Lets time pass, timer by timer, until a condition holds.</summary>
+    /// <param name="condition">What must come.</param>
+    /// <param name="log">What a failure shows.</param>
+    public async Task PassUntilAsync(Func<bool> condition, Func<string>? log = null)
+    {
+        // The caller may be running inside a callback of the code that it waits for.
+        await Task.Yield();
+        var began = Stopwatch.GetTimestamp();
+        for (Settle(); !condition(); Settle())
+        {
+            if (Stopwatch.GetElapsedTime(began) > Eventually.Limit)
+            {
+                Assert.Fail($"The test still waits after {Elapsed} on its clock. {log?.Invoke()}");
+            }
+
+            Advance(UntilNextTimer ?? TimeSpan.Zero);
+        }
+    }
+
+    /// <summary>Lets time pass until a task has ended.</summary>
+    public async Task RunAsync(Task work)
+    {
+        await PassUntilAsync(() => work.IsCompleted);
+        await work;
+    }
+
+    /// <inheritdoc cref="RunAsync(Task)"/>
+    public async Task<T> RunAsync<T>(Task<T> work)
+    {
+        await PassUntilAsync(() => work.IsCompleted);
+        return await work;
+    }
+
+    /// <summary>Blocks a trainer's thread as a computation of this length would. Cancellation ends it early.</summary>
+    public void Compute(TimeSpan time, CancellationToken cancellationToken)
+    {
+        using var over = new CancellationTokenSource(time, this);
+        WaitHandle.WaitAny([over.Token.WaitHandle, cancellationToken.WaitHandle]);
+    }
+
+    /// <summary>Waits until no thread works.</summary>
+    public void Settle() => SettlePool(IsOnlyRunningThread);
+
+    /// <summary>
+    /// Waits until the thread pool has no work and <paramref name="isDone"/> holds. This is fast enough for simulated months.
+    /// Trainers compute on threads of their own, which the condition must cover.
+    /// </summary>
+    public void SettlePool(Func<bool> isDone)
+    {
+        Assert.True(
+            TestContext.Current.TestCollection?.TestCollectionDisplayName == Alone,
+            "Other tests would keep this clock from advancing. Add [Collection(VirtualClock.Alone)] to the test's class.");
+        var began = Stopwatch.GetTimestamp();
+        for (var calm = 0; calm < CalmLooks;)
+        {
+            var completed = ThreadPool.CompletedWorkItemCount;
+            if (IsPoolIdle() && isDone() && IsPoolIdle() && completed == ThreadPool.CompletedWorkItemCount)
+            {
+                calm++;
+                continue;
+            }
+
+            if (Stopwatch.GetElapsedTime(began) > Eventually.Limit)
+            {
+                Assert.Fail($"The process does not come to rest at {Elapsed} on the test's clock.");
+            }
+
+            calm = 0;
+            Thread.Yield();
+        }
+    }
+
+    private static bool IsPoolIdle()
+    {
+        ThreadPool.GetMaxThreads(out var all, out _);
+        ThreadPool.GetAvailableThreads(out var free, out _);
+        return ThreadPool.PendingWorkItemCount == 0 && all - free <= (Thread.CurrentThread.IsThreadPoolThread ? 1 : 0);
+    }
+
+    // A thread that only waits for a processor counts as running.
+    private static bool IsOnlyRunningThread()
+    {
+        using var process = Process.GetCurrentProcess();
+        var states = process.Threads.Cast<ProcessThread>().Select(thread => thread.ThreadState);
+        return states.Count(state => state != ThreadState.Wait) <= 1;
+    }
+}
