@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 

@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Transfer;
 using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 
@@ -236,19 +237,13 @@ public abstract class BrokerContract : ChannelContract
     private async Task OutliveGraceAsync(Seat aggregator, Seat survivor)
     {
         await survivor.Channel.SendAsync(Fleet.Aggregator, Update([1], round: 9), Never).WaitAsync(Seat.Bound);
-        using var probe = new PeriodicTimer(TimeSpan.FromSeconds(2.5), TimeProvider.System);
-        await probe.WaitForNextTickAsync();
+
+        // Nothing must happen within the grace, so there is no event to wait for. A slow machine cannot fail this.
+        await Task.Delay(TimeSpan.FromSeconds(2.5), TimeProvider.System, Never);
         await survivor.Channel.SendAsync(Fleet.Aggregator, Update([2], round: 10), Never).WaitAsync(Seat.Bound);
         await aggregator.UntilAsync(events => events.OfType<Received>().Any(message => message.Round == 10), "a message after the grace");
     }
 
-    private protected static async Task UntilMovingAsync(Seat seat)
-    {
-        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(1), TimeProvider.System);
-        using var bound = new CancellationTokenSource(Seat.Bound);
-        while (((IMeteredChannel)seat.Channel).Traffic.Received < 2_000_000)
-        {
-            await poll.WaitForNextTickAsync(bound.Token);
-        }
-    }
+    private protected static Task UntilMovingAsync(Seat seat) =>
+        Eventually.HoldsAsync(() => ((IMeteredChannel)seat.Channel).Traffic.Received >= 2_000_000);
 }

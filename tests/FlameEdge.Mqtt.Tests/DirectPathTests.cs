@@ -10,6 +10,7 @@ using FlameEdge.Channels.Presence;
 using FlameEdge.Mqtt.Direct;
 using FlameEdge.Mqtt.Metering;
 using FlameEdge.Mqtt.Tests.Security;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 
@@ -108,10 +109,7 @@ public sealed class DirectPathTests : IAsyncLifetime
             },
             ofAggregator: options => ListenBehind(options, port, cable));
         var sending = SendAsync(trainer, Fleet.Aggregator, 3, Large);
-        while (((IMeteredChannel)aggregator.Seat.Channel).Traffic.Received < Large / 4)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, Never);
-        }
+        await Eventually.HoldsAsync(() => ((IMeteredChannel)aggregator.Seat.Channel).Traffic.Received >= Large / 4);
 
         cable.Cut();
 

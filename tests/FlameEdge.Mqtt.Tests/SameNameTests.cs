@@ -1,4 +1,3 @@
-using FlameEdge.Mqtt.Tests.Connecting;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
@@ -16,23 +15,30 @@ public sealed class SameNameTests
     public async Task Two_agents_of_one_name_report_it_once_and_throw_each_other_out_at_most_every_30_s()
     {
         await using var broker = await Mosquitto.StartAsync();
-        await using var clock = new QuickClock();
-        await using var first = await ConnectAsync(broker, clock.Time);
-        await using var second = await ConnectAsync(broker, clock.Time);
+        var clock = new TestClock();
+        var first = await ConnectAsync(broker, clock);
+        var second = await ConnectAsync(broker, clock);
 
         var hasAlerted = false;
-        await Eventually.HoldsAsync(() =>
+        await clock.SkipPausesAsync(TimeSpan.FromMinutes(1), () =>
         {
             hasAlerted |= first.Alert is not null && second.Alert is not null;
-            return clock.Time.GetUtcNow() - clock.Time.Start >= Span;
+            return clock.Elapsed >= Span;
         });
 
+        var (errors, warnings, lines) = (log.Errors.ToList(), log.Warnings.ToList(), log.Lines.ToList());
+
+        // A session that ends waits for a connection to take its leave.
+        var ending = Task.WhenAll(first.DisposeAsync().AsTask(), second.DisposeAsync().AsTask());
+        await clock.SkipPausesAsync(Span, () => ending.IsCompleted);
+        await ending;
+
         // Each of the two has two connections.
-        Assert.InRange(log.Errors.Count(), 2, 4);
-        Assert.All(log.Errors, line => Assert.StartsWith("Another client uses the name press-1", line, StringComparison.Ordinal));
+        Assert.InRange(errors.Count, 2, 4);
+        Assert.All(errors, line => Assert.StartsWith("Another client uses the name press-1", line, StringComparison.Ordinal));
         Assert.True(hasAlerted);
-        Assert.InRange(log.Warnings.Count(line => line.Contains("was lost", StringComparison.Ordinal)), 1, 20);
-        Assert.InRange(log.Count(line => line.Contains("is back", StringComparison.Ordinal)), 8, 4 * 30);
+        Assert.InRange(warnings.Count(line => line.Contains("was lost", StringComparison.Ordinal)), 1, 20);
+        Assert.InRange(lines.Count(line => line.Contains("is back", StringComparison.Ordinal)), 8, 4 * 30);
     }
 
     private Task<MqttSession> ConnectAsync(Mosquitto broker, TimeProvider time)

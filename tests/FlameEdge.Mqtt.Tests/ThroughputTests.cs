@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Diagnostics;
 using FlameEdge.Channels;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 
@@ -43,13 +44,8 @@ public sealed class ThroughputTests(ITestOutputHelper output)
         }
 
         await Task.WhenAll(trainers.Append(aggregator).Select(reader => reader.Channel.JoinAsync(new PeerCard(0), CancellationToken.None)));
-        using (var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(5), TimeProvider.System))
-        {
-            while (aggregator.Channel.Peers.Count < Trainers || trainers.Exists(trainer => trainer.Channel.Peers.Count == 0))
-            {
-                await poll.WaitForNextTickAsync();
-            }
-        }
+        await Eventually.HoldsAsync(() =>
+            aggregator.Channel.Peers.Count >= Trainers && trainers.TrueForAll(trainer => trainer.Channel.Peers.Count > 0));
 
         var body = new byte[Megabytes * 1_000_000];
         new Random(1).NextBytes(body);

@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Mqtt.Tests;
@@ -36,8 +37,8 @@ public sealed class TwoRunsTests
         }
 
         // The other job took its leave under names that both use. Who was taken for lost by that has left once the grace is over.
-        using var grace = new PeriodicTimer(Grace * 1.25, TimeProvider.System);
-        await grace.WaitForNextTickAsync(TestContext.Current.CancellationToken);
+        // Nothing must happen within the grace, so there is no event to wait for. A slow machine cannot fail this.
+        await Task.Delay(Grace * 1.25, TimeProvider.System, TestContext.Current.CancellationToken);
         await early.Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.Update, Round = 1 }, CancellationToken.None).WaitAsync(Seat.Bound);
         Assert.DoesNotContain(new PeerLeft(Fleet.Trainer(0)), aggregator.Events);
         Assert.DoesNotContain(new PeerLeft(Fleet.Aggregator), early.Events);

@@ -15,8 +15,11 @@ public sealed class BadLineTests : IAsyncLifetime
     private static readonly BulletinTopic State = BulletinTopic.OfFleet(Self, BulletinKind.State);
     private static readonly BulletinTopic Birth = BulletinTopic.OfFleet(Self, BulletinKind.Birth);
 
+    // Pauses before another attempt are shorter than this, and timeouts are longer.
+    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+
     private readonly TestLog log = new();
-    private readonly QuickClock clock = new();
+    private readonly TestClock clock = new();
     private Mosquitto? broker;
     private LineProxy? line;
 
@@ -30,19 +33,24 @@ public sealed class BadLineTests : IAsyncLifetime
         line = new LineProxy(() => broker.Port);
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await DisposeBrokerAsync();
-        await clock.DisposeAsync();
-    }
+    public async ValueTask DisposeAsync() => await DisposeBrokerAsync();
 
     [Fact]
     public async Task A_message_whose_acknowledgement_is_lost_is_sent_again()
     {
         await using var session = await ConnectAsync();
+        var acknowledged = Line.Count(PacketType.PubAck);
         Line.Drop(PacketType.PubAck);
 
-        await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
+        var posting = session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
+        await Eventually.HoldsAsync(() => Line.Count(PacketType.PubAck) > acknowledged);
+        await Eventually.HoldsAsync(() =>
+        {
+            clock.Advance(TimeSpan.FromSeconds(5));
+            return session.LastLoss is not null;
+        });
+        await clock.SkipPausesAsync(LongestPause, () => posting.IsCompleted);
+        await posting;
 
         Assert.Equal("the broker has not acknowledged a packet for 60 s", session.LastLoss?.Reason);
     }
@@ -56,7 +64,7 @@ public sealed class BadLineTests : IAsyncLifetime
         await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
         var posted = Line.Count(PacketType.PubAck);
 
-        await Eventually.HoldsAsync(() => Line.Count(PacketType.PubAck) > posted);
+        await clock.SkipPausesAsync(LongestPause, () => Line.Count(PacketType.PubAck) > posted);
 
         Assert.Null(session.LastLoss);
         Assert.Empty(log.Errors);
@@ -81,12 +89,14 @@ public sealed class BadLineTests : IAsyncLifetime
         Line.End();
 
         // The broker has subscribed us whatever the line says: what counts is that we go on and try again.
-        await log.UntilAsync(text => text.StartsWith("The broker refuses client press-1 a subscription to flameedge/fleet/press-1/", StringComparison.Ordinal) && text.EndsWith("trying again every 5 min.", StringComparison.Ordinal));
+        await clock.SkipPausesAsync(LongestPause, () => log.Lines.Any(text =>
+            text.StartsWith("The broker refuses client press-1 a subscription to flameedge/fleet/press-1/", StringComparison.Ordinal)
+            && text.EndsWith("trying again every 5 min.", StringComparison.Ordinal)));
         await session.Bulletin.PostAsync(Birth, "{}"u8.ToArray(), Never);
         await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
         var before = Line.Count(PacketType.SubAck);
-        await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) > before);
+        await clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => Line.Count(PacketType.SubAck) > before);
     }
 
     [Fact]
@@ -107,7 +117,16 @@ public sealed class BadLineTests : IAsyncLifetime
         line = new LineProxy(() => broker.Port);
         await using var session = await ConnectAsync(configure: static options => options.KeepAlive = TimeSpan.FromHours(1));
 
-        await Eventually.HoldsAsync(() => Line.Count(PacketType.PingResp) >= 2);
+        for (var answers = 0; answers < 2; answers++)
+        {
+            // The session gives up after 200 s of silence, so the clock waits for the answer before that.
+            var latest = clock.Elapsed + TimeSpan.FromSeconds(180);
+            await Eventually.HoldsAsync(() =>
+            {
+                clock.Advance(TimeSpan.FromSeconds(clock.Elapsed < latest ? 1 : 0));
+                return Line.Count(PacketType.PingResp) > answers;
+            });
+        }
         Assert.Null(session.LastLoss);
     }
 
@@ -146,7 +165,7 @@ public sealed class BadLineTests : IAsyncLifetime
         await Eventually.HoldsAsync(() => states.Count == 1);
 
         Line.End(withReset: true);
-        await Eventually.HoldsAsync(() => states.Count == 3);
+        await clock.SkipPausesAsync(LongestPause, () => states.Count == 3);
 
         Assert.Equal(["ready", "lost", "ready"], states);
         await stopping.CancelAsync();
@@ -175,7 +194,10 @@ public sealed class BadLineTests : IAsyncLifetime
         await Eventually.HoldsAsync(() => session.LastLoss is not null);
 
         Assert.Equal(new ConnectionLoss(session.LastLoss!.Time, "the broker closed it"), session.LastLoss);
-        Assert.InRange(session.LastLoss.Time, clock.Time.Start, clock.Time.GetUtcNow());
+        Assert.InRange(session.LastLoss.Time, clock.Start, clock.GetUtcNow());
+
+        // A session that ends waits for a connection to take its leave.
+        await clock.SkipPausesAsync(LongestPause, () => log.Lines.Any(line => line.Contains("is back", StringComparison.Ordinal)));
     }
 
     private async Task DisposeBrokerAsync()
@@ -201,8 +223,8 @@ public sealed class BadLineTests : IAsyncLifetime
 
     private Task<MqttSession> ConnectAsync(string name = "press-1", Action<MqttOptions>? configure = null)
     {
-        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"), ConnectTimeout = TimeSpan.FromMinutes(5), StartTimeout = TimeSpan.FromMinutes(10), KeepAlive = TimeSpan.FromMinutes(10) }; // On a busy machine an answer takes long on this clock.
+        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"), ConnectTimeout = TimeSpan.FromMinutes(5), StartTimeout = TimeSpan.FromMinutes(10), KeepAlive = TimeSpan.FromMinutes(10) };
         configure?.Invoke(options);
-        return MqttSession.ConnectAsync(options, new AgentId(name), clock.Time, log, Never);
+        return clock.SkipPausesAsync(LongestPause, MqttSession.ConnectAsync(options, new AgentId(name), clock, log, Never));
     }
 }

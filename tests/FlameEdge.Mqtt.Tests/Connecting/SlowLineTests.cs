@@ -1,5 +1,6 @@
 using System.Buffers;
 using FlameEdge.Channels;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Testing.Lines;
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Authentication;
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using MQTTnet;
 using MQTTnet.Formatter;
@@ -41,14 +42,8 @@ internal sealed class AccessBench : IAsyncDisposable
     public async Task PublishAsync(string topic, string text, bool retain = false) => await IgnoringAsync(() => client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
 
     /// <summary>Waits until a text has arrived; where the client may have been thrown out, until that at the latest.</summary>
-    public async Task UntilAsync(string text, bool mayBeThrownOut = false)
-    {
-        using var bound = new CancellationTokenSource(Seat.Bound);
-        while (!received.Any(message => message.Text == text) && !(mayBeThrownOut && !client.IsConnected))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
-        }
-    }
+    public Task UntilAsync(string text, bool mayBeThrownOut = false) =>
+        Eventually.HoldsAsync(() => received.Any(message => message.Text == text) || (mayBeThrownOut && !client.IsConnected), what: text);
 
     /// <summary>Ends as a crash would: the broker speaks its will.</summary>
     public void Die() => client.Dispose();

@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Identity;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 using MQTTnet.Formatter;

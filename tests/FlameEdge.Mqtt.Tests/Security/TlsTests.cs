@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Identity;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 
