@@ -2,11 +2,12 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Sdk.Tests;
 
 /// <summary>What a program can follow of all jobs, and of one.</summary>
-public sealed class ClientJobStreamTests(RunningFleet fleet) : IClassFixture<RunningFleet>
+public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     private const string Rows = "state,a,b\nidle,0,0.1\nbusy,1,0.9\nidle,0.2,0\nbusy,0.9,1.1\nidle,0.1,0.2\nbusy,1.1,1\nidle,0,0\nbusy,1,1\nidle,0.1,0\nbusy,1,1.2\n";
 

@@ -1,10 +1,11 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Sdk.Tests;
 
 /// <summary>Jobs of a running fleet, as a program sees them.</summary>
-public sealed class ClientJobTests(RunningFleet fleet) : IClassFixture<RunningFleet>
+public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     [Fact]
     public async Task A_fleet_learns_the_model_that_the_same_job_learns_here()

@@ -4,15 +4,15 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Mqtt;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Sdk.Tests;
 
 /// <summary>Live devices, as a program sees them.</summary>
-public sealed class ClientLiveTests(RunningFleet fleet) : IClassFixture<RunningFleet>
+public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     private const string Sensors = """[{"name":"pumps","filter":"plant/+/flow","deviceLevel":1,"fields":["flow"],"classes":["tight","leaky"],"window":{"samples":1},"features":["mean"]}]""";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
     private static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
@@ -46,16 +46,14 @@ public sealed class ClientLiveTests(RunningFleet fleet) : IClassFixture<RunningF
     [Fact]
     public async Task A_monitor_takes_commands_and_labels_and_tells_its_history()
     {
-        await fleet.AskAsync("fleet", "config", "edge-1", "--set", $"telemetry={Sensors}", "--set", """monitors=[{"dataset":"pumps","silentAfter":"1h"}]""");
+        await fleet.RunAsync("fleet", "config", "edge-1", "--set", $"telemetry={Sensors}", "--set", """monitors=[{"dataset":"pumps","silentAfter":"1h"}]""");
         await using var sensor = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("sensor"));
         await using var client = new FlameEdgeClient(fleet.Url);
-        using var sending = new CancellationTokenSource();
-        var sent = SendAsync(sensor, sending.Token);
-
-        var pump = await FirstAsync(client, static device => device.Dataset == "pumps" && device.Id != "all");
+        var found = FirstAsync(client, static device => device.Dataset == "pumps" && device.Id != "all");
+        await Eventually.RepeatAsync(
+            () => sensor.PublishAsync("plant/pump-1/flow", "{\"flow\":3}"u8.ToArray(), retain: false, default), until: found);
+        var pump = await found;
         Assert.Equal(("edge-1", "pump-1"), (pump.Agent, pump.Name));
-        await sending.CancelAsync();
-        await sent;
 
         Assert.InRange((await CommandAsync(client, pump, "pause 8h", static device => device.State.Paused is not null)).State.Paused!.Value - TimeProvider.System.GetUtcNow(), TimeSpan.FromHours(7.9), TimeSpan.FromHours(8)); // It is awaited.
         await CommandAsync(client, pump, "resume", static device => device.State.Paused is null);
@@ -68,11 +66,8 @@ public sealed class ClientLiveTests(RunningFleet fleet) : IClassFixture<RunningF
 
         // The agent names what it cannot use.
         var refusal = RefusalAsync(client);
-        while (!refusal.IsCompleted)
-        {
-            await client.LabelAsync(pump, TimeProvider.System.GetUtcNow().AddMinutes(-10), TimeProvider.System.GetUtcNow(), "leeky");
-            await Task.WhenAny(refusal, Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System));
-        }
+        var now = TimeProvider.System.GetUtcNow();
+        await Eventually.RepeatAsync(() => client.LabelAsync(pump, now.AddMinutes(-10), now, "leeky"), until: refusal);
 
         Assert.Contains("did you mean 'leaky'?", await refusal, StringComparison.Ordinal);
     }
@@ -166,18 +161,13 @@ public sealed class ClientLiveTests(RunningFleet fleet) : IClassFixture<RunningF
     private static async Task<LiveDevice> CommandAsync(FlameEdgeClient client, LiveDevice device, string command, Func<LiveDevice, bool> holds)
     {
         var changed = FirstAsync(client, other => other.Id == device.Id && holds(other));
-        while (!changed.IsCompleted)
-        {
-            await client.CommandAsync(device, command);
-            await Task.WhenAny(changed, Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System));
-        }
-
+        await Eventually.RepeatAsync(() => client.CommandAsync(device, command), until: changed);
         return await changed;
     }
 
     private static async Task<LiveDevice> FirstAsync(FlameEdgeClient client, Func<LiveDevice, bool> holds)
     {
-        using var bound = new CancellationTokenSource(Patience);
+        using var bound = new CancellationTokenSource(Eventually.Limit);
         await foreach (var device in client.WatchAsync(bound.Token))
         {
             if (holds(device))
@@ -191,7 +181,7 @@ public sealed class ClientLiveTests(RunningFleet fleet) : IClassFixture<RunningF
 
     private static async Task<string> FirstAsync(MqttSession session, LiveKind kind)
     {
-        using var bound = new CancellationTokenSource(Patience);
+        using var bound = new CancellationTokenSource(Eventually.Limit);
         await foreach (var message in session.Live.WatchAsync(session.Agent, [kind], bound.Token))
         {
             return Encoding.UTF8.GetString(message.Payload.Span);
@@ -202,7 +192,7 @@ public sealed class ClientLiveTests(RunningFleet fleet) : IClassFixture<RunningF
 
     private static async Task<string> RefusalAsync(FlameEdgeClient client)
     {
-        using var bound = new CancellationTokenSource(Patience);
+        using var bound = new CancellationTokenSource(Eventually.Limit);
         await foreach (var notice in client.Bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId("edge-1"), BulletinKind.Event), bound.Token))
         {
             using var json = JsonDocument.Parse(notice.Json);
@@ -213,22 +203,5 @@ public sealed class ClientLiveTests(RunningFleet fleet) : IClassFixture<RunningF
         }
 
         return string.Empty;
-    }
-
-    // A sensor that sends until it is stopped.
-    private static async Task SendAsync(MqttSession sensor, CancellationToken cancellationToken)
-    {
-        try
-        {
-            while (true)
-            {
-                await sensor.PublishAsync("plant/pump-1/flow", "{\"flow\":3}"u8.ToArray(), retain: false, cancellationToken);
-                await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, cancellationToken);
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // Enough.
-        }
     }
 }

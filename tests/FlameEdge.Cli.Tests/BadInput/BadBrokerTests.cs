@@ -69,7 +69,7 @@ public class BadBrokerTests
             {
                 using var client = await listener.AcceptTcpClientAsync(cancellationToken);
                 await client.GetStream().WriteAsync(answer, cancellationToken);
-                await Task.WhenAny(client.GetStream().ReadAsync(new byte[256], cancellationToken).AsTask(), Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellationToken));
+                _ = await client.GetStream().ReadAsync(new byte[256], cancellationToken);
             }
         }
         catch (Exception error) when (error is OperationCanceledException or IOException)

@@ -65,7 +65,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     public async Task A_submission_that_is_watched_ends_with_the_job_and_a_refusal_says_why()
     {
         var done = await fleet.AskAsync("job", "submit", fleet.JobFile("short", rounds: 2), "--with-data", "--watch");
-        Assert.True(done.Code == 0, $"{done.Error}{done.Output}\n{fleet.Said}");
+        Assert.True(done.Code == 0, $"{done.Error}{done.Output}\n{fleet.Output}");
         Assert.Contains("short: completed, round 2/2", done.Output, StringComparison.Ordinal);
         Assert.Empty(fleet.ReadableByOthers());
 

@@ -55,16 +55,11 @@ public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         {
             await session.PublishAsync("plant/pump-2/flow", "{\"flow\":3}"u8.ToArray(), retain: false, stopping.Token);
             await session.Live.PostAsync(new(new("edge-1"), "pumps", "pump-2", LiveKind.Command), "history 8h a1"u8.ToArray(), stopping.Token);
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
             return Text(told, "History").Contains("\"id\":\"a1\"", StringComparison.Ordinal);
         });
         var refusal = RefusalAsync(session, stopping.Token);
-        await Eventually.HoldsAsync(async () =>
-        {
-            await session.Live.PostAsync(new(new("edge-1"), "pumps", "pump-2", LiveKind.Answer), "leeky"u8.ToArray(), stopping.Token);
-            await Task.WhenAny(refusal, Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System));
-            return refusal.IsCompleted;
-        });
+        var answers = new LiveTopic(new("edge-1"), "pumps", "pump-2", LiveKind.Answer);
+        await Eventually.RepeatAsync(() => session.Live.PostAsync(answers, "leeky"u8.ToArray(), stopping.Token), until: refusal);
         Assert.Contains("did you mean 'leaky'?", await refusal, StringComparison.Ordinal);
         await stopping.CancelAsync();
         await watching;

@@ -10,20 +10,18 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// <summary>A controller <c>boss</c> and an agent <c>press-1</c> with one policy, at a broker that lets anybody write anything: what holds here holds without the broker's help.</summary>
 internal sealed class RuledFleet : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
     private readonly TemporaryFolder folder = new();
     private readonly CancellationTokenSource stopping = new();
     private readonly ConcurrentQueue<(string Topic, string Text)> heard = [];
     private BrokerProcess? broker;
     private readonly string? profile;
     private readonly bool isSigned;
-    private readonly StringWriter said = new();
-    private readonly TextWriter talk;
+    private readonly TestOutput output = new();
     private MqttSession? forger;
     private Task watching = Task.CompletedTask;
     private Task<int> agent = Task.FromResult(0);
 
-    private RuledFleet(string? profile, bool isSigned) => (this.profile, this.isSigned, talk) = (profile, isSigned, TextWriter.Synchronized(said));
+    private RuledFleet(string? profile, bool isSigned) => (this.profile, this.isSigned) = (profile, isSigned);
 
     /// <summary>The controller's exit code, once it has ended.</summary>
     public Task<int> Controller { get; private set; } = Task.FromResult(0);
@@ -87,15 +85,16 @@ internal sealed class RuledFleet : IAsyncDisposable
     /// <summary>Waits until the controller has read everything that was sent before.</summary>
     public async Task SettleAsync()
     {
-        var before = heard.Count(message => message.Topic == "fleet/boss/event" && message.Text.Contains("\"agents\"", StringComparison.Ordinal));
-        await UntilAsync(
-            async () =>
-            {
-                await ForgeAsync("fleet/desk/event", """{"ask":"listing"}""", isRetained: false);
-                await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System);
-                return heard.Count(message => message.Topic == "fleet/boss/event" && message.Text.Contains("\"agents\"", StringComparison.Ordinal)) > before + 1;
-            },
-            "an answer of the controller");
+        // The first answer may belong to an earlier question.
+        for (var question = 0; question < 2; question++)
+        {
+            var before = Listings();
+            await ForgeAsync("fleet/desk/event", """{"ask":"listing"}""", isRetained: false);
+            await Eventually.HoldsAsync(() => Listings() > before, Log);
+        }
+
+        int Listings() =>
+            heard.Count(message => message.Topic == "fleet/boss/event" && message.Text.Contains("\"agents\"", StringComparison.Ordinal));
     }
 
     /// <summary>The file of a job that needs nothing but this fleet.</summary>
@@ -118,7 +117,6 @@ internal sealed class RuledFleet : IAsyncDisposable
         await forger!.DisposeAsync(); // not null: it is started
         await broker!.DisposeAsync(); // not null: as above
         stopping.Dispose();
-        await said.DisposeAsync();
         folder.Dispose();
     }
 
@@ -141,10 +139,10 @@ internal sealed class RuledFleet : IAsyncDisposable
         forger = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(Url), BrokerProfile = profile, Prefix = "outside", CaFile = isSigned ? folder["identity", "ca.pem"] : null }, new("forger"));
         watching = WatchAsync();
         Directory.CreateDirectory(folder["data"]);
-        Controller = FlameEdgeHost.RunAsync(["controller", "--name", "boss", "--broker", Url, "--state", folder["boss"], "--policy", folder["policy.json"], .. Profile("--broker-profile"), .. Files("boss")], null, null, talk, talk, stopping.Token);
+        Controller = FlameEdgeHost.RunAsync(["controller", "--name", "boss", "--broker", Url, "--state", folder["boss"], "--policy", folder["policy.json"], .. Profile("--broker-profile"), .. Files("boss")], null, null, output, output, stopping.Token);
         string[] trust = isSigned ? ["--set", $"broker.caFile={folder["identity", "ca.pem"]}"] : [];
         string[] adapted = profile is null ? [] : ["--set", $"broker.profile={profile}"];
-        agent = AgentHost.RunAsync(["serve", "--name", "press-1", "--broker", Url, "--state", folder["press-1"], "--data", folder["data"], "--set", $"policy={folder["policy.json"]}", .. adapted, .. trust], null, null, talk, talk, stopping.Token);
+        agent = AgentHost.RunAsync(["serve", "--name", "press-1", "--broker", Url, "--state", folder["press-1"], "--data", folder["data"], "--set", $"policy={folder["policy.json"]}", .. adapted, .. trust], null, null, output, output, stopping.Token);
         await HearAsync("fleet/press-1/task", "\"boss\"");
     }
 
@@ -172,30 +170,12 @@ internal sealed class RuledFleet : IAsyncDisposable
     /// <summary>Waits for a message that fits.</summary>
     public async Task<string> HearAsync(string topic, Predicate<string> fits, string what)
     {
-        string? found = null;
-        await UntilAsync(
-            async () =>
-            {
-                found = heard.Where(message => message.Topic == topic && fits(message.Text)).Select(message => message.Text).LastOrDefault();
-                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
-                return found is not null;
-            },
-            $"{what} under {topic}");
-        return found!; // not null: waited for
+        await Eventually.HoldsAsync(() => Fitting().Any(), Log, $"{what} under {topic}");
+        return Fitting().Last();
+
+        IEnumerable<string> Fitting() =>
+            heard.Where(message => message.Topic == topic && fits(message.Text)).Select(message => message.Text);
     }
 
-    private async Task UntilAsync(Func<Task<bool>> holds, string what)
-    {
-        var start = TimeProvider.System.GetTimestamp();
-        while (!await holds())
-        {
-            if (TimeProvider.System.GetElapsedTime(start) >= Patience)
-            {
-                lock (talk) // The programs still write.
-                {
-                    Assert.Fail($"{what} did not come:\n{said}\n{string.Join('\n', heard.TakeLast(40))}");
-                }
-            }
-        }
-    }
+    private string Log() => $"{output}\n{string.Join('\n', heard.TakeLast(40))}";
 }

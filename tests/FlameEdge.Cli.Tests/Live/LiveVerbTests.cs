@@ -53,13 +53,9 @@ public sealed class LiveVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("line-1"), cancellationToken: TestContext.Current.CancellationToken);
         await using var piped = RunningProgram.Start("/bin/sh", ["-c", $"dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' live --format json --agent line-1 --broker {fleet.Url} | head -n 1"]);
         var ending = piped.EndAsync();
-        await Eventually.HoldsAsync(async () =>
-        {
-            var state = Devices.StateOf("press-1");
-            await session.Live.PostAsync(state.Topic, state.Payload, TestContext.Current.CancellationToken);
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken);
-            return ending.IsCompleted;
-        });
+        var state = Devices.StateOf("press-1");
+        await Eventually.RepeatAsync(
+            () => session.Live.PostAsync(state.Topic, state.Payload, TestContext.Current.CancellationToken), until: ending);
 
         Assert.StartsWith("""{"agent":"line-1","dataset":"presses","device":"press-1","condition":"ok",""", Assert.Single((await ending).Output.TrimEnd().Split('\n')), StringComparison.Ordinal);
     }

@@ -38,20 +38,6 @@ public class ViewVerbTests
         Assert.StartsWith("other machines can reach --address 0.0.0.0, so the page needs a password and TLS", error, StringComparison.Ordinal);
     }
 
-    private static async Task UntilGoneAsync(HttpClient browser, Uri address)
-    {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (true)
-        {
-            try
-            {
-                using var answer = await browser.GetAsync(address, bound.Token);
-                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, bound.Token);
-            }
-            catch (HttpRequestException)
-            {
-                return;
-            }
-        }
-    }
+    private static Task UntilGoneAsync(HttpClient browser, Uri address) => Eventually.HoldsAsync(async () =>
+        await Record.ExceptionAsync(async () => (await browser.GetAsync(address)).Dispose()) is HttpRequestException);
 }

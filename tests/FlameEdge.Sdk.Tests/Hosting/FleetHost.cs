@@ -27,7 +27,14 @@ internal sealed class FleetHost : IAsyncDisposable
 
     public IHost Program { get; }
 
-    public RecordedLog Log { get; } = new();
+    public TestLog Log { get; } = new();
+
+    /// <summary>Waits until FlameEdge has logged a text.</summary>
+    public Task LoggedAsync(string text) => Eventually.HoldsAsync(
+        () => Log.Entries.Any(entry =>
+            entry.Category.StartsWith("FlameEdge.", StringComparison.Ordinal) && entry.Text.Contains(text, StringComparison.Ordinal)),
+        Log.ToString,
+        text);
 
     public string Folder(string name) => Path.Combine(folder.Path, name);
 

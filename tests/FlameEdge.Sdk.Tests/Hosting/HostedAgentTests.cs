@@ -23,7 +23,7 @@ public class HostedAgentTests
         Assert.True(birth.Limits.IsMetered);
         Assert.Equal(["presses"], birth.Datasets.Select(static dataset => dataset.Name));
         Assert.Equal(HealthStatus.Healthy, (await host.Program.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(TestContext.Current.CancellationToken)).Status);
-        await host.Log.SaysAsync("press-1 has joined the fleet");
+        await host.LoggedAsync("press-1 has joined the fleet");
 
         Assert.Equal(["press-1"], (await host.Program.Services.GetRequiredService<FlameEdgeClient>().ListAgentsAsync(TestContext.Current.CancellationToken)).Select(static agent => agent.Name));
         var start = Stopwatch.GetTimestamp();
@@ -63,7 +63,7 @@ public class HostedAgentTests
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
         var health = host.Program.Services.GetRequiredService<HealthCheckService>();
 
-        await host.Log.SaysAsync("keeps trying");
+        await host.LoggedAsync("keeps trying");
 
         var report = await health.CheckHealthAsync(TestContext.Current.CancellationToken);
         Assert.Equal(HealthStatus.Healthy, report.Entries["flameedge-live"].Status);

@@ -40,7 +40,7 @@ public sealed class PressHostTests : IDisposable
         await using var second = Start(port);
         await second.SaidAsync("hall-3 has joined the fleet");
         await using var again = new FlameEdgeClient($"mqtt://127.0.0.1:{port}");
-        Assert.Equal(10, await RoundAsync(again));
+        Assert.Equal(10, await Eventually.ValueAsync(() => RoundAsync(again), static round => round is not null));
     }
 
     [Fact]
@@ -52,22 +52,15 @@ public sealed class PressHostTests : IDisposable
     }
 
     // The new broker is empty until the controller has posted its jobs again.
-    private static async Task<int> RoundAsync(FlameEdgeClient client)
+    private static async Task<int?> RoundAsync(FlameEdgeClient client)
     {
-        using var bound = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (true)
+        try
         {
-            try
-            {
-                await foreach (var status in client.WatchJobAsync("presses", bound.Token))
-                {
-                    return status.Round;
-                }
-            }
-            catch (TopologyException)
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, bound.Token);
-            }
+            return (await client.WatchJobAsync("presses", TestContext.Current.CancellationToken).FirstAsync()).Round;
+        }
+        catch (TopologyException)
+        {
+            return null;
         }
     }
 
