@@ -61,16 +61,11 @@ public sealed class AnswerKillTests : IDisposable
     /// <summary>Answers until the question has disappeared: an agent that has just started may not listen yet.</summary>
     private static async Task AnswerAsync(MqttSession session)
     {
-        using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(TimeSpan.FromSeconds(60));
-        var gone = GoneAsync(session, bound.Token);
-        while (!gone.IsCompleted)
-        {
-            await session.Live.PostAsync(new(Edge, "press", LiveTopic.All, LiveKind.Answer), """{"id":"w7","class":"high"}"""u8.ToArray(), bound.Token);
-            await Task.WhenAny(gone, Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, bound.Token));
-        }
-
-        await gone;
+        var cancellationToken = TestContext.Current.CancellationToken;
+        var topic = new LiveTopic(Edge, "press", LiveTopic.All, LiveKind.Answer);
+        var gone = GoneAsync(session, cancellationToken);
+        await Eventually.RepeatAsync(
+            () => session.Live.PostAsync(topic, """{"id":"w7","class":"high"}"""u8.ToArray(), cancellationToken), until: gone);
     }
 
     private static async Task GoneAsync(MqttSession session, CancellationToken cancellationToken)

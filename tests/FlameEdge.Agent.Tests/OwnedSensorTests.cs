@@ -10,7 +10,6 @@ using FlameEdge.LiteDb;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Agent.Tests;
 
@@ -36,7 +35,7 @@ public sealed class OwnedSensorTests : IDisposable
         await using var person = await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new("person"), cancellationToken: cancellationToken);
         await using var state = LiteDbStateStore.Open(_folder["state"], NullLogger.Instance);
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var time = new TurnClock();
+        var time = new TestClock(new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero));
         var told = new List<string>();
         await using var datasets = new AgentDatasets(session, state, _folder.Path, time, told.Add);
         await datasets.ApplyAsync(Pasted(name), new AgentLimits(), cancellationToken);
@@ -75,15 +74,16 @@ public sealed class OwnedSensorTests : IDisposable
     }
 
     // An agent that has not looked for five seconds does not blame the device.
-    private static async Task<int> PassUntilAsync(TurnClock time, Task end)
+    private static async Task<int> PassUntilAsync(TestClock time, Task end)
     {
         const int Step = 4;
         var seconds = 0;
         for (; !end.IsCompleted && seconds < 2 * 3600; seconds += Step)
         {
-            var turns = time.Turns;
             time.Advance(TimeSpan.FromSeconds(Step));
-            while (time.Turns == turns && !end.IsCompleted)
+
+            // The monitors have had their turn when they wait for the next. Polling with pauses would make an hour too slow.
+            while (!time.HasTimerOf(TimeSpan.FromSeconds(1)) && !end.IsCompleted)
             {
                 await Task.Yield();
             }
@@ -105,24 +105,5 @@ public sealed class OwnedSensorTests : IDisposable
         }
 
         throw new InvalidOperationException("the broker has closed");
-    }
-
-    /// <summary>Counts how often the monitors begin to wait for their next turn, a second later.</summary>
-    private sealed class TurnClock() : FakeTimeProvider(new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero))
-    {
-        private int _turns;
-
-        public int Turns => Volatile.Read(ref _turns);
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            var timer = base.CreateTimer(callback, state, dueTime, period);
-            if (dueTime == TimeSpan.FromSeconds(1))
-            {
-                Interlocked.Increment(ref _turns);
-            }
-
-            return timer;
-        }
     }
 }

@@ -15,7 +15,8 @@ public class PatientStateStoreTests
         using var disk = SmallDisk.Mount(kilobytes: 512);
         await using var state = LiteDbStateStore.Open(disk["state"], NullLogger.Instance);
         var attempts = 0;
-        var store = new PatientStateStore(state, new AtOnce(), NullLogger.Instance, () =>
+        var clock = new TestClock();
+        var store = new PatientStateStore(state, clock, NullLogger.Instance, () =>
         {
             if (++attempts == 3)
             {
@@ -25,17 +26,16 @@ public class PatientStateStoreTests
         disk.Fill();
         var large = new byte[40_000];
 
-        await store.CommitAsync([new StateChange("rows", "1", "{}"u8.ToArray())], TestContext.Current.CancellationToken);
-        var blob = await store.BlobsOf(new WorkerId("w")).PutAsync(new(large), TestContext.Current.CancellationToken);
+        var blob = await clock.SkipPausesAsync(TimeSpan.FromSeconds(5), WriteAsync());
 
         Assert.Equal("{}"u8.ToArray(), await state.ReadAsync("rows", "1", TestContext.Current.CancellationToken));
         Assert.Equal(large, await state.BlobsOf(new WorkerId("w")).ReadAsync(blob, TestContext.Current.CancellationToken));
         Assert.InRange(attempts, 3, 10);
-    }
 
-    // Pauses pass at once.
-    private sealed class AtOnce : TimeProvider
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) => System.CreateTimer(callback, state, TimeSpan.Zero, period);
+        async Task<string> WriteAsync()
+        {
+            await store.CommitAsync([new StateChange("rows", "1", "{}"u8.ToArray())], TestContext.Current.CancellationToken);
+            return await store.BlobsOf(new WorkerId("w")).PutAsync(new(large), TestContext.Current.CancellationToken);
+        }
     }
 }

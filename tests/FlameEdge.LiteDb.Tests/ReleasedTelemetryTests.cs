@@ -1,9 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
-using FlameEdge.Channels;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Testing;
@@ -13,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.LiteDb.Tests;
 
 /// <summary>The telemetry that a released version's agent left on disk; <c>tests/released-telemetry.sh</c> made it.</summary>
-public sealed class ReleasedTelemetryTests : ITopicFeed, IDisposable
+public sealed class ReleasedTelemetryTests : IDisposable
 {
     private const string Collection = "telemetry";
     private static readonly string Released = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.LiteDb.Tests", "Released");
@@ -22,31 +20,25 @@ public sealed class ReleasedTelemetryTests : ITopicFeed, IDisposable
 
     public void Dispose() => folder.Dispose();
 
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        foreach (var message in Later.Where(message => filters.Any(filter => TopicFilter.Matches(filter, message[0]))))
-        {
-            yield return new(message[0], Encoding.UTF8.GetBytes(message[1]));
-        }
-
-        await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
-    }
-
     [Fact]
     public async Task It_is_opened_and_later_messages_leave_the_rows_that_the_released_version_keeps()
     {
         var expected = await DocumentsAsync("after");
         var before = await DocumentsAsync("before");
         var told = new List<string>();
+        var feed = new TestFeed();
+        foreach (var message in Later)
+        {
+            feed.Publish(message[0], message[1]);
+        }
+
+        var measured = Later.Count(static message => !message[0].EndsWith("/label", StringComparison.Ordinal));
         await using (var store = await OpenAsync("before"))
-        await using (var collector = new TelemetryCollector(this, store, TimeProvider.System, told.Add))
+        await using (var collector = new TelemetryCollector(feed, store, TimeProvider.System, told.Add))
         {
             await collector.ApplyAsync(TelemetryReading.Read(await File.ReadAllBytesAsync(Path.Combine(Released, "telemetry.json"), TestContext.Current.CancellationToken)).Sources, TestContext.Current.CancellationToken);
-            using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-            while ((await collector.StatusAsync(bound.Token)).Sum(static dataset => dataset.Messages) < Later.Count(static message => !message[0].EndsWith("/label", StringComparison.Ordinal)))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, bound.Token);
-            }
+            await Eventually.HoldsAsync(async () =>
+                (await collector.StatusAsync(TestContext.Current.CancellationToken)).Sum(static dataset => dataset.Messages) >= measured);
         }
 
         Assert.Empty(told);

@@ -45,17 +45,18 @@ public class CanoeIdleTests
     // All that has passed the broker's port when all sites are ready and the target is at that batch.
     private static async Task<(long Batch, IReadOnlyDictionary<WireKind, long> Bytes)> AtBatchAsync(string path, long wanted, BrokerRelay relay, RunningProgram run)
     {
-        while (true)
+        var batch = -1L;
+        await Eventually.HoldsAsync(HasComeSoFar);
+        return (batch, relay.Bytes);
+
+        bool HasComeSoFar()
         {
             var events = File.Exists(path) ? Read(path) : [];
-            var batch = events.Where(static happened => happened is { Event: "score", Site: CanoeProcesses.Target }).Max(static happened => (long?)happened.Batch) ?? -1;
-            if (batch >= wanted && events.Count(static happened => happened.Event == "warm") >= Sites)
-            {
-                return (batch, relay.Bytes);
-            }
-
-            Assert.False(run.HasEnded, "the run ended before it had come so far");
-            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System);
+            var scores = events.Where(static happened => happened is { Event: "score", Site: CanoeProcesses.Target });
+            batch = scores.Max(static happened => (long?)happened.Batch) ?? -1;
+            var hasCome = batch >= wanted && events.Count(static happened => happened.Event == "warm") >= Sites;
+            Assert.True(hasCome || !run.HasEnded, "the run ended before it had come so far");
+            return hasCome;
         }
     }
 

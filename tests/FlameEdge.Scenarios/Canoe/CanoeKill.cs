@@ -49,9 +49,9 @@ internal sealed record CanoeKill(string Victim, string Point)
 
         if (kills.All(kill => kill.After is null))
         {
-            await CanoeProcesses.UntilAsync(
+            await fleet.UntilAsync(
                 () => others.All(helper => helper == CanoeProcesses.Directory || listener.Heard.Any(message => message.Topic.EndsWith($"/{helper}/{CanoeProcesses.Directory}", StringComparison.Ordinal))),
-                () => $"waited for the records of all helpers\n{fleet.History}");
+                "the records of all helpers");
         }
 
         Start(CanoeProcesses.Target);
@@ -65,7 +65,7 @@ internal sealed record CanoeKill(string Victim, string Point)
     {
         if (kill.After is { } after)
         {
-            await Task.Delay(after, TimeProvider.System);
+            await KillCycle.MomentAsync(after);
             Assert.True(await fleet.KillAsync(kill.Victim), $"{kill.Victim} was to be killed after {after} and had ended\n{fleet.History}");
         }
         else
@@ -80,7 +80,7 @@ internal sealed record CanoeKill(string Victim, string Point)
     {
         if (kill.After is { } after)
         {
-            await Task.Delay(after, TimeProvider.System);
+            await KillCycle.MomentAsync(after);
         }
         else
         {

@@ -18,7 +18,6 @@ internal sealed class FleetBench : IAsyncDisposable
     /// <summary>A bound for whatever must happen at all; a loaded machine is slow, a broken fleet waits for ever.</summary>
     public static readonly TimeSpan Bound = TimeSpan.FromMinutes(3);
 
-    private static readonly Task Never = new TaskCompletionSource().Task;
     private static readonly string Agent = Path.Combine(AppContext.BaseDirectory, "watched-agent.dll");
     private static readonly string Tool = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
 
@@ -33,7 +32,7 @@ internal sealed class FleetBench : IAsyncDisposable
     private readonly string? profile;
     private readonly MqttSession observer;
     private readonly Task watching;
-    private TaskCompletionSource heard = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Changes changes = new() { Limit = Bound };
 
     private FleetBench(BrokerProcess broker, FleetIdentities? identities, string? profile, MqttSession observer)
     {
@@ -56,7 +55,7 @@ internal sealed class FleetBench : IAsyncDisposable
     public string Url => UrlOf(Broker, identities);
 
     /// <summary>How long anything is waited for; <see cref="Bound"/> by default.</summary>
-    public TimeSpan Patience { get; set; } = Bound;
+    public TimeSpan Patience { get => changes.Limit; set => changes.Limit = value; }
 
     /// <summary>Work that was found running twice at once; empty, or the controller broke its promise.</summary>
     public string[] Twice => File.Exists(folder["locks", "twice"]) ? File.ReadAllLines(folder["locks", "twice"]) : [];
@@ -116,7 +115,7 @@ internal sealed class FleetBench : IAsyncDisposable
     /// <summary>Waits for a process to end by itself; its exit code.</summary>
     public async Task<int> ExitAsync(string name)
     {
-        await UntilAsync(() => running[name].HasEnded, running[name].Ended, $"{name} to end");
+        await UntilAsync(() => running[name].HasEnded, $"{name} to end");
         return running[name].ExitCode;
     }
 
@@ -152,7 +151,6 @@ internal sealed class FleetBench : IAsyncDisposable
     {
         await UntilAsync(
             () => jobs.TryGetValue(job, out var status) && (wanted.Contains(status.State) || status.State is JobPhase.Failed or JobPhase.Refused or JobPhase.Completed or JobPhase.Stopped),
-            Never,
             $"{job} to be {string.Join(" or ", wanted)}");
         var found = jobs[job];
         Assert.True(wanted.Contains(found.State), $"{job} is {found.State} ({found.Reason}), not {string.Join(" or ", wanted)}\n{History}");
@@ -160,15 +158,15 @@ internal sealed class FleetBench : IAsyncDisposable
     }
 
     /// <summary>Waits until a controller says that the job has committed a round.</summary>
-    public Task RoundAsync(string job, int round) => UntilAsync(() => jobs.TryGetValue(job, out var status) && (status.Round >= round || IsOver(status)), Never, $"round {round} of {job}");
+    public Task RoundAsync(string job, int round) => UntilAsync(() => jobs.TryGetValue(job, out var status) && (status.Round >= round || IsOver(status)), $"round {round} of {job}");
 
     /// <summary>Waits until agents have said that they are ready or at work.</summary>
     public Task ReadyAsync(params string[] names) => UntilAsync(
-        () => names.All(name => agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy), Never, $"{string.Join(", ", names)} to be ready");
+        () => names.All(name => agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy), $"{string.Join(", ", names)} to be ready");
 
     /// <summary>Waits for whatever can be read off the last states.</summary>
     public Task UntilAsync(Func<IReadOnlyDictionary<string, JobStatus>, IReadOnlyDictionary<string, AgentState>, bool> isMet, string what) =>
-        UntilAsync(() => isMet(jobs, agents), Never, what);
+        UntilAsync(() => isMet(jobs, agents), what);
 
     /// <summary>True where the job is over.</summary>
     public bool IsOver(string job) => jobs.TryGetValue(job, out var status) && IsOver(status);
@@ -228,43 +226,11 @@ internal sealed class FleetBench : IAsyncDisposable
             var json = notice.Json.ToArray();
             take(notice.Topic, json);
             Note($"{notice.Topic.Job?.Value}/{notice.Topic.Agent?.Value}/{notice.Topic.Kind}", Encoding.UTF8.GetString(json));
-            TaskCompletionSource former;
-            lock (gate)
-            {
-                former = heard;
-                heard = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            }
-
-            former.TrySetResult();
+            changes.Report();
         }
     }
 
-    private async Task UntilAsync(Func<bool> isMet, Task news, string what)
-    {
-        using var bound = new CancellationTokenSource(Patience);
-        while (true)
-        {
-            Task next;
-            lock (gate)
-            {
-                next = heard.Task;
-            }
-
-            if (isMet())
-            {
-                return;
-            }
-
-            try
-            {
-                await Task.WhenAny(next, news).WaitAsync(bound.Token);
-            }
-            catch (OperationCanceledException)
-            {
-                Assert.Fail($"waited {Patience} for {what}\n{History}");
-            }
-        }
-    }
+    private Task UntilAsync(Func<bool> isMet, string what) => changes.UntilAsync(isMet, () => History, what);
 
     private void Note(string who, string line)
     {

@@ -129,6 +129,5 @@ internal static class FleetKill
     private static string HomeOf(IEnumerable<KeyValuePair<string, AgentState>> agents, string job) =>
         agents.FirstOrDefault(agent => agent.Value.Work.Any(work => work.Job == job && work.Worker == KillJob.Aggregator && work.Phase == WorkPhase.Running)).Key ?? string.Empty;
 
-    // The moment is the input: anything between two instructions.
-    private static Task Moment(Random random, int most) => Task.Delay(TimeSpan.FromMilliseconds(random.Next(50, most)), TimeProvider.System);
+    private static Task Moment(Random random, int most) => KillCycle.MomentAsync(TimeSpan.FromMilliseconds(random.Next(50, most)));
 }

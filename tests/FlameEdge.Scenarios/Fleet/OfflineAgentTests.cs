@@ -14,7 +14,6 @@ public class OfflineAgentTests
     private const int ExpirySeconds = 2;
     private static readonly string[] Agents = ["gw-0", Offline, "gw-2"];
     private static readonly TimeSpan Bound = TimeSpan.FromSeconds(40);
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(200);
 
     [Fact]
     public async Task An_agent_that_comes_back_after_its_session_has_expired_delivers_what_it_owes()
@@ -50,18 +49,11 @@ public class OfflineAgentTests
     }
 
     /// <summary>Waits until the broker has thrown the session away, by its own words.</summary>
-    private static async Task ForgottenAsync(string log, FleetBench fleet)
-    {
-        for (var start = TimeProvider.System.GetTimestamp(); TimeProvider.System.GetElapsedTime(start) < Bound; await Task.Delay(Look, TimeProvider.System))
+    private static Task ForgottenAsync(string log, FleetBench fleet) => fleet.UntilAsync(
+        (_, _) =>
         {
-            await using var file = new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-            using var reader = new StreamReader(file);
-            if ((await reader.ReadToEndAsync()).Contains($"Expiring client {Offline} due to timeout", StringComparison.Ordinal))
-            {
-                return;
-            }
-        }
-
-        Assert.Fail($"the broker still knew {Offline} after {Bound}\n{await File.ReadAllTextAsync(log)}\n{fleet.History}");
-    }
+            using var reader = new StreamReader(new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+            return reader.ReadToEnd().Contains($"Expiring client {Offline} due to timeout", StringComparison.Ordinal);
+        },
+        $"the broker to forget {Offline}");
 }

@@ -81,14 +81,13 @@ public sealed class OtherBrokerTests : IDisposable
     private static async Task RequireSeenAsync(FleetBench fleet, string what, params string[] names)
     {
         // A controller that has just started meets agents by their heartbeats.
-        var start = TimeProvider.System.GetTimestamp();
-        string output;
-        do
+        await Eventually.ValueAsync(ListAsync, list => names.All(name => list.Contains($"\"{name}\"", StringComparison.Ordinal)));
+
+        async Task<string> ListAsync()
         {
-            (var code, output, var error) = await fleet.CallAsync(what, "list", "--format", "json");
+            var (code, output, error) = await fleet.CallAsync(what, "list", "--format", "json");
             Assert.True(code == ExitCode.Ok, error);
+            return output;
         }
-        while (!names.All(name => output.Contains($"\"{name}\"", StringComparison.Ordinal)) && TimeProvider.System.GetElapsedTime(start) < fleet.Patience);
-        Assert.All(names, name => Assert.Contains($"\"{name}\"", output, StringComparison.Ordinal));
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using MQTTnet;
 using MQTTnet.Exceptions;
@@ -62,17 +63,8 @@ internal sealed class PlainClient : IAsyncDisposable
     /// <summary>Waits for a message; fails where it does not come.</summary>
     public async Task<HeardMessage> UntilAsync(Func<HeardMessage, bool> isIt, string what)
     {
-        using var bound = new CancellationTokenSource(Bound);
-        while (true)
-        {
-            if (heard.FirstOrDefault(isIt) is { } found)
-            {
-                return found;
-            }
-
-            Assert.False(bound.IsCancellationRequested, $"waited {Bound} for {what}; the last of {heard.Count}:\n{string.Join('\n', heard.TakeLast(20).Select(message => $"{message.Topic} {message.Text}"))}");
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System);
-        }
+        await Eventually.HoldsAsync(() => heard.Any(isIt), () => string.Join('\n', heard.TakeLast(20)), what);
+        return heard.First(isIt);
     }
 
     public ValueTask DisposeAsync()

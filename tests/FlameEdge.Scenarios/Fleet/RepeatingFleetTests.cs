@@ -1,6 +1,7 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Mqtt;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -36,7 +37,7 @@ public class RepeatingFleetTests
         await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(fleet.Url) }, new AgentId("controller"), cancellationToken: TestContext.Current.CancellationToken);
         await using var channels = new MqttChannelBackend(session);
         await using var state = new MemoryStateStore();
-        var calendar = new Calendar();
+        var calendar = new ShiftedClock();
         using var stopping = new CancellationTokenSource();
         var controlling = new Controller(session.Bulletin, channels, state, new() { Session = session.SessionId }, calendar, NullLogger<Controller>.Instance) { Live = session.Live }.RunAsync(stopping.Token);
         fleet.StartAgent("gw-0");
@@ -58,12 +59,5 @@ public class RepeatingFleetTests
     {
         await fleet.UntilAsync((jobs, _) => jobs.TryGetValue("tides", out var status) && status.Run == run && status.State is JobPhase.Completed or JobPhase.Failed, $"the end of run {run}");
         return fleet.ResultOf("tides");
-    }
-
-    private sealed class Calendar : TimeProvider
-    {
-        public TimeSpan Ahead { get; set; }
-
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Ahead;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     private readonly StringBuilder history = new();
     private readonly Lock gate = new();
     private readonly string broker;
-    private TaskCompletionSource heard = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Changes changes = new() { Limit = Bound };
     private int round;
 
     public FleetOfProcesses(KillJob job, int brokerPort)
@@ -108,12 +108,12 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     public async Task<int> ExitAsync(string worker)
     {
         var process = running[worker];
-        await UntilAsync(() => process.HasEnded, process.Ended, $"{worker} to end");
+        await UntilAsync(() => process.HasEnded, $"{worker} to end");
         return process.ExitCode;
     }
 
     /// <summary>Waits until the aggregator has said that a round is over.</summary>
-    public async Task RoundAsync(int wanted) => await UntilAsync(() => Round >= wanted || !IsGoingOn, running[Job.Tellers[0]].Ended, $"round {wanted}");
+    public async Task RoundAsync(int wanted) => await UntilAsync(() => Round >= wanted || !IsGoingOn, $"round {wanted}");
 
     /// <summary>Waits until everybody has ended, but for one who stays dead, and demands that they ended well.</summary>
     public async Task EndAsync(string? except = null)
@@ -125,6 +125,27 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
         }
     }
 
+    /// <summary>Waits for a condition. A process that fails by itself ends the wait, because the others would only wait for it.</summary>
+    public Task UntilAsync(Func<bool> isMet, string what) => changes.UntilAsync(
+        () =>
+        {
+            if (isMet())
+            {
+                return true;
+            }
+
+            var (name, failed) =
+                running.FirstOrDefault(pair => pair.Value.HasEnded && pair.Value.ExitCode is not (0 or RunningProgram.Killed));
+            if (failed is not null)
+            {
+                Assert.Fail($"{name} ended with {failed.ExitCode} while this waited for {what}\n{History}");
+            }
+
+            return false;
+        },
+        () => History,
+        what);
+
     public async ValueTask DisposeAsync()
     {
         foreach (var process in running.Values)
@@ -135,39 +156,6 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
         folder.Dispose();
     }
 
-    // Somebody who fell for a reason of its own ends every wait: the rest would only wait for it.
-    private async Task UntilAsync(Func<bool> isMet, Task news, string what)
-    {
-        using var bound = new CancellationTokenSource(Bound);
-        while (true)
-        {
-            Task next;
-            lock (gate)
-            {
-                next = heard.Task;
-            }
-
-            if (isMet())
-            {
-                return;
-            }
-
-            if (running.FirstOrDefault(pair => pair.Value.HasEnded && pair.Value.ExitCode is not (0 or RunningProgram.Killed)) is { Key: { } fallen } found)
-            {
-                Assert.Fail($"{fallen} ended with {found.Value.ExitCode} while this waited for {what}\n{History}");
-            }
-
-            try
-            {
-                await Task.WhenAny([next, news, .. running.Values.Where(process => !process.HasEnded).Select(process => process.Ended)]).WaitAsync(bound.Token);
-            }
-            catch (OperationCanceledException)
-            {
-                Assert.Fail($"waited {Bound} for {what}\n{History}");
-            }
-        }
-    }
-
     private void Heard(string worker, string line)
     {
         Note(worker, line);
@@ -176,15 +164,12 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
             return;
         }
 
-        TaskCompletionSource former;
         lock (gate)
         {
             round = Math.Max(round, number);
-            former = heard;
-            heard = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         }
 
-        former.TrySetResult();
+        changes.Report();
     }
 
     private void Note(string worker, string line)

@@ -25,6 +25,10 @@ internal static class KillCycle
         await fleet.EndAsync();
     }
 
+    /// <summary>Waits for the moment of a kill or a restart.</summary>
+    public static Task MomentAsync(TimeSpan after) =>
+        Task.Delay(after, TimeProvider.System); // The moment is the test's input: a process may die between any two instructions.
+
     /// <summary>Runs a job in which up to <paramref name="kills"/> workers die at random moments, alone or together; who died, in order.</summary>
     public static async Task<List<string>> AtRandomAsync(FleetOfProcesses fleet, Random random, int kills)
     {
@@ -33,8 +37,7 @@ internal static class KillCycle
         var start = Stopwatch.GetTimestamp();
         while (died.Count < kills && fleet.IsGoingOn && Stopwatch.GetElapsedTime(start) < FleetOfProcesses.Bound)
         {
-            // The moment is the input: anything between two instructions.
-            await Task.Delay(TimeSpan.FromMilliseconds(random.Next(50, 2500)), TimeProvider.System);
+            await MomentAsync(TimeSpan.FromMilliseconds(random.Next(50, 2500)));
             foreach (var victim in Victims(fleet.Job, random))
             {
                 if (fleet.IsRunning(victim) && await fleet.KillAsync(victim))
@@ -45,7 +48,7 @@ internal static class KillCycle
 
             if (random.Next(3) == 0)
             {
-                await Task.Delay(TimeSpan.FromMilliseconds(random.Next(4000)), TimeProvider.System);
+                await MomentAsync(TimeSpan.FromMilliseconds(random.Next(4000)));
             }
 
             foreach (var worker in fleet.Job.Workers.Where(worker => fleet.WasKilled(worker)))
@@ -66,7 +69,7 @@ internal static class KillCycle
         while (done < kills)
         {
             await fleet.RoundAsync(done);
-            await Task.Delay(TimeSpan.FromMilliseconds(random.Next(1500)), TimeProvider.System);
+            await MomentAsync(TimeSpan.FromMilliseconds(random.Next(1500)));
             if (!fleet.IsGoingOn)
             {
                 break;

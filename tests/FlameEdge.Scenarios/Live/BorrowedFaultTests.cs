@@ -98,6 +98,7 @@ public sealed class BorrowedFaultTests
                 await plant.Client.PublishAsync($"plant/{gateway}/{name}", reading.ToJsonString());
             }
 
+            // The agents are processes with default settings, and label periods by their real clocks.
             await Task.Delay(TimeSpan.FromSeconds(1.0 / MessagesASecond), TimeProvider.System);
         }
     }

@@ -68,6 +68,7 @@ public sealed class ReleasedSiteTests
                 await plant.Client.PublishAsync($"plant/{agent}", reading.ToJsonString());
             }
 
+            // The sensors keep a pace, because the released agent drops what comes faster than it reads.
             await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System);
         }
     }

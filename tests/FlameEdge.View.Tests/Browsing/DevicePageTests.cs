@@ -32,8 +32,7 @@ public class DevicePageTests(Chromium chromium)
         await tab.Page.Keyboard.PressAsync("ArrowRight");
         await tab.Page.Keyboard.UpAsync("Shift");
         Assert.Contains("from=", await tab.ReadAsync("location.hash"), StringComparison.Ordinal);
-        await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System); // A button that has just appeared takes no press.
-        await tab.PressAsync("worn");
+        await tab.PressUntilTakenAsync(() => tab.PressAsync("worn"));
 
         Assert.Equal($$"""{"from":"{{TextOf(1)}}","to":"{{TextOf(3)}}","class":"worn"}""", await posted);
         await tab.UntilAsync("document.querySelector('.period .report').textContent.startsWith('Sent: worn')");

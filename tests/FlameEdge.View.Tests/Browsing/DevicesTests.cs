@@ -107,9 +107,8 @@ public class DevicesTests(Chromium chromium)
         await TabToAsync("document.activeElement.classList.contains('head')");
         await tab.Page.Keyboard.PressAsync("Enter");
         await tab.UntilAsync("document.querySelectorAll('.question button').length === 2");
-        await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System); // A button that has just appeared takes no press.
         await TabToAsync("document.activeElement.textContent === 'bearing'");
-        await tab.Page.Keyboard.PressAsync("Enter");
+        await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
         Assert.Equal("""{"id":"w81","class":"bearing"}""", await posted);
 

@@ -38,7 +38,7 @@ public class PageFigures(Chromium chromium)
         for (var turn = 1; Stopwatch.GetElapsedTime(begun) < Watched; turn++)
         {
             await PostAllAsync(turn);
-            await Task.Delay(TimeSpan.FromSeconds(8), TimeProvider.System);
+            await Task.Delay(TimeSpan.FromSeconds(8), TimeProvider.System); // The browser's load is measured at this pace.
         }
 
         var after = await chromium.RenderersAsync();

@@ -14,7 +14,7 @@ public class PagePictures(Chromium chromium)
         var address = Environment.GetEnvironmentVariable("FLAMEEDGE_PAGE") ?? throw new InvalidOperationException("FLAMEEDGE_PAGE must be the address that flame-edge view has printed");
         await using var tab = await chromium.OpenAsync(new($"{address}#{part}"), height: height);
         await tab.UntilAsync($"Boolean({isDrawn})");
-        await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System); // The rest of the page has come too.
+        await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System); // Nothing signals that the rest of the page is drawn.
 
         await tab.Page.ScreenshotAsync(Path.Combine(SharedData.RepositoryRoot, "docs", "pictures", $"{name}.png"));
     }

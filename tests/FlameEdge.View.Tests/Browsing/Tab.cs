@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using PuppeteerSharp;
 
@@ -54,6 +55,13 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
         await UntilAsync($"{find} !== undefined");
         await page.EvaluateExpressionAsync($"{find}.click()");
     }
+
+    /// <summary>Presses again while the page refuses it because the buttons have just moved.</summary>
+    public Task PressUntilTakenAsync(Func<Task> press) => Eventually.HoldsAsync(async () =>
+    {
+        await press();
+        return !(await TextAsync("body")).Contains("The buttons have just moved", StringComparison.Ordinal);
+    });
 
     public async ValueTask DisposeAsync()
     {
