@@ -41,98 +41,139 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   rounds …, rounds-killed …                    whole rounds without training (round-figures.sh)
 //   storm BROKER AGENTS                          the connections of many agents (line-figures.sh)
 //   uneven DATA REPEATS [CASE…]                  time to 90 % on fleets of unlike devices (uneven-figures.sh)
-switch (args)
+if ((await LearningAsync(args) ?? await SpeedAsync(args) ?? await LiveAsync(args) ?? Canoe(args)) is { } exitCode)
 {
-    case ["engines", .. var rest]:
-        return EngineComparison.Run(Console.Out, Number(rest, 0, 5), Number(rest, 1, 2), Number(rest, 2, 100_000)) ? 0 : 1;
-    case ["codecs", var data, var folder]:
-        return await CodecCurves.RunAsync(data, folder, Console.Out) ? 0 : 1;
-    case ["numbers", var data]:
-        return await NumberFigures.RunAsync(data, Console.Out) ? 0 : 1;
-    case ["algorithms", var data, var folder, .. var families]:
-        await AlgorithmCurves.RunAsync(data, folder, Console.Out, families);
-        return 0;
-    case ["uneven", var data, var repeats, .. var names]:
-        await UnevenFleet.RunAsync(data, Number([repeats], 0, 1), Console.Out, names);
-        return 0;
-    case ["kernels", .. var rest]:
-        return KernelFigures.Run(Console.Out, Number(rest, 0, 15)) ? 0 : 1;
-    case ["reading", ("loader" or "library") and var how, var path]:
-        ReadingFigures.RunOne(how, path);
-        return 0;
-    case ["reading", .. var rest]:
-        ReadingFigures.Run(Console.Out, Number(rest, 0, 2_000_000), Number(rest, 1, 5));
-        return 0;
-    case ["engine", var engine, var model, var batch, var seconds, var steps]:
-        EngineMeter.Run(engine, model, Number([batch], 0, 0), double.Parse(seconds, CultureInfo.InvariantCulture), Number([steps], 0, 0));
-        return 0;
-    case ["crowd", var broker, var first, var count, var folder]:
-        await AgentCrowd.RunAsync(broker, Number([first], 0, 0), Number([count], 0, 0), folder);
-        return 0;
-    case ["line-hub", var broker]:
-        await LineModel.AnswerAsync(broker);
-        return 0;
-    case ["line-device", var broker, var bytes]:
-        await LineModel.SendAsync(broker, Number([bytes], 0, 0));
-        return 0;
-    case ["live-detector", var data]:
-        DetectorFigures.Run(Console.Out, data);
-        return 0;
-    case ["live-answers", var broker, var count]:
-        await LiveLoad.AnswerAsync(broker, Number([count], 0, 0), Console.Out);
-        return 0;
-    case ["live-exchanges", var count]:
-        await ModelExchanges.RunAsync(Number([count], 0, 0), Console.Out);
-        return 0;
-    case ["live-exchanging", var folder, var time, var model]:
-        // Nobody kills it where the process that started it has ended.
-        using (var bound = new CancellationTokenSource(TimeSpan.FromMinutes(5)))
-        await using (var state = LiteDbStateStore.Open(folder, NullLogger.Instance))
-        {
-            await ExchangingMonitor.RunAsync(state, DateTimeOffset.FromUnixTimeSeconds(Number([time], 0, 0)), Number([model], 0, 0), Console.Out, bound.Token);
-        }
+    return exitCode;
+}
 
-        return 0;
-    case ["live-load", var broker, var process, var rate, var seconds]:
-        await LiveLoad.SendAsync(broker, Number([process], 0, 0), Number([rate], 0, 0), Number([seconds], 0, 0), Console.Out);
-        return 0;
-    case ["live-spoiled"]:
-        SpoiledModels.Run(Console.Out);
-        return 0;
-    case ["storm", var broker, var agents]:
-        await ConnectionStorm.RunAsync(broker, Number([agents], 0, 0));
-        return 0;
-    case ["rounds", var program, var floor, var rounds, .. var cases]:
-        await RoundsBench.RunAsync(Console.Out, program, floor, Number([rounds], 0, 0), cases);
-        return 0;
-    case ["rounds-killed", var program, var rounds, var played]:
-        return await RoundsBench.KillAsync(Console.Out, program, Number([rounds], 0, 0), played) ? 0 : 1;
-    case ["canoe", var streams, var data, .. var datasets]:
-        return BandReport.Run(Console.Out, streams, data, datasets);
-    case ["canoe-live", var file]:
-        FlameEdge.Benchmarks.Canoe.LiveLearning.Run(file, Console.Out);
-        return 0;
-    case ["canoe-machines"]:
-        NewFaults.Run(Console.Out);
-        return 0;
-    case ["canoe-real", var cases]:
-        return RealMachines.Run(cases, Console.Out);
-    case ["canoe-mixed", var streams, var data, var dataset]:
-        return MixedRuntimes.Run(Console.Out, streams, data, dataset);
-    case ["canoe-difficulty", .. var noises]:
-        foreach (var noise in noises.Select(noise => double.Parse(noise, CultureInfo.InvariantCulture)))
-        {
-            var (accuracy, rate) = SensorDifficulty.Of(noise, [2000, 2001, 2002, 2003, 2004]);
-            Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"noise {noise}: isolated converges to {accuracy:0.0000} at rate {rate}"));
-        }
+BenchmarkSwitcher.FromAssembly(typeof(Program).Assembly).Run(args);
+return 0;
 
-        return 0;
-    case ["canoe-regression", var streams, var data, var dataset]:
-        RegressionReport.Run(Console.Out, streams, data, dataset);
-        return 0;
-    default:
-        BenchmarkSwitcher.FromAssembly(typeof(Program).Assembly).Run(args);
-        return 0;
+// Each of these returns the exit code of its mode, or null for arguments that are not its own.
+static async Task<int?> LearningAsync(string[] args)
+{
+    switch (args)
+    {
+        case ["codecs", var data, var folder]:
+            return await CodecCurves.RunAsync(data, folder, Console.Out) ? 0 : 1;
+        case ["numbers", var data]:
+            return await NumberFigures.RunAsync(data, Console.Out) ? 0 : 1;
+        case ["algorithms", var data, var folder, .. var families]:
+            await AlgorithmCurves.RunAsync(data, folder, Console.Out, families);
+            return 0;
+        case ["uneven", var data, var repeats, .. var names]:
+            await UnevenFleet.RunAsync(data, Number([repeats], 0, 1), Console.Out, names);
+            return 0;
+        default:
+            return null;
+    }
+}
+
+static async Task<int?> SpeedAsync(string[] args)
+{
+    switch (args)
+    {
+        case ["engines", .. var rest]:
+            return EngineComparison.Run(Console.Out, Number(rest, 0, 5), Number(rest, 1, 2), Number(rest, 2, 100_000)) ? 0 : 1;
+        case ["kernels", .. var rest]:
+            return KernelFigures.Run(Console.Out, Number(rest, 0, 15)) ? 0 : 1;
+        case ["reading", ("loader" or "library") and var how, var path]:
+            ReadingFigures.RunOne(how, path);
+            return 0;
+        case ["reading", .. var rest]:
+            ReadingFigures.Run(Console.Out, Number(rest, 0, 2_000_000), Number(rest, 1, 5));
+            return 0;
+        case ["engine", var engine, var model, var batch, var seconds, var steps]:
+            var length = double.Parse(seconds, CultureInfo.InvariantCulture);
+            EngineMeter.Run(engine, model, Number([batch], 0, 0), length, Number([steps], 0, 0));
+            return 0;
+        case ["crowd", var broker, var first, var count, var folder]:
+            await AgentCrowd.RunAsync(broker, Number([first], 0, 0), Number([count], 0, 0), folder);
+            return 0;
+        case ["line-hub", var broker]:
+            await LineModel.AnswerAsync(broker);
+            return 0;
+        case ["line-device", var broker, var bytes]:
+            await LineModel.SendAsync(broker, Number([bytes], 0, 0));
+            return 0;
+        case ["storm", var broker, var agents]:
+            await ConnectionStorm.RunAsync(broker, Number([agents], 0, 0));
+            return 0;
+        case ["rounds", var program, var floor, var rounds, .. var cases]:
+            await RoundsBench.RunAsync(Console.Out, program, floor, Number([rounds], 0, 0), cases);
+            return 0;
+        case ["rounds-killed", var program, var rounds, var played]:
+            return await RoundsBench.KillAsync(Console.Out, program, Number([rounds], 0, 0), played) ? 0 : 1;
+        default:
+            return null;
+    }
+}
+
+static async Task<int?> LiveAsync(string[] args)
+{
+    switch (args)
+    {
+        case ["live-detector", var data]:
+            DetectorFigures.Run(Console.Out, data);
+            return 0;
+        case ["live-answers", var broker, var count]:
+            await LiveLoad.AnswerAsync(broker, Number([count], 0, 0), Console.Out);
+            return 0;
+        case ["live-exchanges", var count]:
+            await ModelExchanges.RunAsync(Number([count], 0, 0), Console.Out);
+            return 0;
+        case ["live-exchanging", var folder, var time, var model]:
+            // Nobody kills it where the process that started it has ended.
+            using (var bound = new CancellationTokenSource(TimeSpan.FromMinutes(5)))
+            await using (var state = LiteDbStateStore.Open(folder, NullLogger.Instance))
+            {
+                var start = DateTimeOffset.FromUnixTimeSeconds(Number([time], 0, 0));
+                await ExchangingMonitor.RunAsync(state, start, Number([model], 0, 0), Console.Out, bound.Token);
+            }
+
+            return 0;
+        case ["live-load", var broker, var process, var rate, var seconds]:
+            await LiveLoad.SendAsync(broker, Number([process], 0, 0), Number([rate], 0, 0), Number([seconds], 0, 0), Console.Out);
+            return 0;
+        case ["live-spoiled"]:
+            SpoiledModels.Run(Console.Out);
+            return 0;
+        default:
+            return null;
+    }
+}
+
+static int? Canoe(string[] args)
+{
+    switch (args)
+    {
+        case ["canoe", var streams, var data, .. var datasets]:
+            return BandReport.Run(Console.Out, streams, data, datasets);
+        case ["canoe-live", var file]:
+            FlameEdge.Benchmarks.Canoe.LiveLearning.Run(file, Console.Out);
+            return 0;
+        case ["canoe-machines"]:
+            NewFaults.Run(Console.Out);
+            return 0;
+        case ["canoe-real", var cases]:
+            return RealMachines.Run(cases, Console.Out);
+        case ["canoe-mixed", var streams, var data, var dataset]:
+            return MixedRuntimes.Run(Console.Out, streams, data, dataset);
+        case ["canoe-difficulty", .. var noises]:
+            foreach (var noise in noises.Select(noise => double.Parse(noise, CultureInfo.InvariantCulture)))
+            {
+                var (accuracy, rate) = SensorDifficulty.Of(noise, [2000, 2001, 2002, 2003, 2004]);
+                Console.WriteLine(
+                    string.Create(CultureInfo.InvariantCulture, $"noise {noise}: isolated converges to {accuracy:0.0000} at rate {rate}"));
+            }
+
+            return 0;
+        case ["canoe-regression", var streams, var data, var dataset]:
+            RegressionReport.Run(Console.Out, streams, data, dataset);
+            return 0;
+        default:
+            return null;
+    }
 }
 
 static int Number(string[] values, int at, int otherwise) => at < values.Length ? int.Parse(values[at], CultureInfo.InvariantCulture) : otherwise;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live;
@@ -8,19 +7,21 @@ using FlameEdge.Live.Devices;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
+using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Benchmarks.Live;
 
 /// <summary>A monitor that gets two windows a day, an answer for each, and a new model as soon as it uses the last one. It runs until it is killed.</summary>
 /// <remarks>It writes a line when people see something: <c>answer CLASS VALUES</c> when their answer is kept, <c>model NUMBER</c> when another one is in use. <c>time SECONDS</c> comes before its clock moves.</remarks>
-internal sealed class ExchangingMonitor : ILiveBoard
+internal sealed class ExchangingMonitor
 {
     private const string Device = "press-1";
     private static readonly TimeSpan Pause = TimeSpan.FromHours(12);
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
     private readonly TextWriter _output;
-    private readonly SteppedClock _time;
+    private readonly FakeTimeProvider _time;
     private readonly Random _random;
     private readonly JobModels _models;
     private readonly MonitorStore _memories;
@@ -40,7 +41,7 @@ internal sealed class ExchangingMonitor : ILiveBoard
         _run = new(new(MonitorTerms.Of(settings, Dataset), _time), new()
         {
             Agent = new("line"),
-            Board = this,
+            Board = new TestBoard { Posted = Notice },
             State = state,
             DataFolder = ".",
             Models = _models,
@@ -127,40 +128,23 @@ internal sealed class ExchangingMonitor : ILiveBoard
         }
     }
 
-    public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
+    private void Notice(LiveTopic topic, string? text)
     {
-        if (topic.Kind == LiveKind.Question)
+        if (topic.Kind == LiveKind.Question && text is null)
         {
-            _question = JsonSerializer.Deserialize(payload.Span, LiveJson.Default.LiveQuestion);
+            // A person takes the disappearing question as a confirmation.
+            _question = null;
+            Acknowledge();
         }
-        else if (topic.Kind == LiveKind.Model && JsonSerializer.Deserialize(payload.Span, LiveJson.Default.LiveModel)?.Model == NumberedModel.NameOf(_next))
+        else if (topic.Kind == LiveKind.Question)
+        {
+            _question = JsonSerializer.Deserialize(text!, LiveJson.Default.LiveQuestion);
+        }
+        else if (topic.Kind == LiveKind.Model && text is not null
+            && JsonSerializer.Deserialize(text, LiveJson.Default.LiveModel)?.Model == NumberedModel.NameOf(_next))
         {
             _output.WriteLine($"model {_next}");
             _next++;
         }
-
-        return Task.CompletedTask;
     }
-
-    // Who answers a question sees that it disappears, and goes home.
-    public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken)
-    {
-        if (topic.Kind == LiveKind.Question)
-        {
-            _question = null;
-            Acknowledge();
-        }
-
-        return Task.CompletedTask;
-    }
-
-    public async IAsyncEnumerable<LiveMessage> WatchAsync(AgentId? agent, IReadOnlyList<LiveKind> kinds, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        await Task.CompletedTask;
-        yield break;
-    }
-
-    public string TextOf(LiveTopic topic) => $"{topic.Device}/{topic.Kind}";
-
-    public string AliveTextOf(AgentId agent) => agent.Value;
 }

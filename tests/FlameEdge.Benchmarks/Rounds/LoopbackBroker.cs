@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Benchmarks.Rounds;
 
@@ -57,20 +59,5 @@ internal sealed class LoopbackBroker : IDisposable
 
     private Process Launch() => Process.Start(new ProcessStartInfo("mosquitto", ["-c", configuration]) { UseShellExecute = false })!; // Null only with the shell.
 
-    private async Task AnswersAsync()
-    {
-        for (var attempt = 0; ; attempt++)
-        {
-            try
-            {
-                using var client = new TcpClient();
-                await client.ConnectAsync(IPAddress.Loopback, Port);
-                return;
-            }
-            catch (SocketException) when (attempt < 100)
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System);
-            }
-        }
-    }
+    private Task AnswersAsync() => FreePort.UntilOpenAsync(Port, Eventually.Limit);
 }

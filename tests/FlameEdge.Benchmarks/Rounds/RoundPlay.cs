@@ -57,23 +57,7 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
 
         await MeasureFloorAsync(job.Rounds / 2);
         Directory.Delete(state, recursive: true);
-        var steps = samples.Zip(samples.Skip(1)).Skip(WarmUp - 1).ToList();
-        return new RoundFigures
-        {
-            Case = played,
-            Seconds = [.. steps.Select(step => Stopwatch.GetElapsedTime(step.First.At, step.Second.At).TotalSeconds)],
-            FloorSeconds = floors,
-            AggregatorCpuSeconds = [.. steps.Select(step => step.Second.TopCpu - step.First.TopCpu)],
-            WorkersCpuSeconds = [.. steps.Select(step => step.Second.AllCpu - step.First.AllCpu)],
-            BrokerCpuSeconds = [.. steps.Select(step => step.Second.BrokerCpu - step.First.BrokerCpu)],
-            LoopbackBytes = [.. steps.Select(step => (double)(step.Second.Loopback - step.First.Loopback))],
-            LoopbackBytesInAll = samples[^1].Loopback - before,
-            LoopbackPackets = [.. steps.Select(step => (double)(step.Second.Packets - step.First.Packets))],
-            Counted = samples[^1].Counted,
-            Model = samples[^1].Model,
-            AggregatorPeakBytes = processes[0].PeakBytes,
-            TrainerPeakBytes = processes.Skip(processes.Count - played.Processes).Max(process => process.PeakBytes),
-        };
+        return FiguresOf(played, samples, floors, processes, before);
 
         WorkerProcess Start(IReadOnlyList<WorkerId> workers) => new(program, broker.Address, job with { Rounds = job.Rounds + WarmUp }, workers, Path.Combine(state, workers[0].Value));
 
@@ -101,9 +85,32 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
             var enough = job.Bytes * (1 + job.Trainers) + (job.Bytes * job.Trainers);
             while (!round.IsCompleted && ProcessUse.Loopback().Bytes - roundBegan < enough)
             {
+                // The kill must hit the uploads, so the pauses stay short however long the round takes.
                 await Task.Delay(LookEvery, TimeProvider.System);
             }
         }
+    }
+
+    private static RoundFigures FiguresOf(
+        RoundCase played, List<Sample> samples, List<double> floors, List<WorkerProcess> processes, long bytesBefore)
+    {
+        var steps = samples.Zip(samples.Skip(1)).Skip(WarmUp - 1).ToList();
+        return new RoundFigures
+        {
+            Case = played,
+            Seconds = [.. steps.Select(step => Stopwatch.GetElapsedTime(step.First.At, step.Second.At).TotalSeconds)],
+            FloorSeconds = floors,
+            AggregatorCpuSeconds = [.. steps.Select(step => step.Second.TopCpu - step.First.TopCpu)],
+            WorkersCpuSeconds = [.. steps.Select(step => step.Second.AllCpu - step.First.AllCpu)],
+            BrokerCpuSeconds = [.. steps.Select(step => step.Second.BrokerCpu - step.First.BrokerCpu)],
+            LoopbackBytes = [.. steps.Select(step => (double)(step.Second.Loopback - step.First.Loopback))],
+            LoopbackBytesInAll = samples[^1].Loopback - bytesBefore,
+            LoopbackPackets = [.. steps.Select(step => (double)(step.Second.Packets - step.First.Packets))],
+            Counted = samples[^1].Counted,
+            Model = samples[^1].Model,
+            AggregatorPeakBytes = processes[0].PeakBytes,
+            TrainerPeakBytes = processes.Skip(processes.Count - played.Processes).Max(process => process.PeakBytes),
+        };
     }
 
     private readonly record struct Sample(long At, double TopCpu, double AllCpu, double BrokerCpu, long Loopback, long Packets, int Counted, string Model);
