@@ -5,10 +5,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;
 
+[Collection(VirtualClock.Alone)]
 public class AsynchronousStepsTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 6, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+
+    private readonly VirtualClock _clock = new();
 
     [Fact]
     public async Task A_worker_that_hangs_holds_nobody_up()
@@ -113,7 +116,7 @@ public class AsynchronousStepsTests
         var rounds = Rounds with { Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 2 };
         var engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(Plan(2, rounds, ("buffer", "2"))) { Engine = engine }.RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(Plan(2, rounds, ("buffer", "2"))) { Engine = engine }.RunAsync(_clock));
 
         Assert.Contains("2 rounds in a row ended before 2 updates had come", error.Message);
     }

@@ -9,10 +9,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated;
 
 /// <summary>Asynchronous aggregators over one another.</summary>
+[Collection(VirtualClock.Alone)]
 public class AsynchronousTreeTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 8, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+
+    private readonly VirtualClock _clock = new();
 
     [Fact]
     public async Task Three_tiers_wait_for_nobody()
@@ -114,11 +117,15 @@ public class AsynchronousTreeTests
         var plan = CoordinatedJobs.Plan(6, 3, Rounds with { Count = 60 }, Training, Programs.AsynchronousAggregator, Programs.AsynchronousAggregator, ("buffer", "2"), ("maxStaleness", "10"), ("every", "2"));
         var job = new InMemoryJob(plan)
         {
-            Around = inner => new SlowLinks(inner, (to, kind) => to.Value == "middle_2" && kind == MessageKind.Update ? TimeSpan.FromMilliseconds(400) : TimeSpan.Zero),
-            Engine = new SoftmaxEngine { OnTrain = (_, token) => token.WaitHandle.WaitOne(20) },
+            Around = inner => new SlowLinks(
+                inner, (to, kind) => to.Value == "middle_2" && kind == MessageKind.Update ? TimeSpan.FromMilliseconds(400) : TimeSpan.Zero)
+            {
+                Clock = _clock,
+            },
+            Engine = new SoftmaxEngine { OnTrain = (_, token) => _clock.Compute(TimeSpan.FromMilliseconds(20), token) },
         };
 
-        var observer = await job.RunAsync(TestContext.Current.CancellationToken);
+        var observer = await job.RunAsync(_clock);
 
         Assert.Equal("completed", observer.End!.State);
         Assert.All(observer.Rounds, round => Assert.Equal(RoundOutcome.Completed, round.Outcome));

@@ -10,10 +10,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;
 
+[Collection(VirtualClock.Alone)]
 public class HybridJobTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+
+    private readonly VirtualClock _clock = new();
 
     [Theory]
     [InlineData(4, 2)]
@@ -154,14 +157,14 @@ public class HybridJobTests
         await using var successor = await backend.OpenAsync(EndOf(plan, 2), cancellationToken);
         await counted.JoinAsync(new(80), cancellationToken);
         await lost.JoinAsync(new(80), cancellationToken);
-        var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id] }.RunAsync(cancellationToken);
+        var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id], Time = _clock }.RunAsync(cancellationToken);
         Assert.Contains("\"counted\"", await AnswerAsync(counted, [(1, 40), (3, 40)]), StringComparison.Ordinal);
 
         await lost.LeaveAsync(cancellationToken);
-        await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, cancellationToken); // The moment: without it the round would be over here.
+        _clock.Pass(TimeSpan.FromMilliseconds(300)); // The moment: without it the round would be over here.
         await successor.JoinAsync(new(80), cancellationToken);
         Assert.Contains("\"counted\"", await AnswerAsync(successor, [(0, 0), (2, 40)], 40), StringComparison.Ordinal);
-        var observer = await job;
+        var observer = await _clock.RunAsync(job);
 
         Assert.Equal(120, observer.Rounds[0].Samples);
         Assert.Equal([Verdict.Left, Verdict.Counted, Verdict.Counted, Verdict.Counted], observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict));

@@ -37,6 +37,15 @@ internal sealed class InMemoryJob(JobPlan plan)
     /// <summary>Stands between workers and the backend.</summary>
     public Func<IChannelBackend, IChannelBackend> Around { get; init; } = static backend => backend;
 
+    public TimeProvider Time { get; set; } = TimeProvider.System;
+
+    /// <summary>Runs it on a clock that jumps to the next deadline whenever all workers wait.</summary>
+    public Task<RecordingObserver> RunAsync(VirtualClock clock)
+    {
+        Time = clock;
+        return clock.RunAsync(RunAsync(TestContext.Current.CancellationToken));
+    }
+
     public async Task<RecordingObserver> RunAsync(CancellationToken cancellationToken = default)
     {
         await using var backend = new MemoryChannelBackend(Hub);
@@ -53,6 +62,7 @@ internal sealed class InMemoryJob(JobPlan plan)
             Observer = Observer,
             Replay = Replay,
             Start = Start,
+            Time = Time,
             ComputeLimit = 16,
         };
         await new JobRunner(setup).RunAsync(cancellationToken);

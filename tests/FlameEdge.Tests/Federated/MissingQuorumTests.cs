@@ -8,13 +8,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated;
 
 /// <summary>Rounds of a fleet while a device is away: each worker runs apart, and starts again where too few are there, as agents do.</summary>
+[Collection(VirtualClock.Alone)]
 public class MissingQuorumTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(60), Patience = TimeSpan.FromSeconds(60), WaitsForQuorum = true };
 
-    // A round that lacks a worker lasts until its deadline. On a busy machine complete rounds may miss it too: they are repeated as well, which an undisturbed run is not.
-    private static readonly RoundSpec ShortRounds = Rounds with { Deadline = TimeSpan.FromSeconds(1) };
+    private readonly VirtualClock _clock = new();
 
     public static TheoryData<string> Shapes => ["flat", "tree", "fedavgm", "scaffold", "secure"];
 
@@ -24,7 +24,7 @@ public class MissingQuorumTests
     {
         var undisturbed = await new InMemoryJob(Plan(shape, Rounds)).RunAsync();
 
-        var (observer, repeats) = await RunApartAsync(Plan(shape, ShortRounds), "trainer_1");
+        var (observer, repeats) = await RunApartAsync(Plan(shape, Rounds), "trainer_1");
 
         Assert.True(repeats > 0, "no round was repeated");
         Assert.Equal("completed", observer.End!.State);
@@ -64,14 +64,14 @@ public class MissingQuorumTests
     }
 
     // One worker leaves after the first round, and returns when the others have missed it.
-    private static async Task<(RecordingObserver Observer, int Repeats)> RunApartAsync(JobPlan plan, string away)
+    private async Task<(RecordingObserver Observer, int Repeats)> RunApartAsync(JobPlan plan, string away)
     {
         var repeats = 0;
         var waited = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var leaving = new CancellationTokenSource();
         var observer = new RecordingObserver { OnRound = round => leaving.Cancel() };
         var hub = new MemoryHub();
-        await Task.WhenAll(plan.Workers.Select(worker => Task.Run(() => RunAsync(worker.Id, new MemoryStateStore()))));
+        await _clock.RunAsync(Task.WhenAll(plan.Workers.Select(worker => Task.Run(() => RunAsync(worker.Id, new MemoryStateStore())))));
         return (observer, repeats);
 
         async Task RunAsync(WorkerId worker, MemoryStateStore state)
@@ -81,7 +81,8 @@ public class MissingQuorumTests
             {
                 try
                 {
-                    await new InMemoryJob(plan) { Hub = hub, Workers = [worker], State = state, Observer = observer }.RunAsync(isAway ? leaving.Token : CancellationToken.None);
+                    var job = new InMemoryJob(plan) { Hub = hub, Workers = [worker], State = state, Observer = observer, Time = _clock };
+                    await job.RunAsync(isAway ? leaving.Token : CancellationToken.None);
                     isOver = true;
                 }
                 catch (QuorumMissingException)

@@ -10,10 +10,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;
 
+[Collection(VirtualClock.Alone)]
 public class RingJobTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+
+    private readonly VirtualClock _clock = new();
 
     [Theory]
     [InlineData(1)]
@@ -63,7 +66,7 @@ public class RingJobTests
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-0", token) };
         var job = new InMemoryJob(TestJobs.Ring(4, Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(1), Quorum = 2 }, Training)) { Engine = engine };
 
-        var observer = await job.RunAsync();
+        var observer = await job.RunAsync(_clock);
 
         // It coordinates all the same, and carries the sum of the others.
         Assert.Equal([Verdict.Late, Verdict.Counted, Verdict.Counted, Verdict.Counted], observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict));
@@ -166,7 +169,7 @@ public class RingJobTests
         var plan = TestJobs.Ring(3, Rounds with { Deadline = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromSeconds(1) }, Training);
         var observer = new RecordingObserver();
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(plan) { Workers = [plan.Workers[0].Id, plan.Workers[1].Id], Observer = observer }.RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(plan) { Workers = [plan.Workers[0].Id, plan.Workers[1].Id], Observer = observer }.RunAsync(_clock));
 
         Assert.Contains("2 of 3 members of its ring ready", error.Message);
         Assert.Equal("failed", observer.End!.State);

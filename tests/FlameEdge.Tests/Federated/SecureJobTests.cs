@@ -6,10 +6,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;
 
+[Collection(VirtualClock.Alone)]
 public class SecureJobTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+
+    private readonly VirtualClock _clock = new();
 
     [Theory]
     [InlineData(false)]
@@ -38,8 +41,8 @@ public class SecureJobTests
             }
         }
 
-        var plain = await Job(10, false, rounds, isSecure: false, new() { OnTrain = Hang }).RunAsync();
-        var secure = await Job(10, false, rounds, isSecure: true, new() { OnTrain = Hang }).RunAsync();
+        var plain = await Job(10, false, rounds, isSecure: false, new() { OnTrain = Hang }).RunAsync(_clock);
+        var secure = await Job(10, false, rounds, isSecure: true, new() { OnTrain = Hang }).RunAsync(_clock);
 
         Assert.Equal(7, secure.Rounds[0].Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted));
         Assert.Equal(plain.Rounds[0].Samples, secure.Rounds[0].Samples);
@@ -54,7 +57,7 @@ public class SecureJobTests
         var engine = new SoftmaxEngine { OnTrain = (data, token) => { if (data is "d-0" or "d-1") { token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20)); } } };
         var observer = new RecordingObserver();
 
-        await Assert.ThrowsAsync<JobFailedException>(() => Job(4, false, rounds, isSecure: true, engine, observer).RunAsync());
+        await Assert.ThrowsAsync<JobFailedException>(() => Job(4, false, rounds, isSecure: true, engine, observer).RunAsync(_clock));
 
         Assert.Equal(RoundOutcome.NoQuorum, Assert.Single(observer.Rounds).Outcome);
         Assert.DoesNotContain(observer.Rounds[0].Verdicts, verdict => verdict.Verdict == Verdict.Counted);
@@ -65,7 +68,7 @@ public class SecureJobTests
     {
         var engine = new SoftmaxEngine { OnTrained = (data, values) => values[0] = data == "d-1" ? float.NaN : values[0] };
 
-        var observer = await Job(5, false, Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(3), Quorum = 1 }, isSecure: true, engine).RunAsync();
+        var observer = await Job(5, false, Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(3), Quorum = 1 }, isSecure: true, engine).RunAsync(_clock);
 
         Assert.Equal(4, observer.Rounds[0].Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted));
         Assert.DoesNotContain(observer.End!.Model.Values.ToArray(), value => !float.IsFinite(value));

@@ -9,9 +9,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated;
 
 /// <summary>Runs that start from what an earlier run of the job has learned.</summary>
+[Collection(VirtualClock.Alone)]
 public class StartModelTests
 {
     private static readonly JobPlan Plan = TestJobs.Flat(2, new RoundSpec { Count = 5, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) }, new TrainingSpec { LearningRate = 0.5f, Steps = 5, BatchSize = null });
+
+    private readonly VirtualClock _clock = new();
+
     private static readonly WorkerId Top = Plan.Top!.Id; // not null: the job has one
 
     [Fact]
@@ -74,8 +78,8 @@ public class StartModelTests
         var vain = TestJobs.Flat(2, Plan.Job.Rounds with { Count = 1, Deadline = TimeSpan.FromMilliseconds(300) }, Plan.Job.Training);
         var broken = new SoftmaxEngine { OnTrain = (_, token) => Assert.True(token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20))) };
 
-        await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(vain) { State = state, Datasets = files, Engine = broken, Start = new StartModel(snapshot) }.RunAsync());
-        var resumed = await new InMemoryJob(Plan) { State = state, Datasets = files }.RunAsync();
+        await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(vain) { State = state, Datasets = files, Engine = broken, Start = new StartModel(snapshot) }.RunAsync(_clock));
+        var resumed = await new InMemoryJob(Plan) { State = state, Datasets = files }.RunAsync(_clock);
 
         Assert.Equal(first.Rounds[^1].Model, resumed.Rounds[0].Base);
     }

@@ -6,10 +6,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;
 
+[Collection(VirtualClock.Alone)]
 public class SynchronousRoundsTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+
+    private readonly VirtualClock _clock = new();
 
     [Fact]
     public async Task Every_round_counts_everybody_and_the_loss_falls()
@@ -54,7 +57,7 @@ public class SynchronousRoundsTests
         var rounds = Rounds with { Count = 2, Quorum = 2, Deadline = TimeSpan.FromSeconds(1) };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-1", token) };
 
-        var observer = await new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine }.RunAsync();
+        var observer = await new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine }.RunAsync(_clock);
 
         Assert.All(observer.Rounds, round =>
         {
@@ -72,7 +75,7 @@ public class SynchronousRoundsTests
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-0", token) };
         var job = new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => job.RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => job.RunAsync(_clock));
 
         Assert.Contains("quorum of 3 of 3", error.Message);
         Assert.Equal("failed", job.Observer.End!.State);
@@ -88,14 +91,14 @@ public class SynchronousRoundsTests
         var state = new MemoryStateStore();
         var broken = new InMemoryJob(TestJobs.Flat(1, rounds, Training)) { Engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) }, State = state };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => broken.RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => broken.RunAsync(_clock));
 
         Assert.Contains("no round had a quorum", error.Message, StringComparison.Ordinal);
         Assert.Equal(("failed", 2), (broken.Observer.End!.State, broken.Observer.End.Rounds.Count));
 
         var whole = Rounds with { Count = 2 };
-        var resumed = await new InMemoryJob(TestJobs.Flat(1, whole, Training)) { State = state }.RunAsync();
-        var fresh = await new InMemoryJob(TestJobs.Flat(1, whole, Training)).RunAsync();
+        var resumed = await new InMemoryJob(TestJobs.Flat(1, whole, Training)) { State = state }.RunAsync(_clock);
+        var fresh = await new InMemoryJob(TestJobs.Flat(1, whole, Training)).RunAsync(_clock);
 
         Assert.Equal("completed", resumed.End!.State);
         Assert.Equal(fresh.Rounds.Select(round => round.Model), resumed.Rounds.Select(round => round.Model));
@@ -108,7 +111,7 @@ public class SynchronousRoundsTests
         var calls = 0;
         var engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(Interlocked.Increment(ref calls) > 1, token) };
 
-        var observer = await new InMemoryJob(TestJobs.Flat(1, rounds, Training)) { Engine = engine }.RunAsync();
+        var observer = await new InMemoryJob(TestJobs.Flat(1, rounds, Training)) { Engine = engine }.RunAsync(_clock);
 
         Assert.Equal([RoundOutcome.Completed, RoundOutcome.NoQuorum], observer.Rounds.Select(round => round.Outcome));
         Assert.Equal("completed", observer.End!.State);
@@ -120,7 +123,7 @@ public class SynchronousRoundsTests
         var rounds = Rounds with { Patience = TimeSpan.FromMilliseconds(300) };
         var job = new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Workers = [new("aggregator_0"), new("trainer_1")] };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => job.RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => job.RunAsync(_clock));
 
         Assert.Contains("trainer_0, trainer_2", error.Message);
     }
@@ -131,7 +134,7 @@ public class SynchronousRoundsTests
         var rounds = Rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(4) };
         var job = new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Workers = [new("aggregator_0"), new("trainer_0"), new("trainer_2")] };
 
-        var observer = await job.RunAsync();
+        var observer = await job.RunAsync(_clock);
 
         Assert.All(observer.Rounds, round => Assert.Equal(Verdict.Absent, round.Verdicts.Single(verdict => verdict.Worker == "trainer_1").Verdict));
         Assert.All(observer.Rounds, round => Assert.InRange(round.Seconds, 0, 3.5));
@@ -171,7 +174,7 @@ public class SynchronousRoundsTests
         var rounds = Rounds with { Count = 1, QuorumShare = 0.5, Deadline = TimeSpan.FromSeconds(5) };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data is "d-1" or "d-3" or "d-5", token) };
 
-        var observer = await new InMemoryJob(TestJobs.Tree(6, 2, rounds, Training)) { Engine = engine }.RunAsync();
+        var observer = await new InMemoryJob(TestJobs.Tree(6, 2, rounds, Training)) { Engine = engine }.RunAsync(_clock);
 
         var verdicts = observer.Rounds[0].Verdicts.ToDictionary(verdict => verdict.Worker, verdict => verdict.Verdict);
         Assert.Equal(Verdict.Counted, verdicts["middle_0"]);
@@ -211,11 +214,11 @@ public class SynchronousRoundsTests
     {
         var rounds = Rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(1) };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-1", token) };
-        var original = await new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine }.RunAsync();
+        var original = await new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine }.RunAsync(_clock);
         var script = new ReplayScript(new JobResult { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 4, Model = "m", Rounds = original.End!.Rounds });
 
-        var replayed = await new InMemoryJob(TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, Training)) { Replay = script }.RunAsync();
-        var free = await new InMemoryJob(TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, Training)).RunAsync();
+        var replayed = await new InMemoryJob(TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, Training)) { Replay = script }.RunAsync(_clock);
+        var free = await new InMemoryJob(TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, Training)).RunAsync(_clock);
 
         Assert.Equal(original.Rounds.Select(round => round.Model), replayed.Rounds.Select(round => round.Model));
         Assert.NotEqual(original.Rounds[0].Model, free.Rounds[0].Model);

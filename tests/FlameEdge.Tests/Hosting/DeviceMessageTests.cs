@@ -1,32 +1,19 @@
-using System.Runtime.CompilerServices;
-using System.Text;
-using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting;
 
 /// <summary>Telemetry as ordinary devices send it, from messages to rows.</summary>
-public sealed class DeviceMessageTests : ITopicFeed
+public sealed class DeviceMessageTests
 {
-    private readonly Channel<TopicMessage> messages = Channel.CreateUnbounded<TopicMessage>();
+    private readonly TestFeed feed = new();
     private readonly MemoryStateStore state = new();
     private readonly List<string> told = [];
-
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        await foreach (var message in messages.Reader.ReadAllAsync(cancellationToken))
-        {
-            if (filters.Any(filter => TopicFilter.Matches(filter, message.Topic)))
-            {
-                yield return message;
-            }
-        }
-    }
 
     [Fact]
     public async Task A_message_may_hold_its_own_label()
@@ -170,15 +157,15 @@ public sealed class DeviceMessageTests : ITopicFeed
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {
-        var collector = new TelemetryCollector(this, state, new FakeTimeProvider(), told.Add);
+        var collector = new TelemetryCollector(feed, state, new FakeTimeProvider(), told.Add);
         await collector.ApplyAsync([settings], TestContext.Current.CancellationToken);
         return collector;
     }
 
-    private void Send(string topic, params string[] payloads) => Array.ForEach(payloads, payload => messages.Writer.TryWrite(new(topic, Encoding.UTF8.GetBytes(payload))));
+    private void Send(string topic, params string[] payloads) => Array.ForEach(payloads, payload => feed.Publish(topic, payload));
 
     /// <summary>As a broker does after each subscription.</summary>
-    private void Repeat(params string[] topics) => Array.ForEach(topics, topic => messages.Writer.TryWrite(new(topic, """{"temp":"7"}"""u8.ToArray()) { IsRetained = true }));
+    private void Repeat(params string[] topics) => Array.ForEach(topics, topic => feed.Publish(new(topic, """{"temp":"7"}"""u8.ToArray()) { IsRetained = true }));
 
     private static async Task FeaturesAsync(TelemetryCollector collector, params float[] expected)
     {

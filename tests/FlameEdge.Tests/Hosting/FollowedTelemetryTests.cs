@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Text;
-using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
@@ -12,21 +9,13 @@ using Microsoft.Extensions.Time.Testing;
 namespace FlameEdge.Tests.Hosting;
 
 /// <summary>Somebody learns from a dataset while it is collected.</summary>
-public sealed class FollowedTelemetryTests : ITopicFeed
+public sealed class FollowedTelemetryTests
 {
     private static readonly DatasetId s_rows = new("rows");
-    private readonly Channel<TopicMessage> messages = Channel.CreateUnbounded<TopicMessage>();
+    private readonly TestFeed feed = new();
     private readonly MemoryStateStore state = new();
     private readonly FakeTimeProvider time = new();
     private readonly Diary diary = new();
-
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        await foreach (var message in messages.Reader.ReadAllAsync(cancellationToken))
-        {
-            yield return message;
-        }
-    }
 
     [Fact]
     public async Task A_learner_goes_on_through_a_change_of_settings_and_hears_what_a_window_holds_then()
@@ -98,7 +87,7 @@ public sealed class FollowedTelemetryTests : ITopicFeed
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {
-        var collector = new TelemetryCollector(this, state, time, static _ => { });
+        var collector = new TelemetryCollector(feed, state, time, static _ => { });
         await collector.ApplyAsync([settings], TestContext.Current.CancellationToken);
         return collector;
     }
@@ -106,7 +95,7 @@ public sealed class FollowedTelemetryTests : ITopicFeed
     private void Say(string topic, params string[] values)
     {
         var text = topic == "x" ? $$"""{"x":[{{string.Join(',', values)}}]}""" : values[0];
-        messages.Writer.TryWrite(new($"plant/a/{topic}", Encoding.UTF8.GetBytes(text)));
+        feed.Publish($"plant/a/{topic}", text);
     }
 
     /// <summary>A learner that writes down what it is told.</summary>

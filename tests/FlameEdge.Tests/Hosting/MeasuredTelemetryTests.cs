@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Text;
-using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
@@ -9,27 +6,20 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting;
 
 /// <summary>Jobs learn measured values from sensors. Each value is the minute in which it was measured, so a wrong one shows itself.</summary>
-public sealed class MeasuredTelemetryTests : ITopicFeed
+public sealed class MeasuredTelemetryTests
 {
     private static readonly DatasetSpec s_dataset = new DatasetSpec { Id = new("oven") }.WithNumbers();
-    private readonly Channel<TopicMessage> _messages = Channel.CreateUnbounded<TopicMessage>();
+    private readonly TestFeed _feed = new();
     private readonly MemoryStateStore _state = new();
     private readonly FakeTimeProvider _time = new();
     private readonly List<string> _told = [];
-
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        await foreach (var message in _messages.Reader.ReadAllAsync(cancellationToken))
-        {
-            yield return message;
-        }
-    }
 
     [Theory]
     [InlineData(1)]
@@ -136,7 +126,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
     public async Task A_text_in_place_of_the_value_asks_for_the_classes()
     {
         await using var collector = await StartAsync(Settings(null));
-        _messages.Writer.TryWrite(new("plant/a", """{"t":0,"speed":1,"power":"high"}"""u8.ToArray()));
+        _feed.Publish(new("plant/a", """{"t":0,"speed":1,"power":"high"}"""u8.ToArray()));
         await collector.UntilAsync(static status => status.Messages == 1);
 
         Assert.Contains("field 'power' holds '\"high\"', which is no number", Assert.Single(_told), StringComparison.Ordinal);
@@ -187,7 +177,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {
-        var collector = new TelemetryCollector(this, _state, _time, _told.Add);
+        var collector = new TelemetryCollector(_feed, _state, _time, _told.Add);
         await collector.ApplyAsync([settings], TestContext.Current.CancellationToken);
         return collector;
     }
@@ -198,7 +188,7 @@ public sealed class MeasuredTelemetryTests : ITopicFeed
         {
             for (var device = 0; device < devices; device++)
             {
-                _messages.Writer.TryWrite(new($"plant/{device}", Encoding.UTF8.GetBytes($$"""{"t":{{minute}},"speed":{{minute % 7}},"power":{{minute}}}""")));
+                _feed.Publish($"plant/{device}", $$"""{"t":{{minute}},"speed":{{minute % 7}},"power":{{minute}}}""");
             }
         }
     }

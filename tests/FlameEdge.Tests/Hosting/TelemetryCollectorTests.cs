@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Text;
-using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
@@ -10,29 +7,19 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting;
 
-public sealed class TelemetryCollectorTests : ITopicFeed
+public sealed class TelemetryCollectorTests
 {
     private static readonly DatasetSpec Rows = new() { Id = new("rows") };
-    private readonly Channel<TopicMessage> messages = Channel.CreateUnbounded<TopicMessage>();
+    private readonly TestFeed feed = new();
     private readonly MemoryStateStore state = new();
     private readonly FakeTimeProvider time = new();
     private readonly List<string> told = [];
-
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        await foreach (var message in messages.Reader.ReadAllAsync(cancellationToken))
-        {
-            if (filters.Any(filter => TopicFilter.Matches(filter, message.Topic)))
-            {
-                yield return message;
-            }
-        }
-    }
 
     [Fact]
     public async Task A_label_holds_for_its_device_until_the_next_and_a_window_never_shows_two()
@@ -369,7 +356,7 @@ public sealed class TelemetryCollectorTests : ITopicFeed
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings, IStateStore? store = null)
     {
-        var collector = new TelemetryCollector(this, store ?? state, time, told.Add);
+        var collector = new TelemetryCollector(feed, store ?? state, time, told.Add);
         await collector.ApplyAsync([settings], TestContext.Current.CancellationToken);
         return collector;
     }
@@ -389,5 +376,5 @@ public sealed class TelemetryCollectorTests : ITopicFeed
 
     private void Measure(string device, params double[] x) => Say($"plant/{device}/x", $$"""{"x":[{{string.Join(',', x)}}]}""");
 
-    private void Say(string topic, string text) => messages.Writer.TryWrite(new(topic, Encoding.UTF8.GetBytes(text)));
+    private void Say(string topic, string text) => feed.Publish(topic, text);
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
 using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Hosting.Telemetry;
@@ -11,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace FlameEdge.Tests.Hosting;
 
 /// <summary>Ten devices, their dataset and its monitor, on the test's clock.</summary>
-internal sealed class WatchedPlant : ILiveBoard, IAsyncDisposable
+internal sealed class WatchedPlant : IAsyncDisposable
 {
     public const int MessagesOfStep = 40;
     public static readonly TelemetrySettings Settings = new()
@@ -38,7 +37,7 @@ internal sealed class WatchedPlant : ILiveBoard, IAsyncDisposable
         _monitors = new(Collector, new()
         {
             Agent = new("line-1"),
-            Board = this,
+            Board = new TestBoard { Posted = NoteAlarm },
             State = Disk,
             DataFolder = ".",
             Open = static (_, _, _, _) => throw new NotSupportedException(),
@@ -98,29 +97,6 @@ internal sealed class WatchedPlant : ILiveBoard, IAsyncDisposable
         }
     }
 
-    public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
-    {
-        if (topic.Kind == LiveKind.Alarm)
-        {
-            Alarms.Enqueue(topic);
-        }
-
-        return Task.CompletedTask;
-    }
-
-    public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public async IAsyncEnumerable<LiveMessage> WatchAsync(
-        AgentId? agent, IReadOnlyList<LiveKind> kinds, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        await Task.Yield();
-        yield break;
-    }
-
-    public string TextOf(LiveTopic topic) => $"{topic.Device}/{topic.Kind}";
-
-    public string AliveTextOf(AgentId agent) => agent.Value;
-
     public async ValueTask DisposeAsync()
     {
         Disk.RefusesCommits = false;
@@ -129,6 +105,14 @@ internal sealed class WatchedPlant : ILiveBoard, IAsyncDisposable
         await _monitors.DisposeAsync();
         await Collector.DisposeAsync();
         _stopping.Dispose();
+    }
+
+    private void NoteAlarm(LiveTopic topic, string? text)
+    {
+        if (topic.Kind == LiveKind.Alarm && text is not null)
+        {
+            Alarms.Enqueue(topic);
+        }
     }
 
     // The monitor may set its timer only after the step has passed.

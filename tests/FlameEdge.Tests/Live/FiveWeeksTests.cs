@@ -44,9 +44,7 @@ public sealed class FiveWeeksTests
                     continue;
                 }
 
-                var isOn = minute / (24 * 60) % 7 < 5 && minute / 60 % 24 is >= 6 and < 22;
-                var level = levels[machine] * (isOn ? 3 : 1) + (machine == Replaced && minute >= Day(20, 9) ? 0.8 : 0);
-                float[] window = [(float)(level + Noise(random, 0.05)), (float)((isOn ? 0.3 : 0.1) * (machine == Worn && minute >= Day(31, 10) ? 1.8 : 1) + Noise(random, 0.01))];
+                var window = WindowOf(machine, levels[machine], minute, random);
                 played.Monitor.Hear(names[machine]);
                 played.Monitor.Take(names[machine], window);
                 if (played.Alarm(names[machine])?.Kind != "unusual")
@@ -77,11 +75,8 @@ public sealed class FiveWeeksTests
                 {
                     if (machine == Replaced && minute >= Day(20, 9) && !hasRejected)
                     {
-                        // A person looks, and says that the new sensor is all right.
                         hasRejected = true;
-                        Assert.Null(played.Monitor.Answer(names[machine], "usual"));
-                        Assert.True(played.Monitor.Answers.TryTake(out var answer));
-                        played.Monitor.Judge(answer, [.. Enumerable.Range(0, 30).Select(_ => new[] { (float)((levels[machine] * 3) + 0.8 + Noise(random, 0.05)), (float)(0.3 + Noise(random, 0.01)) })], isFitDue: false);
+                        AcceptNewSensor(played, names[machine], levels[machine], random);
                     }
                     else if (machine == Worn && minute >= Day(31, 10))
                     {
@@ -100,6 +95,24 @@ public sealed class FiveWeeksTests
         Assert.True(hasRejected, "the new sensor raised no alarm");
         Assert.False(wasSilent, "a planned stop raised an alarm");
         Assert.InRange(falseAlarms, 0, 2 * Weeks * machines);
+    }
+
+    private static float[] WindowOf(int machine, double usualLevel, int minute, Random random)
+    {
+        var isOn = minute / (24 * 60) % 7 < 5 && minute / 60 % 24 is >= 6 and < 22;
+        var level = (usualLevel * (isOn ? 3 : 1)) + (machine == Replaced && minute >= Day(20, 9) ? 0.8 : 0);
+        var spread = (isOn ? 0.3 : 0.1) * (machine == Worn && minute >= Day(31, 10) ? 1.8 : 1);
+        return [(float)(level + Noise(random, 0.05)), (float)(spread + Noise(random, 0.01))];
+    }
+
+    // A person looks, and answers that the new sensor is all right.
+    private static void AcceptNewSensor(PlayedMonitor played, string name, double usualLevel, Random random)
+    {
+        Assert.Null(played.Monitor.Answer(name, "usual"));
+        Assert.True(played.Monitor.Answers.TryTake(out var answer));
+        var windows = Enumerable.Range(0, 30)
+            .Select(_ => new[] { (float)((usualLevel * 3) + 0.8 + Noise(random, 0.05)), (float)(0.3 + Noise(random, 0.01)) });
+        played.Monitor.Judge(answer, [.. windows], isFitDue: false);
     }
 
     // Day and hour as a minute, from the first Monday's midnight.

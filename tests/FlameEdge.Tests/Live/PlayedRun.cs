@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Text;
-using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Live.Classifying;
@@ -8,13 +5,14 @@ using FlameEdge.Live.Devices;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Live;
 
 /// <summary>A monitor with its disk and its broker, on a clock of the test's own.</summary>
-internal sealed class PlayedRun : ILiveBoard
+internal sealed class PlayedRun
 {
     private readonly MonitorSettings settings;
     private readonly OpenClassifier open;
@@ -36,17 +34,10 @@ internal sealed class PlayedRun : ILiveBoard
 
     public IStateStore State { get; }
 
-    /// <summary>What stands retained, by device and kind.</summary>
-    public Dictionary<(string Level, LiveKind Kind), string> Standing { get; } = [];
-
-    /// <summary>Messages that do not stay.</summary>
-    public List<(string Level, LiveKind Kind, string Text)> Sent { get; } = [];
+    public TestBoard Board { get; } = new() { Check = static (topic, payload) => topic.RequirePostable(payload) };
 
     /// <summary>Why something that people wrote has no effect.</summary>
     public List<string> Refused { get; } = [];
-
-    /// <summary>Called before a message is posted or taken down.</summary>
-    public Func<LiveTopic, Task> Posting { get; set; } = static _ => Task.CompletedTask;
 
     /// <summary>The live site that learns from the dataset; null for none.</summary>
     public IWindowLearner? Learner { get; set; }
@@ -80,42 +71,11 @@ internal sealed class PlayedRun : ILiveBoard
         }
     }
 
-    public async Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
-    {
-        await Posting(topic);
-        topic.RequirePostable(payload);
-        var text = Encoding.UTF8.GetString(payload.Span);
-        if (topic.IsRetained)
-        {
-            Standing[(topic.Device, topic.Kind)] = text;
-        }
-        else
-        {
-            Sent.Add((topic.Device, topic.Kind, text));
-        }
-    }
-
-    public async Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken)
-    {
-        await Posting(topic);
-        Standing.Remove((topic.Device, topic.Kind));
-    }
-
-    public async IAsyncEnumerable<LiveMessage> WatchAsync(AgentId? agent, IReadOnlyList<LiveKind> kinds, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        await Task.Yield();
-        yield break;
-    }
-
-    public string TextOf(LiveTopic topic) => $"{topic.Device}/{topic.Kind}";
-
-    public string AliveTextOf(AgentId agent) => agent.Value;
-
     private MonitorRun Start() => new(new(MonitorTerms.Of(settings, Dataset), Time), new()
     {
         Models = Models = new(State),
         Agent = new("line-3"),
-        Board = this,
+        Board = Board,
         State = State,
         DataFolder = ".",
         Open = open,

@@ -1,4 +1,5 @@
 using FlameEdge.Models;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Models;
 
@@ -16,11 +17,11 @@ public sealed class ComputeGateTests
         var all = Enumerable.Range(0, 8).Select(_ => gate.RunAsync(threads, () =>
         {
             InterlockedMax(ref most, Interlocked.Increment(ref now));
-            release.Wait(TimeSpan.FromSeconds(10));
+            release.Wait(Eventually.Limit);
             return Interlocked.Decrement(ref now);
         }, TestContext.Current.CancellationToken)).ToList();
 
-        Assert.True(SpinWait.SpinUntil(() => Volatile.Read(ref now) == expected, TimeSpan.FromSeconds(10)), $"{now} compute");
+        await Eventually.HoldsAsync(() => Volatile.Read(ref now) == expected, () => $"{now} compute");
         release.Set();
         await Task.WhenAll(all);
 
@@ -32,7 +33,7 @@ public sealed class ComputeGateTests
     {
         using var gate = new ComputeGate(2);
         using var release = new ManualResetEventSlim();
-        var running = gate.RunAsync(1, () => release.Wait(TimeSpan.FromSeconds(10)), TestContext.Current.CancellationToken);
+        var running = gate.RunAsync(1, () => release.Wait(Eventually.Limit), TestContext.Current.CancellationToken);
         using var giveUp = new CancellationTokenSource();
         var waiting = gate.RunAsync(2, () => true, giveUp.Token);
         await giveUp.CancelAsync();
@@ -40,7 +41,7 @@ public sealed class ComputeGateTests
         release.Set();
         await running;
 
-        Assert.True(await gate.RunAsync(2, () => true, TestContext.Current.CancellationToken).WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken));
+        Assert.True(await gate.RunAsync(2, () => true, TestContext.Current.CancellationToken).WaitAsync(Eventually.Limit, TestContext.Current.CancellationToken));
     }
 
     private static void InterlockedMax(ref int most, int seen)

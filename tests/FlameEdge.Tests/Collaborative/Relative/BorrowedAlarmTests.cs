@@ -26,7 +26,7 @@ public sealed class BorrowedAlarmTests
         _played.Learner = _site.Rows;
     }
 
-    private LiveAlarm? Alarm => _played.Standing.TryGetValue((TestSite.Device, LiveKind.Alarm), out var json)
+    private LiveAlarm? Alarm => _played.Board.Retained.TryGetValue((TestSite.Device, LiveKind.Alarm), out var json)
         && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { Kind: "class" } alarm ? alarm : null;
 
     [Fact]

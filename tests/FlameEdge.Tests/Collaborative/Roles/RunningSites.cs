@@ -44,17 +44,9 @@ internal sealed class RunningSites : IAsyncDisposable
     /// <summary>Waits until a worker has told something, and gives it.</summary>
     public async Task<CanoeEvent> UntilAsync(string worker, Func<CanoeEvent, bool> isIt)
     {
-        while (true)
-        {
-            var isOver = run.IsCompleted;
-            if (Told(worker).FirstOrDefault(isIt) is { } found)
-            {
-                return found;
-            }
-
-            Assert.False(isOver, "the job ended before that");
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
+        await Eventually.HoldsAsync(() => run.IsCompleted || Told(worker).Any(isIt));
+        Assert.True(Told(worker).Any(isIt), "the job ended before that");
+        return Told(worker).First(isIt);
     }
 
     /// <summary>Waits for the job's own end.</summary>

@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Roles;
@@ -29,11 +30,7 @@ internal sealed class ScriptedSite(JobPlan plan, MemoryChannelBackend backend, W
     /// <summary>Sends as soon as the receiver is there.</summary>
     public static async Task SendAsync(IChannel channel, string to, MessageKind kind, byte[] head, byte[]? body = null)
     {
-        while (channel.Peers.All(peer => peer.Worker.Value != to))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-
+        await Eventually.HoldsAsync(() => channel.Peers.Any(peer => peer.Worker.Value == to));
         await channel.SendAsync(new WorkerId(to), new Message { Kind = kind, Head = head, Body = new ReadOnlySequence<byte>(body ?? []) }, TestContext.Current.CancellationToken);
     }
 

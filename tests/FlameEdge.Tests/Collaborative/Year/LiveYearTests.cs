@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Collaborative.Year;
 
 /// <summary>Live sites for a long time: they restart, come and go, their sensors are replaced, and people answer late.</summary>
-[Collection(nameof(Control.Month.MonthTests))]
+[Collection(VirtualClock.Alone)]
 public class LiveYearTests(ITestOutputHelper output)
 {
     private const double MostGrowth = 1.05;

@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Testing;
 using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
@@ -16,7 +16,6 @@ internal sealed class SimulatedYear : IAsyncDisposable
     /// <summary>Days of a month, and after which a site starts again.</summary>
     private const int Month = 30;
     private const int Uptime = 11;
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(60);
     private readonly int sites;
     private readonly int days;
     private readonly ulong seed;
@@ -46,7 +45,7 @@ internal sealed class SimulatedYear : IAsyncDisposable
 
     public MemoryHub Hub { get; } = new();
 
-    public WaitingClock Clock { get; } = new();
+    public VirtualClock Clock { get; } = new(new(2000, 1, 1, 0, 0, 0, TimeSpan.Zero));
 
     public ComputeGate Compute { get; } = new(Environment.ProcessorCount);
 
@@ -113,7 +112,6 @@ internal sealed class SimulatedYear : IAsyncDisposable
 
         await directory.StopAsync();
         Compute.Dispose();
-        Clock.Dispose();
     }
 
     private static string JobOf(int datasets, int seed) => $$"""
@@ -180,26 +178,8 @@ internal sealed class SimulatedYear : IAsyncDisposable
         Months[month] = now with { Disk = Math.Max(now.Disk, Months[month].Disk), Keys = Math.Max(now.Keys, Months[month].Keys), Cards = Math.Max(now.Cards, Months[month].Cards) };
     }
 
-    // All is done when each worker waits for news and no thread of the pool but this one works. Sites compute on threads of their own.
-    private void Settle()
-    {
-        var start = Stopwatch.GetTimestamp();
-        ThreadPool.GetMaxThreads(out var all, out _);
-        for (var calm = 0; calm < 3;)
-        {
-            Assert.True(Stopwatch.GetElapsedTime(start) < s_patience, $"the sites do not come to rest: {Clock.Waiting} of {members.Count + 1} wait");
-            if (Clock.Waiting <= members.Count)
-            {
-                Clock.Look(members.Count + 1);
-                calm = 0;
-                continue;
-            }
-
-            ThreadPool.GetAvailableThreads(out var free, out _);
-            calm = ThreadPool.PendingWorkItemCount == 0 && all - free <= (Thread.CurrentThread.IsThreadPoolThread ? 1 : 0) ? calm + 1 : 0;
-            _ = calm == 0 && Thread.Yield();
-        }
-    }
+    // Sites compute on threads of their own. A worker is done when it has set its timer and waits for news.
+    private void Settle() => Clock.SettlePool(() => Clock.WaitForTimers(members.Count + 1));
 
     private sealed record Member(int Number, int Since, WorkerPlan Plan, WatchedMachine Machine, RunningWorker Worker);
 }

@@ -3,16 +3,20 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Control.Content;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Content;
 
+[Collection(VirtualClock.Alone)]
 public class ContentExchangeTests
 {
     private static readonly JobId Job = new("demo");
     private static readonly AgentId Controllers = new("controller");
     private static readonly AgentId Reader = new("reader");
     private static readonly byte[] Model = Encoding.UTF8.GetBytes("a model");
+
+    private readonly VirtualClock clock = new();
 
     private readonly MemoryChannelBackend backend = new(new MemoryHub());
 
@@ -23,7 +27,7 @@ public class ContentExchangeTests
         await using var reader = await OpenAsync(ContentEndpoint.OfAgent(Job, Reader, Controllers, 1), null);
 
         var fetched = reader.FetchAsync(ContentEndpoint.Controller, ContentExchange.HashOf(Model), TimeSpan.FromSeconds(4), CancellationToken.None);
-        await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
+        clock.Pass(TimeSpan.FromMilliseconds(100));
         Assert.False(fetched.IsCompleted);
         await keeper.Placed!.PlaceAsync(new Dictionary<WorkerId, AgentId> { [ContentEndpoint.WorkerOf(Reader)] = Reader }, CancellationToken.None);
 
@@ -55,7 +59,7 @@ public class ContentExchangeTests
 
     private async Task<ContentExchange> OpenAsync(ChannelEndpoint end, byte[]? content, Func<string, string, byte[]?>? differences = null)
     {
-        var exchange = new ContentExchange(await backend.OpenAsync(end, CancellationToken.None), TimeProvider.System, (_, _) => new(content is null ? null : (ReadOnlyMemory<byte>?)content)) { Differences = differences };
+        var exchange = new ContentExchange(await backend.OpenAsync(end, CancellationToken.None), clock, (_, _) => new(content is null ? null : (ReadOnlyMemory<byte>?)content)) { Differences = differences };
         await exchange.JoinAsync(CancellationToken.None);
         return exchange;
     }

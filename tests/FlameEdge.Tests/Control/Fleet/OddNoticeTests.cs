@@ -9,6 +9,7 @@ using FlameEdge.Tests.Hosting.Agents;
 namespace FlameEdge.Tests.Control.Fleet;
 
 /// <summary>Any client of the broker can write any notice. None of them ends a program, and a fleet goes on after each.</summary>
+[Collection(VirtualClock.Alone)]
 public class OddNoticeTests
 {
     private const string Task = """{"epoch":1,"controller":"controller","revision":9,"jobs":[{"job":"study","generation":"0123456789ab","document":"HASH","desired":"run","leaseSeconds":15,"workers":{"trainer_0":1},"leased":["trainer_0"],"checkpoints":{"trainer_0":"HASH"}}],"isDraining":false}""";

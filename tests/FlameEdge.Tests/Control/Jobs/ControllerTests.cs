@@ -223,25 +223,31 @@ public class ControllerTests
         return bench.State.Commits;
     }
 
-    private static async Task UntilAsync(ControllerBench bench, string wish, JobPhase state)
+    private static Task UntilAsync(ControllerBench bench, string wish, JobPhase state)
     {
-        var bound = System.Diagnostics.Stopwatch.StartNew();
-        for (var tries = 0; bench.Status()?.State != state; tries++)
+        var tries = 0;
+        return Eventually.HoldsAsync(HasComeAsync, () => $"{bench.Status()?.State} {bench.Status()?.Reason}", $"the job is {state}");
+
+        async Task<bool> HasComeAsync()
         {
-            Assert.True(bound.Elapsed < TimeSpan.FromSeconds(20), $"the job does not come to {state}: {bench.Status()?.State} {bench.Status()?.Reason}");
+            if (bench.Status()?.State == state)
+            {
+                return true;
+            }
+
             if (bench.Running.IsFaulted)
             {
                 bench.Start();
             }
 
-            if (tries % 10 == 0)
+            if (tries++ % 10 == 0)
             {
                 await bench.WishAsync(wish);
             }
 
             await bench.ReportAsync("a", state == JobPhase.Running ? WorkPhase.Running : WorkPhase.Paused);
             await bench.ReportAsync("b", state == JobPhase.Running ? WorkPhase.Running : WorkPhase.Paused);
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System);
+            return false;
         }
     }
 

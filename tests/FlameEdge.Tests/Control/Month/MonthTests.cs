@@ -1,10 +1,11 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Rounds;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Control.Month;
 
 /// <summary>Ten equal devices that come and go, with real agents and a real controller. A round takes an hour.</summary>
-[Collection(nameof(MonthTests))]
+[Collection(VirtualClock.Alone)]
 public class MonthTests
 {
     private const int Days = 30;

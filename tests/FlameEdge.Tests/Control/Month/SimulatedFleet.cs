@@ -8,7 +8,6 @@ using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Control.Month;
 
@@ -18,7 +17,6 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     /// <summary>Shorter than the time after which an agent without figures counts as lost.</summary>
     public static readonly TimeSpan Step = TimeSpan.FromSeconds(20);
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
     private static readonly AgentId Controller = new("controller");
     private readonly MemoryStateStore state = new();
     private readonly CancellationTokenSource watching = new();
@@ -36,7 +34,7 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         watch = WatchAsync();
     }
 
-    public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero));
+    public VirtualClock Clock { get; } = new(new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero));
 
     public MemoryBulletin Board { get; }
 
@@ -50,7 +48,7 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     public List<(TimeSpan At, RoundResult Round)> Rounds { get; } = [];
 
     /// <summary>Time since the month began.</summary>
-    public TimeSpan Now => Clock.GetUtcNow() - Clock.Start;
+    public TimeSpan Now => Clock.Elapsed;
 
     /// <summary>How the controller last said the job stands.</summary>
     public JobStatus? Status => status;
@@ -92,7 +90,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
             }
 
             Clock.Advance(left < Step ? left : Step);
-            Settle(left >= Step);
+
+            // After a whole step each connected agent sends its figures.
+            Clock.SettlePool(() => left < Step || !Devices.Exists(device => device.IsConnected && device.Beats == beats[device.Name]));
         }
     }
 
@@ -128,24 +128,6 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         await watch;
         Devices.ForEach(device => device.Dispose());
         await state.DisposeAsync();
-    }
-
-    // All is done when every agent has sent its figures and no thread of the pool but this one works.
-    private void Settle(bool isWhole)
-    {
-        var bound = System.Diagnostics.Stopwatch.StartNew();
-        ThreadPool.GetMaxThreads(out var all, out _);
-        var calm = 0;
-        while (calm < 3 || (isWhole && Devices.Exists(device => device.IsConnected && device.Beats == beats[device.Name])))
-        {
-            Assert.True(bound.Elapsed < Patience, $"the fleet does not come to rest at {Now}");
-            ThreadPool.GetAvailableThreads(out var free, out _);
-            calm = ThreadPool.PendingWorkItemCount == 0 && all - free <= (Thread.CurrentThread.IsThreadPoolThread ? 1 : 0) ? calm + 1 : 0;
-            if (calm == 0)
-            {
-                Thread.Yield();
-            }
-        }
     }
 
     private async Task WatchAsync()

@@ -11,11 +11,14 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Agreement;
 
 /// <summary><c>standardize: pooled</c> over several processes: with all files at hand, and where each device has its own.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class CommonScaleTests : TemporaryFiles
 {
     private const int Devices = 3;
     private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5f, Steps = 3, BatchSize = null };
+
+    private readonly VirtualClock _clock = new();
 
     [Theory]
     [InlineData("flat")]
@@ -118,11 +121,13 @@ public sealed class CommonScaleTests : TemporaryFiles
         Paths = [Write($"{name}.csv", "temperature,load,state\n" + string.Concat(Enumerable.Range(0, 40).Select(row => string.Create(CultureInfo.InvariantCulture, $"{start + (row * 0.7 % 9)},{row * 3 % 7},{(row * 3 % 7 > 3 ? "worn" : "ok")}\n"))))],
     };
 
-    private static async Task<RecordingObserver> RunApartAsync(JobPlan plan, Func<WorkerPlan, IDescribedDatasets> datasetsOf)
+    private async Task<RecordingObserver> RunApartAsync(JobPlan plan, Func<WorkerPlan, IDescribedDatasets> datasetsOf)
     {
         var hub = new MemoryHub();
-        InMemoryJob[] processes = [.. plan.Workers.Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = datasetsOf(worker) })];
-        await Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken)));
+        var processes = plan.Workers
+            .Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = datasetsOf(worker), Time = _clock })
+            .ToList();
+        await _clock.RunAsync(Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken))));
         return processes[0].Observer;
     }
 

@@ -9,11 +9,14 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Agreement;
 
 /// <summary>Workers in processes of their own, each with its own file, learn the same classes.</summary>
+[Collection(VirtualClock.Alone)]
 public class DataAgreementTests
 {
     private static readonly RoundSpec Rounds = new() { Count = 15, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5f, Steps = 5, BatchSize = null };
     private static readonly string[] All = ["hot", "ok", "worn"];
+
+    private readonly VirtualClock _clock = new();
 
     private static readonly Dictionary<string, JobPlan> Plans = new(StringComparer.Ordinal)
     {
@@ -122,13 +125,20 @@ public class DataAgreementTests
         var plan = TestJobs.Flat(3, Rounds with { Count = 300, Quorum = 2, Deadline = TimeSpan.FromMilliseconds(300) }, Training);
         var (hub, files, first) = (new MemoryHub(), Files(["hot", "ok"], ["ok", "worn"], ["ok"]), new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         var top = new InMemoryJob(plan) { Hub = hub, Datasets = files, Workers = [plan.Workers[0].Id], Observer = new() { OnRound = _ => first.TrySetResult() } };
+        top.Time = _clock;
         List<Task> runs = [top.RunAsync(), .. plan.Workers.Skip(1).SkipLast(1).Select(worker => Process(plan, hub, files, worker).RunAsync())];
-        await first.Task;
+        var late = ComeLateAsync();
 
-        await Task.WhenAll([.. runs, Process(plan, hub, files, plan.Workers[^1]).RunAsync()]);
+        await _clock.RunAsync(Task.WhenAll([.. runs, late]));
 
         Assert.Equal(All, files.Used["d-2"]);
         Assert.Contains(top.Observer.Rounds, round => round.Verdicts.Single(verdict => verdict.Worker == "trainer_2").Verdict == Verdict.Counted);
+
+        async Task ComeLateAsync()
+        {
+            await first.Task;
+            await Process(plan, hub, files, plan.Workers[^1]).RunAsync();
+        }
     }
 
     [Theory]
@@ -139,6 +149,7 @@ public class DataAgreementTests
         var plan = TestJobs.Flat(2, Rounds, Training);
         var (hub, files) = (new MemoryHub(), Files(All, All));
         var old = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[earlier].Id], Load = spec => files.LoadAsync(spec, null, default).Result.Rows };
+        old.Time = _clock;
 
         await Task.WhenAll([old.RunAsync(), .. plan.Workers.Where((_, index) => index != earlier).Select(worker => Process(plan, hub, files, worker).RunAsync())]);
 
@@ -163,11 +174,12 @@ public class DataAgreementTests
     private static DeviceFiles Files(params string[][] states) =>
         new(states.Select((names, index) => (Id: TestJobs.Data(index), Names: names)).Append((Id: TestJobs.Test, Names: All)).ToDictionary(file => file.Id, file => file.Names));
 
-    private static async Task<RecordingObserver[]> RunApartAsync(JobPlan plan, DeviceFiles files)
+    private async Task<RecordingObserver[]> RunApartAsync(JobPlan plan, DeviceFiles files)
     {
         var hub = new MemoryHub();
-        return await Task.WhenAll(plan.Workers.Select(worker => Process(plan, hub, files, worker).RunAsync()));
+        return await _clock.RunAsync(Task.WhenAll(plan.Workers.Select(worker => Process(plan, hub, files, worker).RunAsync())));
     }
 
-    private static InMemoryJob Process(JobPlan plan, MemoryHub hub, DeviceFiles files, WorkerPlan worker) => new(plan) { Hub = hub, Workers = [worker.Id], Datasets = files };
+    private InMemoryJob Process(JobPlan plan, MemoryHub hub, DeviceFiles files, WorkerPlan worker) =>
+        new(plan) { Hub = hub, Workers = [worker.Id], Datasets = files, Time = _clock };
 }

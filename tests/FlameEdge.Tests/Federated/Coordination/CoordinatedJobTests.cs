@@ -11,10 +11,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Coordination;
 
 /// <summary>Whole jobs whose trainers a coordinator gives to aggregators.</summary>
+[Collection(VirtualClock.Alone)]
 public class CoordinatedJobTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+
+    private readonly VirtualClock _clock = new();
 
     [Fact]
     public async Task Every_trainer_counts_once_and_the_model_is_that_of_the_flat_job()
@@ -39,10 +42,14 @@ public class CoordinatedJobTests
     {
         var job = new InMemoryJob(CoordinatedJobs.Plan(6, 2, Rounds with { Count = 5 }, Training))
         {
-            Around = inner => new SlowLinks(inner, (to, kind) => to.Value == "middle_1" && kind == MessageKind.Update ? TimeSpan.FromMilliseconds(300) : TimeSpan.Zero),
+            Around = inner => new SlowLinks(
+                inner, (to, kind) => to.Value == "middle_1" && kind == MessageKind.Update ? TimeSpan.FromMilliseconds(300) : TimeSpan.Zero)
+            {
+                Clock = _clock,
+            },
         };
 
-        var observer = await job.RunAsync(TestContext.Current.CancellationToken);
+        var observer = await job.RunAsync(_clock);
 
         // Half of six trainers on the slow link in the first round: at least 0.9 s. Left out, then tried with one, at least 0.3 s.
         Assert.InRange(observer.Rounds[0].Seconds, 0.9, 20);
@@ -75,9 +82,9 @@ public class CoordinatedJobTests
         using var death = new CancellationTokenSource();
         var observer = new RecordingObserver { OnRound = round => _ = round.Round == 2 ? death.CancelAsync() : null };
         var hub = new MemoryHub();
-        var coordinator = new InMemoryJob(plan) { Workers = [CoordinatedJobs.Coordinator], Hub = hub }.RunAsync(death.Token);
+        var coordinator = new InMemoryJob(plan) { Workers = [CoordinatedJobs.Coordinator], Hub = hub, Time = _clock }.RunAsync(death.Token);
 
-        await new InMemoryJob(plan) { Workers = Others(plan), Hub = hub, Observer = observer }.RunAsync(TestContext.Current.CancellationToken);
+        await new InMemoryJob(plan) { Workers = Others(plan), Hub = hub, Observer = observer }.RunAsync(_clock);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => coordinator);
         Assert.Equal("completed", observer.End!.State);
@@ -132,7 +139,7 @@ public class CoordinatedJobTests
     {
         var plan = CoordinatedJobs.Plan(2, 2, Rounds with { Patience = TimeSpan.FromMilliseconds(400) }, Training);
 
-        var error = await Assert.ThrowsAsync<Diagnostics.JobFailedException>(() => new InMemoryJob(plan) { Workers = Others(plan) }.RunAsync(TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<Diagnostics.JobFailedException>(() => new InMemoryJob(plan) { Workers = Others(plan) }.RunAsync(_clock));
 
         Assert.Contains("aggregator_0 received no plan from its coordinator within 0 s. Start it", error.Message);
     }

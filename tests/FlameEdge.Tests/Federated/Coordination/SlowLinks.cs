@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using FlameEdge.Channels;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Coordination;
@@ -8,6 +9,8 @@ namespace FlameEdge.Tests.Federated.Coordination;
 internal sealed class SlowLinks(IChannelBackend inner, Func<WorkerId, MessageKind, TimeSpan> delayOf, Func<WorkerId, PeerCard, TimeSpan>? joinDelayOf = null) : IChannelBackend
 {
     private readonly ConcurrentDictionary<WorkerId, SemaphoreSlim> links = new();
+
+    public VirtualClock? Clock { get; init; }
 
     public string Name => inner.Name;
 
@@ -25,7 +28,7 @@ internal sealed class SlowLinks(IChannelBackend inner, Func<WorkerId, MessageKin
         {
             if (backend.JoinDelayOf(Endpoint.Self, card) is { Ticks: > 0 } delay)
             {
-                await Task.Delay(delay, TimeProvider.System, cancellationToken);
+                await backend.TravelAsync(delay, cancellationToken);
             }
 
             await inner.JoinAsync(card, cancellationToken);
@@ -41,7 +44,7 @@ internal sealed class SlowLinks(IChannelBackend inner, Func<WorkerId, MessageKin
                 await link.WaitAsync(cancellationToken);
                 try
                 {
-                    await Task.Delay(delay, TimeProvider.System, cancellationToken);
+                    await backend.TravelAsync(delay, cancellationToken);
                 }
                 finally
                 {
@@ -58,6 +61,9 @@ internal sealed class SlowLinks(IChannelBackend inner, Func<WorkerId, MessageKin
 
         public ValueTask DisposeAsync() => inner.DisposeAsync();
     }
+
+    // A test that blocks threads of the pool cannot use a virtual clock. Its links are slow in real time.
+    private Task TravelAsync(TimeSpan delay, CancellationToken token) => Task.Delay(delay, Clock ?? TimeProvider.System, token);
 
     private TimeSpan DelayOf(WorkerId to, MessageKind kind) => delayOf(to, kind);
 

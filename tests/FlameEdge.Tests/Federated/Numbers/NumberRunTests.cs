@@ -13,9 +13,12 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Numbers;
 
 /// <summary>A model keeps the scale of its labels for as long as it learns: with another one the same weights would mean other values.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class NumberRunTests : IDisposable
 {
     private const string Few = "\"rounds\": { \"count\": 2 }";
+
+    private readonly VirtualClock _clock = new();
     private readonly TemporaryFolder _folder = new();
     private readonly PowerMeters _meters;
 
@@ -99,12 +102,13 @@ public sealed class NumberRunTests : IDisposable
         var seen = new ConcurrentBag<(int Rows, float Largest)>();
         var engine = new SoftmaxEngine
         {
-            OnTrain = (data, token) => token.WaitHandle.WaitOne(data.EndsWith('3') ? 150 : 0), // A slow device is asked for fewer rows.
+            // A slow device is asked for fewer rows.
+            OnTrain = (data, token) => _clock.Compute(TimeSpan.FromMilliseconds(data.EndsWith('3') ? 150 : 1), token),
             OnRows = (data, _) => seen.Add((data.Count, data.Targets.ToArray().Max(Math.Abs))),
         };
         var text = _meters.Text("\"sampler\": { \"kind\": \"fedbalancer\", \"window\": 1, \"lossStep\": 1, \"deadlineStep\": 0 }");
 
-        await new InMemoryJob(PlanOf(text)) { Datasets = new FileDatasets(new()), Engine = engine }.RunAsync(TestContext.Current.CancellationToken);
+        await new InMemoryJob(PlanOf(text)) { Datasets = new FileDatasets(new()), Engine = engine }.RunAsync(_clock);
 
         Assert.Contains(seen, pass => pass.Rows < 40);
         Assert.All(seen, pass => Assert.True(pass.Largest > 0.1));

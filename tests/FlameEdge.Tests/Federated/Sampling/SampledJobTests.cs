@@ -13,18 +13,21 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Sampling;
 
 /// <summary>Whole jobs whose clients learn from a choice of their rows.</summary>
+[Collection(VirtualClock.Alone)]
 public class SampledJobTests
 {
     private const int Rows = 40;
     private static readonly WorkerId Top = new("aggregator_0");
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Epochs = 2, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+
+    private readonly VirtualClock clock = new();
     private readonly ConcurrentQueue<(int Round, ModelHead Head)> seen = [];
 
     [Fact]
     public async Task A_round_with_its_quorum_ends_at_the_deadline_that_most_clients_meet()
     {
-        var observer = await Job(Flat(3, Steady, Rounds with { Quorum = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(TestContext.Current.CancellationToken);
+        var observer = await Job(Flat(3, Steady, Rounds with { Quorum = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(clock);
 
         Assert.All(observer.Rounds[0].Verdicts, verdict => Assert.Equal(Verdict.Counted, verdict.Verdict));
         Assert.All(observer.Rounds.Skip(1), round =>
@@ -38,7 +41,7 @@ public class SampledJobTests
     [Fact]
     public async Task Without_a_quorum_a_round_waits_beyond_that_deadline()
     {
-        var observer = await Job(Flat(3, Steady, Rounds with { Count = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(TestContext.Current.CancellationToken);
+        var observer = await Job(Flat(3, Steady, Rounds with { Count = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(clock);
 
         Assert.Equal(6, observer.Rounds.Sum(round => round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)));
         Assert.InRange(seen.Last().Head.PaceSeconds!.Value, 0, 0.79);
@@ -48,7 +51,7 @@ public class SampledJobTests
     public async Task As_rounds_gain_less_a_slow_client_learns_from_its_hard_rows_only()
     {
         var sampler = new SamplerSpec { Window = 1, LossStep = 1, DeadlineStep = 0 };
-        var observer = await Job(Flat(3, sampler, Rounds with { Count = 8 }), SlowLast(TimeSpan.FromMilliseconds(5))).RunAsync(TestContext.Current.CancellationToken);
+        var observer = await Job(Flat(3, sampler, Rounds with { Count = 8 }), SlowLast(TimeSpan.FromMilliseconds(5))).RunAsync(clock);
 
         var rows = observer.Rounds.Select(round => round.Verdicts.Single(verdict => verdict.Worker == "trainer_2").Samples).ToList();
         Assert.Equal([Rows, Rows], rows[..2]);
@@ -60,12 +63,12 @@ public class SampledJobTests
     public async Task An_aggregator_that_was_stopped_goes_on_with_its_threshold_and_deadline()
     {
         var (state, sampler) = (new MemoryStateStore(), new SamplerSpec { Window = 1, LossStep = 0.25 });
-        await Job(Flat(3, sampler, Rounds), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(TestContext.Current.CancellationToken);
+        await Job(Flat(3, sampler, Rounds), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(clock);
         var kept = await StateOf(state, Top);
         Assert.Equal((3, 3), (kept!.Round, kept.Speeds.Count));
         seen.Clear();
 
-        await Job(Flat(3, sampler, Rounds with { Count = 4 }), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(TestContext.Current.CancellationToken);
+        await Job(Flat(3, sampler, Rounds with { Count = 4 }), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(clock);
 
         var (round, head) = seen.First();
         Assert.Equal(4, round);
@@ -148,7 +151,10 @@ public class SampledJobTests
         await state.ReadAsync(SamplerPace.Collection, worker.Value, CancellationToken.None) is { } json ? FederatedJson.Read(json, SamplingJson.Default.SamplingState) : null;
 
     // The last client takes that long for a row, the others half a millisecond.
-    private static SoftmaxEngine SlowLast(TimeSpan perRow) => new() { OnRows = (data, token) => token.WaitHandle.WaitOne(data.Count * (data.Name == "d-2" ? perRow : TimeSpan.FromMilliseconds(0.5))) };
+    private SoftmaxEngine SlowLast(TimeSpan perRow) => new()
+    {
+        OnRows = (data, token) => clock.Compute(data.Count * (data.Name == "d-2" ? perRow : TimeSpan.FromMilliseconds(0.5)), token),
+    };
 
     private static JobPlan Flat(int trainers, SamplerSpec? sampler, RoundSpec rounds)
     {

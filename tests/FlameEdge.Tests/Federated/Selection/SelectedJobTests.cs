@@ -8,10 +8,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Selection;
 
 /// <summary>Whole jobs that choose who takes part.</summary>
+[Collection(VirtualClock.Alone)]
 public class SelectedJobTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+
+    private readonly VirtualClock _clock = new();
 
     public static TheoryData<string> Kinds => [SelectorSpec.Random, SelectorSpec.PowerOfChoice, SelectorSpec.Oort, SelectorSpec.Deadline];
 
@@ -71,12 +74,13 @@ public class SelectedJobTests
     {
         // Silence is borne for 2 × 1 s + 0.5 s; each round takes half a second, and one worker of two is chosen in each.
         var rounds = new RoundSpec { Count = 8, Deadline = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromSeconds(0.5) };
-        var (observer, engine) = (new RecordingObserver(), new SoftmaxEngine { OnTrain = (_, token) => token.WaitHandle.WaitOne(450) });
+        var observer = new RecordingObserver();
+        var engine = new SoftmaxEngine { OnTrain = (_, token) => _clock.Compute(TimeSpan.FromMilliseconds(450), token) };
         var job = Plan(2, new() { Kind = SelectorSpec.PowerOfChoice, Count = 1, Of = 2 }, rounds);
 
         // The first learns from labels that say nothing and keeps the larger loss: it is chosen in every round but one.
         static Dataset Load(DatasetSpec spec) => spec.Id == TestJobs.Data(0) ? new("d-0", [2], 2, new float[] { 1, 1, 1, 1 }, new[] { 0, 1 }) : TestJobs.Rows(spec.Id);
-        await new InMemoryJob(job) { Engine = engine, Observer = observer, Load = Load }.RunAsync(TestContext.Current.CancellationToken);
+        await new InMemoryJob(job) { Engine = engine, Observer = observer, Load = Load }.RunAsync(_clock);
 
         Assert.Equal("completed", observer.End!.State);
         Assert.Equal(8, observer.Rounds.Count(round => round.Outcome == RoundOutcome.Completed));
@@ -124,8 +128,8 @@ public class SelectedJobTests
     [Fact]
     public async Task Who_is_too_slow_for_the_deadline_is_passed_over_once_that_is_known()
     {
-        var engine = new SoftmaxEngine { OnTrain = (data, token) => token.WaitHandle.WaitOne(data == "d-1" ? 700 : 0) };
-        var observer = await Job(3, new() { Kind = SelectorSpec.Deadline, Count = 2, Within = TimeSpan.FromSeconds(0.5) }, engine, rounds: Rounds with { Count = 6 }).RunAsync();
+        var engine = new SoftmaxEngine { OnTrain = (data, token) => _clock.Compute(TimeSpan.FromSeconds(data == "d-1" ? 0.7 : 0), token) };
+        var observer = await Job(3, new() { Kind = SelectorSpec.Deadline, Count = 2, Within = TimeSpan.FromSeconds(0.5) }, engine, rounds: Rounds with { Count = 6 }).RunAsync(_clock);
 
         Assert.InRange(observer.Rounds.Count(round => round.Verdicts[1].Verdict == Verdict.Counted), 1, 1);
     }

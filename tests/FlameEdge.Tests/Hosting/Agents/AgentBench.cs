@@ -13,7 +13,6 @@ using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
@@ -29,7 +28,7 @@ internal sealed class AgentBench : IAsyncDisposable
     private Task running = Task.CompletedTask;
     private Severable? severed;
 
-    public FakeTimeProvider Time { get; } = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
+    public VirtualClock Time { get; } = new();
 
     public MemoryBulletin Board { get; } = new(isRecording: true);
 
@@ -57,7 +56,7 @@ internal sealed class AgentBench : IAsyncDisposable
     /// <summary>Models of jobs that the device uses on live data; null for none.</summary>
     public JobModels? Models { get; set; }
 
-    public RecordingLog Log { get; } = new();
+    public TestLog Log { get; } = new();
 
     public FleetAgent? Agent { get; private set; }
 
@@ -178,27 +177,9 @@ internal sealed class AgentBench : IAsyncDisposable
 
     public bool Is(string worker, WorkPhase phase) => Report(worker)?.Phase == phase;
 
-    /// <summary>Lets time pass in small steps until something holds; ten seconds of real time at most.</summary>
-    public async Task UntilAsync(Func<bool> holds, string otherwise)
-    {
-        var bound = System.Diagnostics.Stopwatch.StartNew();
-        while (!holds())
-        {
-            Assert.True(bound.Elapsed < TimeSpan.FromSeconds(10), $"{otherwise}: {(Said() is { } state ? JsonSerializer.Serialize(state, FleetJson.Default.AgentState) : "no state")}");
-            Time.Advance(TimeSpan.FromMilliseconds(100));
-            await Task.Delay(TimeSpan.FromMilliseconds(2), TimeProvider.System);
-        }
-    }
-
-    /// <summary>Lets so much time pass, with room for everybody to act on it.</summary>
-    public async Task PassAsync(TimeSpan time)
-    {
-        for (var passed = TimeSpan.Zero; passed < time; passed += TimeSpan.FromMilliseconds(250))
-        {
-            Time.Advance(TimeSpan.FromMilliseconds(250));
-            await Task.Delay(TimeSpan.FromMilliseconds(2), TimeProvider.System);
-        }
-    }
+    /// <summary>Lets time pass until something holds.</summary>
+    public Task UntilAsync(Func<bool> holds, string otherwise) => Time.PassUntilAsync(
+        holds, () => $"{otherwise}: {(Said() is { } state ? JsonSerializer.Serialize(state, FleetJson.Default.AgentState) : "no state")}");
 
     public async ValueTask DisposeAsync()
     {

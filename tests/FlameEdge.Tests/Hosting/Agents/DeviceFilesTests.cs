@@ -9,6 +9,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Hosting.Agents;
 
 /// <summary>A job names files of a device that are not what it says: the fleet reads what is wrong, the device's log also reads what stands there.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class DeviceFilesTests : IAsyncLifetime
 {
     private const string Secret = "Canary-5150";
@@ -74,9 +75,10 @@ public sealed class DeviceFilesTests : IAsyncLifetime
         var access = new DataAccess("/var/data", () => AgentBench.FactsOf(), new Dictionary<string, string> { ["net.onnx"] = "/var/jobs/study/files/0a1b2c.onnx" });
         var fault = new ModelMismatchException($"net.onnx: there is no operator '{Secret}'");
 
-        Assert.Equal("the model file 'other.onnx' cannot be used in this job; the log of the device says why", new DataFaults(access, "/var/data/other.onnx", _bench.Log).ReasonOf(fault));
-        Assert.Equal(fault.Message, new DataFaults(access, "/var/jobs/study/files/0a1b2c.onnx", _bench.Log).ReasonOf(fault));
-        Assert.Equal("KeyNotFoundException; the log of the device has the details", new DataFaults(access, null, _bench.Log).ReasonOf(new KeyNotFoundException(Secret)));
+        var log = _bench.Log.CreateLogger("agent");
+        Assert.Equal("the model file 'other.onnx' cannot be used in this job; the log of the device says why", new DataFaults(access, "/var/data/other.onnx", log).ReasonOf(fault));
+        Assert.Equal(fault.Message, new DataFaults(access, "/var/jobs/study/files/0a1b2c.onnx", log).ReasonOf(fault));
+        Assert.Equal("KeyNotFoundException; the log of the device has the details", new DataFaults(access, null, log).ReasonOf(new KeyNotFoundException(Secret)));
     }
 
     private void WriteFiles()

@@ -5,11 +5,13 @@ using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
 /// <summary>What an agent does with its task, whatever happens around it.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class FleetAgentTests : IAsyncLifetime
 {
     private readonly AgentBench bench = new();
@@ -144,7 +146,7 @@ public sealed class FleetAgentTests : IAsyncLifetime
     public async Task A_birth_that_is_overwritten_is_posted_again(string text)
     {
         await bench.StartAsync();
-        await bench.PassAsync(TimeSpan.FromSeconds(12));
+        bench.Time.Pass(TimeSpan.FromSeconds(12));
         await bench.Board.PostAsync(Birth, Encoding.UTF8.GetBytes(text), CancellationToken.None);
         await bench.UntilAsync(() => FleetJson.Read(bench.Board.Posted.Last(notice => notice.Topic == Birth).Json.Span, FleetJson.Default.AgentBirth)?.Version == "test", "the birth is not repaired");
     }
@@ -156,7 +158,7 @@ public sealed class FleetAgentTests : IAsyncLifetime
 
         bench.Runs.FailOnce("trainer_0", new StateException("no space"));
         await bench.UntilAsync(() => bench.Is("trainer_0", WorkPhase.Waiting), "it does not wait");
-        await bench.PassAsync(TimeSpan.FromSeconds(6));
+        bench.Time.Pass(TimeSpan.FromSeconds(6));
         await bench.UntilAsync(() => bench.Runs.Started("trainer_0") == 2 && bench.Is("trainer_0", WorkPhase.Running), "it does not go on");
 
         await bench.UntilAsync(
@@ -228,7 +230,7 @@ public sealed class FleetAgentTests : IAsyncLifetime
         await bench.Board.ClearAsync(BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Task), TestContext.Current.CancellationToken);
 
         await bench.StartAsync();
-        await bench.PassAsync(TimeSpan.FromSeconds(5));
+        bench.Time.Pass(TimeSpan.FromSeconds(5));
 
         Assert.Equal(1, bench.Runs.Started("trainer_0"));
         Assert.Equal(AgentCondition.Ready, bench.Said()!.State);
@@ -246,7 +248,7 @@ public sealed class FleetAgentTests : IAsyncLifetime
         // It was given away meanwhile.
         await bench.Board.ClearAsync(BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Task), TestContext.Current.CancellationToken);
         bench.Link.Mend();
-        await bench.PassAsync(TimeSpan.FromSeconds(5));
+        bench.Time.Pass(TimeSpan.FromSeconds(5));
         Assert.Equal(1, bench.Runs.Started("aggregator_0"));
 
         await bench.TaskAsync(2, AgentBench.Job(Document));
@@ -263,17 +265,16 @@ public sealed class FleetAgentTests : IAsyncLifetime
         await bench.StartAsync();
         await bench.TaskAsync(1, AgentBench.Job(Document) with { LeaseSeconds = lease });
         await bench.UntilAsync(() => bench.Runs.IsRunning("aggregator_0") && bench.Runs.IsRunning("trainer_0"), "the work does not run");
-        await bench.PassAsync(TimeSpan.FromSeconds(2.5));
+        bench.Time.Pass(TimeSpan.FromSeconds(2.5));
 
         bench.Link.Break();
-        await bench.PassAsync(TimeSpan.FromSeconds(stop - 0.25));
-        bench.Time.Advance(TimeSpan.FromSeconds(0.24));
-        await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, TestContext.Current.CancellationToken);
+        bench.Time.Pass(TimeSpan.FromSeconds(stop - 0.25));
+        bench.Time.Pass(TimeSpan.FromSeconds(0.24));
         Assert.True(bench.Runs.IsRunning("aggregator_0"));
 
         // No time passes any more: it stops at this moment or never.
-        bench.Time.Advance(TimeSpan.FromSeconds(0.01));
-        Assert.True(SpinWait.SpinUntil(() => !bench.Runs.IsRunning("aggregator_0"), TimeSpan.FromSeconds(10)), "it runs on when it must stop");
+        bench.Time.Pass(TimeSpan.FromSeconds(0.01));
+        Assert.False(bench.Runs.IsRunning("aggregator_0"), "it runs on when it must stop");
         Assert.True(bench.Runs.IsRunning("trainer_0"));
     }
 
@@ -291,7 +292,7 @@ public sealed class FleetAgentTests : IAsyncLifetime
         // Listed again, it waits until the former run is over.
         await bench.TaskAsync(3, AgentBench.Job(other, job: "other", workers: "aggregator_0"), AgentBench.Job(Document, workers: "trainer_0"));
         await bench.UntilAsync(() => bench.Said()!.Revision == 3, "the third task was not taken");
-        await bench.PassAsync(TimeSpan.FromSeconds(10));
+        bench.Time.Pass(TimeSpan.FromSeconds(10));
         Assert.True(bench.Agent!.SinceTurn <= TimeSpan.FromSeconds(2), "the watchdog would end it");
         Assert.Equal((1, 0), (bench.Runs.Started("trainer_0"), bench.Folders.Deleted.Count));
 

@@ -1,10 +1,12 @@
 using FlameEdge.Control.Content;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
 /// <summary>Models that a device uses on live data, fetched from its controller.</summary>
+[Collection(VirtualClock.Alone)]
 public class ModelFetchTests
 {
     [Fact]

@@ -82,15 +82,15 @@ public sealed class AnswerTests
         float[] Worn() => [2 + (float)(random.NextDouble() * 0.1), 0.1f];
         await played.PlayAsync(TimeSpan.FromDays(2), Minute, ("press-1", Usual));
         await played.PlayAsync(5 * Minute, Minute, ("press-1", Worn));
-        Assert.Contains("unusual", played.Standing[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
+        Assert.Contains("unusual", played.Board.Retained[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
 
         Assert.Null(played.Monitor.Answer("press-1", "usual"));
         await played.PlayAsync(30 * Minute, Minute, ("press-1", Worn));
-        Assert.DoesNotContain(("press-1", LiveKind.Alarm), played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Alarm), played.Board.Retained.Keys);
 
         Assert.Null(played.Monitor.Answer("press-1", """{"from":"2026-03-04T00:00:00Z","class":"unusual"}"""));
         await played.PlayAsync(5 * Minute, Minute, ("press-1", Worn));
-        Assert.Contains("unusual", played.Standing[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
+        Assert.Contains("unusual", played.Board.Retained[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
     }
 
     [Theory]
@@ -102,7 +102,7 @@ public sealed class AnswerTests
         var random = new Random(1);
         await played.PlayAsync(TimeSpan.FromDays(2), Minute, ("press-1", () => [1 + (float)(random.NextDouble() * 0.1), 0.1f]));
         await played.PlayAsync(5 * Minute, Minute, ("press-1", () => [2, 0.1f]));
-        Assert.Contains(("press-1", LiveKind.Alarm), played.Standing.Keys);
+        Assert.Contains(("press-1", LiveKind.Alarm), played.Board.Retained.Keys);
 
         if (answer is not null)
         {
@@ -110,7 +110,7 @@ public sealed class AnswerTests
         }
 
         await played.PlayAsync(TimeSpan.FromHours(2), Minute, ("press-1", () => [2, 0.1f]));
-        Assert.Equal(isAlarm, played.Standing.ContainsKey(("press-1", LiveKind.Alarm)));
+        Assert.Equal(isAlarm, played.Board.Retained.ContainsKey(("press-1", LiveKind.Alarm)));
     }
 
     private static TelemetrySettings Presses() => new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["healthy", "bearing"] };

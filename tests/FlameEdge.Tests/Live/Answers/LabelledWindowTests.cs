@@ -60,7 +60,7 @@ public sealed class LabelledWindowTests
         _played.Monitor.Use(new ByLevel());
         await PlayAsync(60, Healthy);
         await PlayAsync(120, Worn);
-        var alarm = JsonSerializer.Deserialize(_played.Standing[("press-1", LiveKind.Alarm)], LiveJson.Default.LiveAlarm)!;
+        var alarm = JsonSerializer.Deserialize(_played.Board.Retained[("press-1", LiveKind.Alarm)], LiveJson.Default.LiveAlarm)!;
         await PlayAsync(secondsLater, Healthy);
 
         await AnswerAsync(hasId ? $$"""{"id":"{{alarm.Id}}","class":"bearing"}""" : "bearing");
@@ -117,13 +117,13 @@ public sealed class LabelledWindowTests
     {
         _played.Monitor.Use(new ByLevel { Confidence = 0.6 });
         await PlayAsync(10 * 60, Healthy);
-        var question = _played.Standing[("press-1", LiveKind.Question)];
+        var question = _played.Board.Retained[("press-1", LiveKind.Question)];
 
         await PlayAsync(60, Worn);
-        Assert.DoesNotContain(("press-1", LiveKind.Question), _played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Question), _played.Board.Retained.Keys);
 
         await PlayAsync(70, Healthy);
-        Assert.Equal(question, _played.Standing[("press-1", LiveKind.Question)]);
+        Assert.Equal(question, _played.Board.Retained[("press-1", LiveKind.Question)]);
     }
 
     private float[] Window(float level) => [level + (++_windows % 10 * 0.01f), _windows];
@@ -141,7 +141,7 @@ public sealed class LabelledWindowTests
     private Task<IReadOnlyList<LabelledRow>> RowsAsync() =>
         new PeoplesRows(_played.State, "presses", _played.Monitor.Terms.Form).LearnedAsync(CancellationToken.None);
 
-    private LiveState State() => JsonSerializer.Deserialize(_played.Standing[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
+    private LiveState State() => JsonSerializer.Deserialize(_played.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
 
     private sealed class ByLevel : IWindowClassifier
     {

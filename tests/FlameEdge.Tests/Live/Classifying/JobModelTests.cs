@@ -24,7 +24,7 @@ public class JobModelTests
         await OfferAsync(First);
         await PlayAsync(2 * Minute);
         Assert.Equal((NameOf(First), null, null), (Told().Model, Told().Previous, Told().Refused));
-        Assert.Contains("\"class\":\"", run.Standing[("press-1", LiveKind.State)], StringComparison.Ordinal);
+        Assert.Contains("\"class\":\"", run.Board.Retained[("press-1", LiveKind.State)], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public class JobModelTests
         await pinned.Models.KeepAsync(First, CancellationToken.None);
         pinned.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["machines"] = ContentExchange.HashOf(Second) });
         await pinned.PlayAsync(2 * Minute, Minute, ("press-1", static () => [7, 0]));
-        Assert.Contains(NameOf(First), pinned.Standing[(string.Empty, LiveKind.Model)], StringComparison.Ordinal);
+        Assert.Contains(NameOf(First), pinned.Board.Retained[(string.Empty, LiveKind.Model)], StringComparison.Ordinal);
     }
 
     private static PlayedRun Played(string model) => new(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = model }, open: LimitModel.Open);
@@ -120,7 +120,7 @@ public class JobModelTests
         await watched.Models.KeepAsync(file, CancellationToken.None);
     }
 
-    private static LiveModel Told(PlayedRun watched) => JsonSerializer.Deserialize(watched.Standing[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
+    private static LiveModel Told(PlayedRun watched) => JsonSerializer.Deserialize(watched.Board.Retained[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
 
     private Task OfferAsync(byte[] file) => OfferAsync(run, file);
 

@@ -21,9 +21,9 @@ public sealed class HistoryRequestTests
         Assert.Null(played.Monitor.Command("press-1", "history 2h a1"));
         await played.PlayAsync(Minute, Minute);
 
-        Assert.All(played.Sent, static message => Assert.Equal(("press-1", LiveKind.History), (message.Level, message.Kind)));
-        Assert.All(played.Sent, static message => Assert.InRange(Encoding.UTF8.GetByteCount(message.Text), 1, MostBytes));
-        var parts = played.Sent.ConvertAll(static message => JsonNode.Parse(message.Text)!);
+        Assert.All(played.Board.Sent, static message => Assert.Equal(("press-1", LiveKind.History), (message.Level, message.Kind)));
+        Assert.All(played.Board.Sent, static message => Assert.InRange(Encoding.UTF8.GetByteCount(message.Text), 1, MostBytes));
+        var parts = played.Board.Sent.ConvertAll(static message => JsonNode.Parse(message.Text)!);
         Assert.Equal(Enumerable.Range(1, parts.Count), parts.Select(static part => (int)part["part"]!));
         Assert.All(parts, part => Assert.Equal(("a1", parts.Count), ((string)part["id"]!, (int)part["parts"]!)));
         Assert.Equal(["x mean", "x std"], parts[0]["values"]!.AsArray().Select(static value => (string)value!));

@@ -26,7 +26,7 @@ public sealed class StateHistoryTests
         played.Monitor.Command("press-1", "history 8h a1");
         await played.PlayAsync(Minute, Minute);
 
-        var states = played.Sent.SelectMany(static message => JsonNode.Parse(message.Text)!["states"]?.AsArray() ?? []).ToList();
+        var states = played.Board.Sent.SelectMany(static message => JsonNode.Parse(message.Text)!["states"]?.AsArray() ?? []).ToList();
         Assert.Equal(["plain", "paused", "plain", "silent"], states.Select(static state => state!["paused"] is not null ? "paused" : (string?)state["kind"] ?? "plain"));
         Assert.Equal(["2026-03-02T00:01:00Z", "2026-03-02T00:04:00Z", "2026-03-02T00:13:00Z"], states.Take(3).Select(static state => (string?)state!["time"]));
         Assert.StartsWith("silent for", (string?)states[3]!["text"], StringComparison.Ordinal);

@@ -4,6 +4,7 @@ using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.HomeAssistant;
 using FlameEdge.Models;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Live.HomeAssistant;
@@ -104,22 +105,8 @@ public sealed class DeviceAnnouncementTests
     private static byte[] Announce(string level, string name, string? model, ModelOutputs outputs, IReadOnlyList<string>? ofDataset = null)
     {
         var terms = new MonitorTerms { Dataset = "presses", Form = new([], string.Empty), HasDevices = true, RaiseAfter = default, ClearAfter = default, Model = model, Classes = ofDataset ?? [] };
-        var json = new DeviceAnnouncement(new NamingBoard(), new("line-3"), terms).Of(level, name, outputs);
+        var json = new DeviceAnnouncement(new TestBoard(), new("line-3"), terms).Of(level, name, outputs);
         Assert.True(json.Length <= BulletinTopic.MaximumRetainedBytes);
         return json;
-    }
-
-    // Topics alone are asked of it.
-    private sealed class NamingBoard : ILiveBoard
-    {
-        public string TextOf(LiveTopic topic) => $"flameedge/live/{topic.Agent}/{topic.Dataset}/{topic.Device}/{topic.Kind.ToString().ToLowerInvariant()}";
-
-        public string AliveTextOf(AgentId agent) => $"flameedge/fleet/{agent}/alive";
-
-        public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-        public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-        public IAsyncEnumerable<LiveMessage> WatchAsync(AgentId? agent, IReadOnlyList<LiveKind> kinds, CancellationToken cancellationToken) => throw new NotSupportedException();
     }
 }

@@ -122,13 +122,13 @@ public sealed class MonitoredNumbersTests
         run.Monitor.Use(new FactorModel(10));
         await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [12, 4]));
 
-        var alarm = JsonSerializer.Deserialize(run.Standing[("press-1", LiveKind.Alarm)], LiveJson.Default.LiveAlarm)!;
+        var alarm = JsonSerializer.Deserialize(run.Board.Retained[("press-1", LiveKind.Alarm)], LiveJson.Default.LiveAlarm)!;
         Assert.Equal("unusual", alarm.Kind);
         Assert.Equal(("power minus expected", -28), (alarm.Because[0].Value, alarm.Because[0].Is));
         Assert.Single(alarm.Because);
 
         // People are asked nothing, and their answer holds.
-        Assert.DoesNotContain(run.Standing.Keys, static key => key.Kind == LiveKind.Question);
+        Assert.DoesNotContain(run.Board.Retained.Keys, static key => key.Kind == LiveKind.Question);
         Assert.Null(run.Monitor.Answer("press-1", "usual"));
         await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [12, 4]));
         Assert.False(State(run).Alarm);
@@ -164,7 +164,7 @@ public sealed class MonitoredNumbersTests
         Assert.True(terms.IsSame(FlameEdge.Live.Devices.MonitorTerms.Of(new() { Dataset = "presses" }, dataset)));
     }
 
-    private static LiveState State(PlayedRun run) => JsonSerializer.Deserialize(run.Standing[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
+    private static LiveState State(PlayedRun run) => JsonSerializer.Deserialize(run.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
 
     private static (double? Value, double? Expected) Power(PlayedRun run) => State(run).Numbers!["power"] is { } power ? (power.Value, power.Expected) : default;
 

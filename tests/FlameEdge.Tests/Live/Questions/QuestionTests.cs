@@ -45,7 +45,7 @@ public sealed class QuestionTests
     {
         var played = await BegunAsync();
         var seen = new List<string>();
-        played.Posting = async topic =>
+        played.Board.Posting = async topic =>
         {
             if (topic.Kind == LiveKind.Question)
             {
@@ -61,7 +61,7 @@ public sealed class QuestionTests
         await played.PlayAsync(Step, Step);
 
         Assert.Equal(["w1 0", " 1"], seen);
-        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
     }
 
     [Fact]
@@ -69,18 +69,18 @@ public sealed class QuestionTests
     {
         var played = await BegunAsync();
         await AskedAsync(played);
-        played.Standing.Clear();
+        played.Board.Retained.Clear();
 
         await played.RestartAsync();
         await played.PlayAsync(Step, Step);
-        Assert.Contains("\"id\":\"w1\"", played.Standing[("press-1", LiveKind.Question)], StringComparison.Ordinal);
+        Assert.Contains("\"id\":\"w1\"", played.Board.Retained[("press-1", LiveKind.Question)], StringComparison.Ordinal);
         Assert.Contains("no question 'w2' is open", played.Monitor.Answer("press-1", """{"id":"w2","class":"bearing"}"""), StringComparison.Ordinal);
         Assert.Null(played.Monitor.Answer("press-1", "bearing"));
         await played.PlayAsync(Step, Step);
 
         var row = Assert.Single(await RowsOf(played).LearnedAsync(CancellationToken.None));
         Assert.Equal((0.55f, "bearing"), (row.Values[0], row.Class));
-        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
     }
 
     [Fact]
@@ -94,11 +94,11 @@ public sealed class QuestionTests
         Assert.Null(played.Monitor.Answer("press-1", "bearing"));
         await played.PlayAsync(Step, Step);
         Assert.Contains("answer again", Assert.Single(played.Refused), StringComparison.Ordinal);
-        Assert.Contains(("press-1", LiveKind.Question), played.Standing.Keys);
+        Assert.Contains(("press-1", LiveKind.Question), played.Board.Retained.Keys);
 
         Assert.Null(played.Monitor.Answer("press-1", "bearing"));
         await played.PlayAsync(Step, Step);
-        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
         Assert.Single(await RowsOf(played).LearnedAsync(CancellationToken.None));
     }
 
@@ -110,13 +110,13 @@ public sealed class QuestionTests
 
         Assert.Null(played.Monitor.Command("press-1", "pause 10m"));
         await played.PlayAsync(5 * Minute, Minute, ("press-1", () => [0.3f, 0]));
-        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
         await played.PlayAsync(6 * Minute, Minute);
-        Assert.Contains("\"id\":\"w1\"", played.Standing[("press-1", LiveKind.Question)], StringComparison.Ordinal);
+        Assert.Contains("\"id\":\"w1\"", played.Board.Retained[("press-1", LiveKind.Question)], StringComparison.Ordinal);
 
         Assert.Null(played.Monitor.Command("press-1", "forget"));
         await played.PlayAsync(Step, Step);
-        Assert.Empty(played.Standing);
+        Assert.Empty(played.Board.Retained);
     }
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed class QuestionTests
 
         await played.PlayAsync(10 * Minute, Minute, ("press-1", () => [0.3f, 0]));
 
-        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
     }
 
     // Three hours in which the model is rather sure.
@@ -136,7 +136,7 @@ public sealed class QuestionTests
         played.Monitor.Use(new ByConfidence());
         var random = new Random(1);
         await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [0.96f + (float)(random.NextDouble() * 0.02), 0]));
-        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Standing.Keys);
+        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
         return played;
     }
 
@@ -144,7 +144,7 @@ public sealed class QuestionTests
     {
         var windows = new Queue<float>([0.7f, 0.55f, 0.6f]);
         await played.PlayAsync(2 * Minute, Step, ("press-1", () => [windows.TryDequeue(out var sure) ? sure : 0.9f, 0]));
-        return JsonSerializer.Deserialize(played.Standing[("press-1", LiveKind.Question)], LiveJson.Default.LiveQuestion)!;
+        return JsonSerializer.Deserialize(played.Board.Retained[("press-1", LiveKind.Question)], LiveJson.Default.LiveQuestion)!;
     }
 
     private static PeoplesRows RowsOf(PlayedRun played) => new(played.State, "presses", RowForm.Of(played.Dataset));

@@ -1,0 +1,7 @@
+using FlameEdge.Testing;
+
+namespace FlameEdge.Tests;
+
+/// <summary>Tests with a <see cref="VirtualClock"/>. It advances when no thread works, so other tests would hold it.</summary>
+[CollectionDefinition(VirtualClock.Alone, DisableParallelization = true)]
+public class AloneCollection;
