@@ -29,13 +29,12 @@ internal static class Queues
     public static Channel<T> DropNewest<T>(int capacity, string name) =>
         Channel.CreateBounded(new BoundedChannelOptions(capacity) { FullMode = BoundedChannelFullMode.DropWrite }, Count<T>(name));
 
-    private static Action<T> Count<T>(string name)
+    /// <summary>Counts an item that a full queue of another kind has dropped.</summary>
+    public static void CountDrop(string name)
     {
-        var reason = $"full queue: {name}";
-        return _ =>
-        {
-            s_dropped.AddOrUpdate(name, 1, static (_, count) => count + 1);
-            FlameEdgeMeter.Drop(reason);
-        };
+        s_dropped.AddOrUpdate(name, 1, static (_, count) => count + 1);
+        FlameEdgeMeter.Drop($"full queue: {name}");
     }
+
+    private static Action<T> Count<T>(string name) => _ => CountDrop(name);
 }

@@ -20,32 +20,32 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
     private readonly ConcurrentDictionary<(string Job, string Agent), string> last = [];
 
     // Fetches read this while the controller's loop changes it.
-    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> desks = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> exchanges = new(StringComparer.Ordinal);
 
     /// <summary>Opens, places anew and closes, so that exactly these agents are met for exactly these jobs.</summary>
     public async Task OpenAsync(IReadOnlyDictionary<string, HashSet<string>> wanted, long epoch, CancellationToken cancellationToken)
     {
-        foreach (var job in desks.Keys.Where(job => !wanted.ContainsKey(job)).ToList())
+        foreach (var job in exchanges.Keys.Where(job => !wanted.ContainsKey(job)).ToList())
         {
             await CloseAsync(job);
         }
 
         foreach (var (job, agents) in wanted)
         {
-            if (desks.TryGetValue(job, out var desk) && desk.Agents.SetEquals(agents))
+            if (exchanges.TryGetValue(job, out var open) && open.Agents.SetEquals(agents))
             {
                 continue;
             }
 
-            if (desk.Exchange?.Placed is { } placed)
+            if (open.Exchange?.Placed is { } placed)
             {
                 await placed.PlaceAsync(agents.Select(agent => new AgentId(agent)).ToDictionary(ContentEndpoint.WorkerOf, agent => agent), cancellationToken);
-                desks[job] = (desk.Exchange, agents);
+                exchanges[job] = (open.Exchange, agents);
             }
             else
             {
                 await CloseAsync(job);
-                desks[job] = (await JoinAsync(job, agents, epoch, cancellationToken), agents);
+                exchanges[job] = (await JoinAsync(job, agents, epoch, cancellationToken), agents);
             }
         }
     }
@@ -62,20 +62,20 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
             }
         }
 
-        if (!desks.TryGetValue(job, out var desk))
+        if (!exchanges.TryGetValue(job, out var open))
         {
             throw new ChannelException($"job '{job}' is no longer here") { Fault = ChannelFault.PeerLeft };
         }
 
         using var former = last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
         var known = former is null ? null : new KnownContent(name!, former.Bytes);
-        var content = await desk.Exchange.FetchAsync(ContentEndpoint.WorkerOf(new AgentId(agent)), hash, known, options.FetchTimeout, cancellationToken);
+        var content = await open.Exchange.FetchAsync(ContentEndpoint.WorkerOf(new AgentId(agent)), hash, known, options.FetchTimeout, cancellationToken);
         last[(job, agent)] = await blobs.PutAsync(content, cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var job in desks.Keys.ToList())
+        foreach (var job in exchanges.Keys.ToList())
         {
             await CloseAsync(job);
         }
@@ -92,14 +92,14 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 
     private async Task CloseAsync(string job)
     {
-        if (desks.TryRemove(job, out var desk))
+        if (exchanges.TryRemove(job, out var open))
         {
             foreach (var key in last.Keys.Where(key => key.Job == job))
             {
                 last.TryRemove(key, out _);
             }
 
-            await desk.Exchange.DisposeAsync();
+            await open.Exchange.DisposeAsync();
         }
     }
 

@@ -1,27 +1,21 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Makes a controller's models, one after the other: each may need as much memory as its job. One caller.</summary>
+/// <summary>Makes a controller's models, one after the other: each may need as much memory as its job.</summary>
 /// <param name="blobs">Where content is kept.</param>
 /// <param name="make">Makes a file.</param>
 internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 {
-    private Task last = Task.CompletedTask;
+    private readonly AsyncLock _turn = new();
 
     /// <summary>Makes and keeps one; its SHA-256, or why there is none.</summary>
-    public Task<(string? Model, string? Fault)> MakeAsync(ModelOrder order, CancellationToken cancellationToken)
+    public async Task<(string? Model, string? Fault)> MakeAsync(ModelOrder order, CancellationToken cancellationToken)
     {
-        var making = MakeAfterAsync(last, order, cancellationToken);
-        last = making;
-        return making;
-    }
-
-    private async Task<(string? Model, string? Fault)> MakeAfterAsync(Task before, ModelOrder order, CancellationToken cancellationToken)
-    {
-        await before.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        using var turn = await _turn.EnterAsync(cancellationToken);
         try
         {
             var document = FleetJson.Read((await ReadAsync(order.Document)).Span, FleetJson.Default.JobDocument) ?? throw new ModelMismatchException("its job file cannot be read");

@@ -50,9 +50,9 @@ internal sealed class OperatorIntake(ControllerCore core)
             return NoticeIntake.Unreadable;
         }
 
-        core.Replace((config.Replaced ?? new Dictionary<string, string>(StringComparer.Ordinal)).Where(pair => SafeName.IsSafe(pair.Key) && SafeName.IsSafe(pair.Value) && pair.Key != pair.Value).ToDictionary(StringComparer.Ordinal), now);
-        core.Drain(config.Draining.Where(SafeName.IsSafe));
-        core.Retire((config.Forgotten ?? new Dictionary<string, bool>(StringComparer.Ordinal)).Where(agent => SafeName.IsSafe(agent.Key)).ToDictionary(StringComparer.Ordinal), now);
+        core.Roster.Replace((config.Replaced ?? new Dictionary<string, string>(StringComparer.Ordinal)).Where(pair => SafeName.IsSafe(pair.Key) && SafeName.IsSafe(pair.Value) && pair.Key != pair.Value).ToDictionary(StringComparer.Ordinal), now);
+        core.Roster.Drain(config.Draining.Where(SafeName.IsSafe));
+        core.Roster.Retire((config.Forgotten ?? new Dictionary<string, bool>(StringComparer.Ordinal)).Where(agent => SafeName.IsSafe(agent.Key)).ToDictionary(StringComparer.Ordinal), now);
         return null;
     }
 
@@ -82,7 +82,7 @@ internal sealed class OperatorIntake(ControllerCore core)
 
         if (wish.State != "read")
         {
-            core.Wish(job, from, wish, now);
+            core.Requests.Take(job, from, wish, now);
         }
         else if (core.Lives.ContainsKey(job))
         {

@@ -1,6 +1,6 @@
-using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
@@ -12,7 +12,7 @@ internal sealed class Outbox(IBulletin bulletin)
     private readonly Lock gate = new();
     private readonly LinkedList<(BulletinTopic Topic, byte[]? Json)> waiting = [];
     private readonly Dictionary<BulletinTopic, LinkedListNode<(BulletinTopic Topic, byte[]? Json)>> retained = [];
-    private readonly Channel<bool> posted = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Wakeup posted = new();
     private int events;
 
     /// <summary>Posts later; a null text takes a retained notice down.</summary>
@@ -36,13 +36,14 @@ internal sealed class Outbox(IBulletin bulletin)
                 {
                     waiting.Remove(oldest);
                     events--;
+                    Queues.CountDrop("notices");
                 }
 
                 waiting.AddLast((topic, json));
             }
         }
 
-        posted.Writer.TryWrite(true);
+        posted.Send();
     }
 
     /// <summary>Posts until cancelled.</summary>
@@ -52,7 +53,7 @@ internal sealed class Outbox(IBulletin bulletin)
         {
             if (Take() is not var (topic, json))
             {
-                await posted.Reader.ReadAsync(cancellationToken);
+                await posted.WaitAsync(cancellationToken);
                 continue;
             }
 

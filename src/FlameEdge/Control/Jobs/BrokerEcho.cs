@@ -1,0 +1,47 @@
+using System.Globalization;
+using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>A message of the controller to itself, before it acts on a lost agent. It proves that the broker still delivers.</summary>
+internal sealed class BrokerEcho(ControllerParts parts)
+{
+    private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(5);
+    private int _number;
+    private TimeSpan? _sentAt;
+
+    private string Number => _number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Sends one, unless a recent one is on its way.</summary>
+    public void Send()
+    {
+        var now = parts.Inbox.Now.Own;
+        if (now - _sentAt <= s_repeatAfter)
+        {
+            return;
+        }
+
+        _number++;
+        _sentAt = now;
+        var json = $$"""{"echo":{{Number}},"session":"{{parts.Options.Session}}"}""";
+        parts.Outbox.Post(parts.OwnTopic(BulletinKind.Event), Encoding.ASCII.GetBytes(json));
+    }
+
+    /// <summary>Takes an event of the controller's own topic.</summary>
+    public void Take(ReadOnlySpan<byte> json)
+    {
+        if (_sentAt is { } sentAt
+            && FleetJson.Read(json, FleetJson.Default.JsonObject) is { } echo
+            && echo["session"]?.ToString() == parts.Options.Session
+            && echo["echo"]?.ToString() == Number)
+        {
+            parts.Core.Fleet.Echoed(sentAt);
+            _sentAt = null;
+        }
+    }
+
+    /// <summary>An echo from before a reconnect proves nothing.</summary>
+    public void Forget() => _sentAt = null;
+}

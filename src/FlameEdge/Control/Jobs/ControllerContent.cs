@@ -1,0 +1,158 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Content;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
+using FlameEdge.State;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>The controller's large files: it fetches job files and checkpoints, makes models, and deletes what no job uses.</summary>
+internal sealed class ControllerContent : IAsyncDisposable
+{
+    private readonly ControllerParts _parts;
+    private readonly ControllerWork _work;
+    private readonly IBlobStore _blobs;
+    private readonly JobContentChannels _channels;
+    private readonly ModelMaker? _maker;
+    private readonly HashSet<string> _arriving = new(StringComparer.Ordinal);
+
+    // While a model is made nothing is deleted, because its file belongs to no job yet.
+    private readonly HashSet<ModelOrder> _making = [];
+    private bool _hasWaste;
+
+    public ControllerContent(ControllerParts parts, ControllerWork work, IChannelBackend backend)
+    {
+        _parts = parts;
+        _work = work;
+        _blobs = parts.State.BlobsOf(ContentEndpoint.Controller);
+        _maker = parts.MakeModel is { } make ? new(_blobs, make) : null;
+
+        // A channel's pump must not wait. The next checkpoint makes up for a dropped note.
+        _channels = new(
+            backend, _blobs, parts.Options, parts.Time, (job, agent, note) => parts.Inbox.PostOrDrop(_ => Offer(job, agent, note)));
+    }
+
+    /// <summary>Stores the content that a review has made.</summary>
+    public async Task StoreAsync(Effects effects, CancellationToken cancellationToken)
+    {
+        foreach (var (_, content) in effects.Content)
+        {
+            await _blobs.PutAsync(new(content), cancellationToken);
+        }
+    }
+
+    /// <summary>Opens and closes the jobs' <c>spec</c> channels.</summary>
+    public Task OpenChannelsAsync(CancellationToken cancellationToken) =>
+        _channels.OpenAsync(_parts.Core.Desks(), _parts.Core.Epoch, cancellationToken);
+
+    /// <summary>Starts the fetches and models that a review asks for, and deletes unused content.</summary>
+    public async Task FollowAsync(Effects effects, CancellationToken cancellationToken)
+    {
+        foreach (var submission in effects.Fetches)
+        {
+            _work.Start($"files of {submission.Job}", token => FetchFilesAsync(submission, token));
+        }
+
+        foreach (var order in effects.Models)
+        {
+            if (_maker is { } maker && _making.Add(order))
+            {
+                _work.Start($"model of {order.Job}", token => MakeModelAsync(maker, order, token));
+            }
+        }
+
+        _hasWaste |= effects.HasWaste;
+        if (_hasWaste && _making.Count == 0)
+        {
+            await SweepAsync(cancellationToken);
+        }
+    }
+
+    /// <inheritdoc/>
+    public ValueTask DisposeAsync() => _channels.DisposeAsync();
+
+    // One fetch at a time for a job: when it has ended, the next round's checkpoint is worth more than this one.
+    private void Offer(string job, string agent, CheckpointNote note)
+    {
+        var name = $"checkpoint of {job}";
+        if (_parts.Core.Lives.GetValueOrDefault(job)?.Wants(note, agent) == true && !_work.IsRunning(name))
+        {
+            _arriving.Add(note.Hash);
+            _work.Start(name, token => FetchCheckpointAsync(job, agent, note, token));
+        }
+    }
+
+    private async Task FetchCheckpointAsync(string job, string agent, CheckpointNote note, CancellationToken cancellationToken)
+    {
+        var fault = await FetchAsync(job, agent, [note.Hash], cancellationToken);
+        if (fault is not null)
+        {
+            _parts.Log.LogNotFetched(job, fault);
+        }
+
+        await _parts.Inbox.PostAsync(Keep, cancellationToken);
+
+        void Keep(Moment now)
+        {
+            _arriving.Remove(note.Hash);
+            _hasWaste = true;
+            if (fault is null && _parts.Core.Lives.GetValueOrDefault(job) is { } life && life.Wants(note, agent))
+            {
+                life.Keep(note);
+            }
+        }
+    }
+
+    private async Task FetchFilesAsync(Submission submission, CancellationToken cancellationToken)
+    {
+        var hashes = submission.Wish.Files?.Values.Distinct(StringComparer.Ordinal) ?? [];
+        var fault = await FetchAsync(submission.Job, submission.Operator, hashes, cancellationToken);
+        await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(submission, fault, now), cancellationToken);
+    }
+
+    // Returns the reason of a failure. A full disk is one too: the operator or the job must not wait for ever.
+    private async Task<string?> FetchAsync(string job, string agent, IEnumerable<string> hashes, CancellationToken cancellationToken)
+    {
+        try
+        {
+            foreach (var hash in hashes)
+            {
+                await _channels.FetchAsync(job, agent, hash, cancellationToken);
+            }
+
+            return null;
+        }
+        catch (Exception error) when (error is FlameEdgeException or IOException)
+        {
+            return error.Message;
+        }
+    }
+
+    private async Task MakeModelAsync(ModelMaker maker, ModelOrder order, CancellationToken cancellationToken)
+    {
+        var (model, fault) = await maker.MakeAsync(order, cancellationToken);
+        if (fault is not null)
+        {
+            _parts.Log.LogNoModel(order.Job, fault);
+        }
+
+        await _parts.Inbox.PostAsync(Keep, cancellationToken);
+
+        void Keep(Moment now)
+        {
+            _making.Remove(order);
+            _parts.Core.Models.Made(order, model);
+        }
+    }
+
+    private async Task SweepAsync(CancellationToken cancellationToken)
+    {
+        var used = _parts.Core.Used();
+        foreach (var hash in (await _blobs.ListAsync(cancellationToken)).Where(hash => !used.Contains(hash) && !_arriving.Contains(hash)))
+        {
+            await _blobs.DeleteAsync(hash, cancellationToken);
+        }
+
+        _hasWaste = false;
+    }
+}

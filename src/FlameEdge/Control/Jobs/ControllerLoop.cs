@@ -1,0 +1,163 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>The controller's one loop: it takes what has arrived, reviews the fleet, and carries out what follows.</summary>
+internal sealed class ControllerLoop : IAsyncDisposable
+{
+    private readonly ControllerParts _parts;
+    private readonly ControllerWork _work;
+    private readonly ControllerContent _content;
+    private readonly StandingNotices _retained;
+    private readonly FleetListener _listener;
+    private readonly FleetMetrics _metrics;
+    private bool _mustClaimAgain;
+
+    public ControllerLoop(ControllerParts parts, IChannelBackend channels, CancellationToken cancellationToken)
+    {
+        _parts = parts;
+        _work = new(parts, cancellationToken);
+        _content = new(parts, _work, channels);
+        _listener = new(parts, _work);
+        _retained = _listener.Retained;
+        _metrics = new(parts.Options.MeasuredAgents, parts.Inbox.Wake);
+    }
+
+    private ControllerCore Core => _parts.Core;
+
+    private ControllerInbox Inbox => _parts.Inbox;
+
+    /// <inheritdoc cref="Controller.RunAsync"/>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var self = await _parts.State.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
+        var jobs = await _parts.State.ListAsync(ControllerCore.Jobs, cancellationToken);
+        Core.Load(self, jobs.Select(entry => entry.Value));
+        _listener.Start();
+        await SettleAsync(cancellationToken);
+        _work.StartVital(_parts.Outbox.RunAsync);
+        _metrics.Begin();
+        while (true)
+        {
+            await TurnAsync(cancellationToken);
+        }
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask DisposeAsync()
+    {
+        _metrics.End();
+        await _work.DisposeAsync();
+        await _content.DisposeAsync();
+    }
+
+    // It reads the retained messages, claims the next epoch, and gives other controllers the time to object.
+    private async Task SettleAsync(CancellationToken cancellationToken)
+    {
+        await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
+        await ClaimAsync(cancellationToken);
+        await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
+        _parts.Log.LogStarted(_parts.Options.Name, Core.Epoch, Core.Lives.Count);
+    }
+
+    private async Task ListenAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await Inbox.WaitAsync(cancellationToken);
+            Inbox.RunNext();
+            RequireInCharge();
+        }
+    }
+
+    private async Task ClaimAsync(CancellationToken cancellationToken)
+    {
+        await _parts.State.CommitAsync(Core.Claim(), cancellationToken);
+        var options = _parts.Options;
+        var birth = new ControllerBirth
+        {
+            Controller = options.Name,
+            Epoch = Core.Epoch,
+            Session = options.Session,
+            Version = options.Version,
+        };
+        var json = FleetJson.Write(birth, FleetJson.Default.ControllerBirth);
+        await _parts.Bulletin.PostAsync(_parts.OwnTopic(BulletinKind.Birth), json, cancellationToken);
+    }
+
+    private async Task TurnAsync(CancellationToken cancellationToken)
+    {
+        if (_mustClaimAgain)
+        {
+            _mustClaimAgain = false;
+            await ClaimAsync(cancellationToken);
+            _parts.Log.LogClaimed(_parts.Options.Name, Core.Epoch);
+        }
+
+        var effects = Core.Review(Inbox.Now);
+        _metrics.Count(Core, Inbox.Now, effects);
+        RequireInCharge();
+        await CarryOutAsync(effects, cancellationToken);
+        await Inbox.WaitAsync(effects.DueIn, cancellationToken);
+        while (Inbox.RunNext())
+        {
+            // One review follows all that has arrived.
+        }
+
+        RequireInCharge();
+        if (Core.Claims.TakeRumour(Inbox.Now.Own) is { } source)
+        {
+            _work.Start("a higher epoch", token => CheckEpochAsync(source, token));
+        }
+
+        foreach (var (sender, why, count) in Core.Intake.Ignored.TakeDue(Inbox.Now.Own))
+        {
+            _parts.Log.LogIgnored(sender, count, why);
+        }
+    }
+
+    // Content and state are durable before anything is published.
+    private async Task CarryOutAsync(Effects effects, CancellationToken cancellationToken)
+    {
+        await _content.StoreAsync(effects, cancellationToken);
+        if (effects.Changes.Count > 0)
+        {
+            CrashPoint.Reach("controller-before-commit");
+            await _parts.State.CommitAsync(effects.Changes, cancellationToken);
+            CrashPoint.Reach("controller-after-commit");
+        }
+
+        await _content.OpenChannelsAsync(cancellationToken);
+        effects.Notices.ForEach(notice => _parts.Outbox.Post(notice.Topic, notice.Json));
+        effects.Warnings.ForEach(_parts.Log.LogWarning);
+        foreach (var name in effects.Retired)
+        {
+            _work.Start($"what '{name}' has left", token => _retained.TakeDownAsync(new AgentId(name), _parts.TakeDownAsync, token));
+        }
+
+        _listener.Follow(effects);
+        await _content.FollowAsync(effects, cancellationToken);
+    }
+
+    // An agent follows a higher epoch. Either another controller has taken over, which its notices show, or this one has lost its state.
+    private async Task CheckEpochAsync(BulletinTopic source, CancellationToken cancellationToken)
+    {
+        if (await _retained.ReadClaimAsync(source, cancellationToken))
+        {
+            await Inbox.PostAsync(_ => _mustClaimAgain = true, cancellationToken);
+        }
+    }
+
+    private void RequireInCharge()
+    {
+        if (Core.Claims.Superseded is { } why)
+        {
+            throw new ChannelException(why) { Fault = ChannelFault.Fenced };
+        }
+    }
+}

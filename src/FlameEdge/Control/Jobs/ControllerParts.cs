@@ -1,0 +1,34 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.State;
+using FlameEdge.Topology;
+using Microsoft.Extensions.Logging;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>What the parts of a running controller share. Only the controller's loop may use <see cref="Core"/>.</summary>
+internal sealed record ControllerParts(
+    ControllerCore Core,
+    ControllerInbox Inbox,
+    IBulletin Bulletin,
+    IStateStore State,
+    ControllerOptions Options,
+    TimeProvider Time,
+    ILogger Logger)
+{
+    public Outbox Outbox { get; } = new(Bulletin);
+
+    public ControllerLog Log { get; } = new(Logger);
+
+    /// <inheritdoc cref="Controller.TakeDownAsync"/>
+    public Func<AgentId, CancellationToken, Task>? TakeDownAsync { get; init; }
+
+    /// <inheritdoc cref="Controller.MakeModel"/>
+    public MakeModel? MakeModel { get; init; }
+
+    /// <inheritdoc cref="Controller.Live"/>
+    public ILiveBoard? Live { get; init; }
+
+    /// <summary>One of the controller's own topics.</summary>
+    public BulletinTopic OwnTopic(BulletinKind kind) => BulletinTopic.OfFleet(new AgentId(Options.Name), kind);
+}

@@ -1,0 +1,75 @@
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>What operators have decided about devices: which are drained, replaced or retired.</summary>
+internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs)
+{
+    private readonly HashSet<string> _drained = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, string> _replaced = new(StringComparer.Ordinal);
+
+    /// <summary>Devices that were retired.</summary>
+    public RetiredAgents Retired { get; } = new();
+
+    /// <summary>The agents that get no new work, also those that have not connected yet.</summary>
+    public IReadOnlySet<string> Drained => _drained;
+
+    /// <summary>Restores what was stored.</summary>
+    public void Load(ControllerMemory memory)
+    {
+        _drained.UnionWith(memory.Draining);
+        Retired.Load(memory.Forgotten ?? []);
+        foreach (var (former, agent) in memory.Replaced ?? new Dictionary<string, string>())
+        {
+            _replaced[former] = agent;
+        }
+    }
+
+    /// <summary>What is stored.</summary>
+    public ControllerMemory ToMemory(long epoch) => new(epoch, [.. _drained.Order(StringComparer.Ordinal)])
+    {
+        Forgotten = Retired.Names.Count > 0 ? [.. Retired.Names] : null,
+        Replaced = _replaced.Count > 0 ? _replaced : null,
+    };
+
+    /// <summary>Sets the agents that get no new work.</summary>
+    public void Drain(IEnumerable<string> agents)
+    {
+        _drained.Clear();
+        _drained.UnionWith(agents);
+    }
+
+    /// <summary>Gives the work of devices to their replacements, and retires the former.</summary>
+    public void Replace(IReadOnlyDictionary<string, string> agents, Moment now)
+    {
+        foreach (var (former, agent) in agents.Where(pair => _replaced.GetValueOrDefault(pair.Key) != pair.Value))
+        {
+            _replaced[former] = agent;
+            _replaced.Remove(agent);
+            Retired.Remove(agent);
+            foreach (var life in jobs.Values.Where(life => !life.IsOver))
+            {
+                life.Members.Replace(former, agent, fleet, now);
+            }
+
+            Retired.Add(former, now.Own);
+        }
+    }
+
+    /// <summary>Retires devices, or takes them back. Their work goes to others, or ends if no other device has its data.</summary>
+    public void Retire(IReadOnlyDictionary<string, bool> agents, Moment now)
+    {
+        foreach (var (name, isRetired) in agents)
+        {
+            if (!isRetired)
+            {
+                Retired.Remove(name);
+            }
+            else if (Retired.Add(name, now.Own))
+            {
+                foreach (var life in jobs.Values.Where(life => !life.IsOver))
+                {
+                    life.Members.Retire(name, fleet);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>Decides when a job has ended, and with which outcome.</summary>
+internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ControllerOptions options)
+{
+    // The aggregator's report may arrive after its agent's "done", because they have different topics.
+    private static readonly TimeSpan s_reportGrace = TimeSpan.FromSeconds(5);
+    private TimeSpan? _doneSince;
+
+    /// <summary>The latest report of the top aggregator.</summary>
+    public TopAggregatorReport? Report { get; set; }
+
+    private JobReading Reading => places.Reading;
+
+    private IEnumerable<WorkerRecord> Tops => record.Workers.Where(Reading.IsTop);
+
+    // An aggregator knows only the workers that have a place.
+    private bool HasNoPlacedLearner =>
+        record.Workers.FindAll(Reading.IsLearner) is { Count: > 0 } learners && learners.TrueForAll(worker => worker.Agent is null);
+
+    /// <summary>Ends the job, unless it has ended.</summary>
+    public void End(JobPhase outcome, string reason, Moment now)
+    {
+        if (record.Outcome is null)
+        {
+            record.Outcome = outcome;
+            record.Reason = reason;
+            record.OverSince = now.World;
+        }
+    }
+
+    /// <summary>True if no connected agent works on it any more, or the agents had enough time to stop.</summary>
+    public bool IsQuiet(FleetView fleet, Moment now) =>
+        now.World - record.OverSince >= options.StopGrace
+        || !fleet.Agents.Any(agent => agent.IsUp && agent.Works(record.Job, record.Generation));
+
+    /// <summary>Ends the job if it is stopped, late, without hope, or done.</summary>
+    public void Judge(Moment now, Effects effects)
+    {
+        var terms = Reading.Terms;
+        if (record.Wish is DesiredState.Stop or DesiredState.Delete)
+        {
+            End(JobPhase.Stopped, "on demand", now);
+        }
+        else if (IsPast(terms.Deadline, now, effects))
+        {
+            End(JobPhase.Stopped, $"its deadline of {terms.Deadline:g} has passed; its last checkpoint is kept", now);
+        }
+        else if (record.Document is null && IsPast(terms.Patience, now, effects))
+        {
+            End(JobPhase.Refused, record.Reason ?? "no agent was there to run it", now);
+        }
+        else if (!record.HasLearned && HasNoPlacedLearner && Tops.Any(top => top.Phase == WorkPhase.Failed))
+        {
+            End(JobPhase.Failed, JobReasons.WithUnplaced("no round had a quorum", record), now);
+        }
+        else if (record is { HasLearned: false, Document: not null }
+            && (HasNoPlacedLearner || Tops.Any(top => top.Agent is null))
+            && IsPast(terms.Patience, now, effects))
+        {
+            End(JobPhase.Failed, JobReasons.WithUnplaced($"nothing was learned within fleet.patience ({terms.Patience:g})", record), now);
+        }
+        else
+        {
+            JudgeDone(now, effects);
+        }
+    }
+
+    private bool IsPast(TimeSpan? limit, Moment now, Effects effects)
+    {
+        if (limit is not { } span)
+        {
+            return false;
+        }
+
+        effects.Due(record.Submitted + span - now.World);
+        return record.Submitted + span <= now.World;
+    }
+
+    private void JudgeDone(Moment now, Effects effects)
+    {
+        var last = Tops.ToList() is { Count: > 0 } tops ? tops : record.Workers;
+        if (last.Count == 0 || !last.TrueForAll(worker => worker.Phase == WorkPhase.Done))
+        {
+            _doneSince = null;
+            return;
+        }
+
+        _doneSince ??= now.Own;
+        if (Report?.State == "failed")
+        {
+            End(JobPhase.Failed, Report.Reason ?? "by its own stop rules", now);
+        }
+        else if (Report?.State == "completed" || now.Own - _doneSince >= s_reportGrace)
+        {
+            var doubts = (record.Numbers ?? []).Select(static number => number.Doubt).OfType<string>();
+            End(JobPhase.Completed, JobReasons.WithMissing(string.Join("; ", doubts.Prepend($"after round {record.Round}")), record), now);
+        }
+        else
+        {
+            effects.Due(s_reportGrace - (now.Own - _doneSince.Value));
+        }
+    }
+}

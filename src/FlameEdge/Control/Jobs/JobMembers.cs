@@ -1,0 +1,114 @@
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>Which datasets and devices are in a job. It reads the job again when they change, and fits its workers to them.</summary>
+internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> patterns, WorkerPlaces places, List<JobEvent> happened)
+{
+    private List<string> _leftOut = [];
+
+    /// <summary>Names the datasets that match a pattern and cannot join, if there are any.</summary>
+    public string? Warning => BoardMembers.Warning(_leftOut);
+
+    /// <summary>Follows the datasets that the fleet has on board.</summary>
+    public void Follow(FleetView fleet)
+    {
+        if (patterns.Count > 0 && HasNewData(fleet))
+        {
+            ReadAgain();
+        }
+
+        if (places.HasChanged)
+        {
+            FitWorkers();
+        }
+    }
+
+    /// <summary>Follows a change of the job's text or members.</summary>
+    public void Refresh()
+    {
+        ReadAgain();
+        FitWorkers();
+    }
+
+    /// <summary>An agent was retired: its workers go elsewhere, and data that only it had leaves the job.</summary>
+    public void Retire(string agent, FleetView fleet)
+    {
+        var workers = record.Workers.Where(worker => worker.Agent == agent).ToList();
+        record.UsedNames.AddRange(record.Joined.Where(dataset => dataset.Agent == agent).Select(dataset => dataset.Id));
+        var removed = record.Joined.RemoveAll(dataset => dataset.Agent == agent);
+        removed += record.OnBoard.RemoveAll(dataset => workers.Exists(worker => worker.Dataset == dataset.Name)
+            && !fleet.Agents.Any(other => other.Name != agent && other.Announces(dataset.Name)));
+        if (removed > 0)
+        {
+            ReadAgain();
+        }
+
+        foreach (var worker in workers)
+        {
+            worker.Refused[agent] = "it was retired";
+            places.Unplace(worker);
+        }
+    }
+
+    /// <summary>A device gets the workers of another. Its data takes the other's place, unless it has joined already.</summary>
+    public void Replace(string former, string agent, FleetView fleet, Moment now)
+    {
+        var own = record.Joined.Where(dataset => dataset.Agent == agent).Select(dataset => dataset.Name).ToHashSet(StringComparer.Ordinal);
+        bool IsDoubled(JoinedDataset dataset) => dataset.Agent == former && own.Contains(dataset.Name);
+        record.UsedNames.AddRange(record.Joined.Where(IsDoubled).Select(dataset => dataset.Id));
+        record.Joined = [.. record.Joined
+            .Where(dataset => !IsDoubled(dataset))
+            .Select(dataset => dataset.Agent == former ? dataset with { Agent = agent, LeavesAfter = null } : dataset)];
+        record.Replaced[former] = agent;
+        record.Replaced.Remove(agent);
+        Refresh();
+        foreach (var worker in record.Workers.Where(worker => worker.Agent == former))
+        {
+            happened.Add(Event("move", worker, $"{agent} replaces {former}") with { To = agent, Attempt = worker.Attempt + 1 });
+            worker.RetryAt = null;
+            worker.IsLeaving = false;
+            places.Begin(worker, agent, fleet, now);
+        }
+    }
+
+    private void ReadAgain()
+    {
+        places.Reading = new(record, patterns);
+        places.HasChanged = true;
+    }
+
+    private bool HasNewData(FleetView fleet)
+    {
+        if (!record.IsByDevice)
+        {
+            var onBoard = OnBoard.Changed(record, patterns, fleet);
+            record.OnBoard = onBoard ?? record.OnBoard;
+            return onBoard is not null;
+        }
+
+        (var joined, _leftOut) = BoardMembers.Of(record, patterns, fleet);
+        if (joined.SequenceEqual(record.Joined))
+        {
+            return false;
+        }
+
+        record.UsedNames.AddRange(record.Joined.Select(dataset => dataset.Id).Except(joined.Select(dataset => dataset.Id)));
+        record.Joined = joined;
+        return true;
+    }
+
+    private void FitWorkers()
+    {
+        if (places.Reading.Job is not { } job)
+        {
+            return;
+        }
+
+        foreach (var gone in JobTable.Fit(record, job))
+        {
+            happened.Add(Event("leave", gone, $"its dataset '{gone.Dataset}' has left the job"));
+        }
+    }
+
+    private JobEvent Event(string what, WorkerRecord worker, string why) =>
+        new() { Event = what, Generation = record.Generation, Worker = worker.Id, From = worker.Agent, Why = why };
+}

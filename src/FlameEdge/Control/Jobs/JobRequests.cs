@@ -1,0 +1,187 @@
+using System.Security.Cryptography;
+using System.Text;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>Accepts or refuses what operators request for jobs: to run, change, pause, stop or delete them.</summary>
+internal sealed class JobRequests(
+    ControllerCore core, SortedDictionary<string, JobLife> jobs, PostedNotices posted, ControllerOptions options)
+{
+    private readonly Dictionary<string, Submission> _awaited = new(StringComparer.Ordinal);
+    private int _generations;
+
+    /// <summary>Submissions whose files have not arrived yet.</summary>
+    public IEnumerable<Submission> Awaited => _awaited.Values;
+
+    /// <summary>Takes a request that was read and checked for its size.</summary>
+    public void Take(string job, string from, DesiredJob request, Moment now)
+    {
+        var known = jobs.GetValueOrDefault(job);
+        if (request.Request is not null && request.Request == known?.Record.Request)
+        {
+            return;
+        }
+
+        switch (request.State)
+        {
+            case "running" when request.Text is not null:
+                Submit(new Submission(job, from, request), known, now);
+                break;
+            case "running" when known is { IsOver: false }:
+                Turn(known, DesiredState.Run, request);
+                break;
+            case "paused" when known is { IsOver: false }:
+                Turn(known, DesiredState.Pause, request);
+                break;
+            case "stopped" when known is not null:
+                Turn(known, DesiredState.Stop, request);
+                break;
+            case "deleted" when known is not null:
+                Turn(known, DesiredState.Delete, request);
+                break;
+            case "deleted":
+                // A controller that has lost its state may have left it.
+                Clear(job);
+                break;
+            case "previous" when known is not null && core.Models.BringBack(job):
+                known.Record.Request = request.Request ?? known.Record.Request;
+                posted.Answered(job);
+                break;
+            case "previous" when known is not null:
+                Refuse(job, request.Request, now.Own, $"the controller has no earlier model of '{job}'");
+                break;
+            default:
+                Refuse(job, request.Request, now.Own, WhyImpossible(job, known, request));
+                break;
+        }
+    }
+
+    /// <summary>The files of a submission are stored, or <paramref name="fault"/> is the reason why not.</summary>
+    public void Fetched(Submission submission, string? fault, Moment now)
+    {
+        if (_awaited.Remove(submission.Job, out var latest) && fault is null)
+        {
+            Accept(latest, jobs.GetValueOrDefault(latest.Job), now);
+        }
+        else if (fault is not null)
+        {
+            Refuse(submission.Job, submission.Wish.Request, passingAt: null, fault);
+        }
+    }
+
+    /// <summary>Starts a run of a job.</summary>
+    public void Begin(JobRecord record)
+    {
+        jobs[record.Job] = new JobLife(record, options);
+        posted.Answered(record.Job);
+        posted.Happened(
+            record.Job, new() { Event = "phase", Generation = record.Generation, State = JobPhase.Submitted, Request = record.Request });
+    }
+
+    /// <summary>Removes a job from the agents' tasks and from the broker.</summary>
+    public void Clear(string job)
+    {
+        ForgetForeign(job);
+        posted.Clear(job);
+    }
+
+    /// <summary>A name for a run that no other run has.</summary>
+    public string NewGeneration(string job)
+    {
+        var text = $"{job}|{options.Name}|{options.Session}|{core.Epoch}|{_generations++}";
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
+    }
+
+    private void Submit(Submission submission, JobLife? known, Moment now)
+    {
+        // An agent that was renamed is listed twice, and only one of both is up.
+        var agents = core.Fleet.Agents;
+        var onBoard = agents.OrderByDescending(agent => agent.IsUp)
+            .SelectMany(agent => agent.Birth?.Datasets ?? [])
+            .DistinctBy(dataset => dataset.Name);
+        var kinds = agents.SelectMany(agent => SubmissionChecks.KindsOf(agent.Birth)).Distinct();
+        if (SubmissionChecks.Fault(submission, known?.Record, [.. onBoard], [.. kinds]) is { } fault)
+        {
+            Refuse(submission.Job, submission.Wish.Request, passingAt: null, fault);
+        }
+        else if (submission.Wish.Files is { Count: > 0 })
+        {
+            _awaited[submission.Job] = submission;
+        }
+        else
+        {
+            Accept(submission, known, now);
+        }
+    }
+
+    private void Accept(Submission submission, JobLife? known, Moment now)
+    {
+        var (job, _, request) = submission;
+        var text = request.Text!.Value; // not null: it is a submission
+        var files = request.Files ?? new Dictionary<string, string>(StringComparer.Ordinal);
+        if (known is { IsOver: false, Record: var record })
+        {
+            record.Request = request.Request ?? record.Request;
+            record.Wish = DesiredState.Run;
+            if (!SubmissionChecks.IsSame(record, request))
+            {
+                known.Change(text, files);
+            }
+
+            posted.Answered(job);
+            return;
+        }
+
+        if (known is not null)
+        {
+            ForgetForeign(job);
+        }
+
+        Begin(new JobRecord
+        {
+            Job = job,
+            Generation = NewGeneration(job),
+            Request = request.Request,
+            Text = text.Clone(),
+            Files = files.ToDictionary(StringComparer.Ordinal),
+            Submitted = now.World,
+            IsByDevice = true,
+            Models = known?.Record.Models ?? [],
+            PinnedModels = known?.Record.PinnedModels,
+            LeftModels = known?.Record.LeftModels ?? [],
+            Runs = NextRun.RunsAfter(known?.Record, text),
+        });
+    }
+
+    private void Turn(JobLife life, DesiredState state, DesiredJob request)
+    {
+        life.Record.Request = request.Request ?? life.Record.Request;
+        life.Record.Wish = life.Record.Wish is DesiredState.Delete ? DesiredState.Delete : state;
+        posted.Answered(life.Record.Job);
+    }
+
+    private void Refuse(string job, string? request, TimeSpan? passingAt, string why) =>
+        posted.Refused(job, request, why, jobs.ContainsKey(job), passingAt);
+
+    private string WhyImpossible(string job, JobLife? known, DesiredJob request)
+    {
+        if (known is not null)
+        {
+            return $"'{request.State}' is not possible for a job that is {known.Record.Phase.ToString().ToLowerInvariant()}";
+        }
+
+        var hint = NearestName.Of(job, jobs.Keys) is { } near ? $" (did you mean '{near}'?)" : "";
+        return $"there is no job '{job}' here{hint}; submit it first";
+    }
+
+    private void ForgetForeign(string job)
+    {
+        foreach (var agent in core.Fleet.Agents)
+        {
+            agent.Foreign = [.. agent.Foreign.Where(work => work.Job != job)];
+        }
+    }
+}

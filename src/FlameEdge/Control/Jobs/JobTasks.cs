@@ -1,0 +1,61 @@
+using FlameEdge.Control.Fleet;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>A job's part of the agents' tasks.</summary>
+internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding ending, ControllerOptions options)
+{
+    private bool IsOver => record.Outcome is not null;
+
+    /// <summary>Each agent's part. It lists no worker while all wait for their next attempt, so the agent keeps their state.</summary>
+    public IEnumerable<(string Agent, TaskJob Task)> ByAgent(FleetView fleet, Moment now)
+    {
+        if (Desired(fleet, now) is not { } desired || record.Document is not { } document)
+        {
+            return [];
+        }
+
+        return record.Workers
+            .Where(worker => worker is { Agent: not null, Attempt: > 0 })
+            .Where(worker => !(IsOver && (worker.RetryAt is not null || worker.Phase == WorkPhase.Done)))
+            .Select(worker => (Agent: worker.Agent!, Worker: worker is { RetryAt: null, IsLeaving: false } ? worker : null))
+            .Concat(Refusers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
+            .GroupBy(entry => entry.Agent, entry => entry.Worker, StringComparer.Ordinal)
+            .Select(group => (group.Key, TaskOf([.. group.OfType<WorkerRecord>()], document, desired)));
+    }
+
+    /// <summary>Agents that have refused a trainer and may take it again. They keep its state, such as its spent privacy budget.</summary>
+    public IEnumerable<string> Refusers(FleetView fleet) => IsOver ? [] : record.Workers
+        .Where(worker => worker is { Agent: null, Attempt: > 0 } && places.Reading.IsLearner(worker))
+        .SelectMany(worker => worker.Refused.Keys)
+        .Distinct(StringComparer.Ordinal)
+        .Where(agent => fleet.Find(agent) is { IsDraining: false });
+
+    private TaskJob TaskOf(List<WorkerRecord> workers, string document, DesiredWork desired)
+    {
+        var attempts = workers.ToDictionary(worker => worker.Id, worker => worker.Attempt, StringComparer.Ordinal);
+        var checkpoints = workers.Where(worker => worker.Checkpoint is not null)
+            .ToDictionary(worker => worker.Id, worker => worker.Checkpoint!, StringComparer.Ordinal);
+        var leased = workers.Where(worker => worker.LeaseSeconds is not null).Select(worker => worker.Id);
+        return new()
+        {
+            Job = record.Job,
+            Generation = record.Generation,
+            Document = document,
+            Desired = desired,
+            LeaseSeconds = places.Reading.Terms.Lease.TotalSeconds,
+            Workers = new SortedDictionary<string, int>(attempts, StringComparer.Ordinal),
+            Leased = [.. leased.Order(StringComparer.Ordinal)],
+            Checkpoints = checkpoints.Count > 0 ? checkpoints : null,
+        };
+    }
+
+    // A job without a desired state is left out of the tasks.
+    private DesiredWork? Desired(FleetView fleet, Moment now) => record.Outcome switch
+    {
+        null => record.Wish == DesiredState.Pause ? DesiredWork.Pause : DesiredWork.Run,
+        JobPhase.Completed when now.World - record.OverSince < options.EndGrace => DesiredWork.Run,
+        JobPhase.Stopped when !ending.IsQuiet(fleet, now) => DesiredWork.Pause,
+        _ => null,
+    };
+}
