@@ -4,6 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using FlameEdge.Watching;
 
 namespace FlameEdge;
@@ -12,7 +13,7 @@ namespace FlameEdge;
 public sealed partial class FlameEdgeClient
 {
     // A controller meets each client once on a job's channel.
-    private readonly SemaphoreSlim _meeting = new(1, 1);
+    private readonly AsyncLock _meeting = new();
 
     /// <summary>Gives a job to the controller, written as text. The same job given twice runs once. Its data must be on the devices.</summary>
     /// <param name="text">The job file's text, YAML or JSON.</param>
@@ -76,14 +77,7 @@ public sealed partial class FlameEdgeClient
     {
         var id = IdOf(job);
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        await _meeting.WaitAsync(cancellationToken).ConfigureAwait(false);
-        try
-        {
-            return await readAsync(session, id, _options.Timeout, cancellationToken).ConfigureAwait(false);
-        }
-        finally
-        {
-            _meeting.Release();
-        }
+        using var held = await _meeting.EnterAsync(cancellationToken).ConfigureAwait(false);
+        return await readAsync(session, id, _options.Timeout, cancellationToken).ConfigureAwait(false);
     }
 }

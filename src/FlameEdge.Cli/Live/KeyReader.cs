@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Live;
 
@@ -10,7 +11,7 @@ internal static class KeyReader
     /// <summary>Keys from now on, until the process ends.</summary>
     public static ChannelReader<ConsoleKeyInfo> Start()
     {
-        var keys = Channel.CreateBounded<ConsoleKeyInfo>(new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropWrite });
+        var keys = Queues.DropNewest<ConsoleKeyInfo>(Capacity, "keys");
 
         // The terminal repeats no key while a read waits, and nothing but a key ends it.
         new Thread(() => Read(keys.Writer)) { IsBackground = true, Name = "keys" }.Start();

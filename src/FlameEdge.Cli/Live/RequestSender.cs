@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
@@ -14,7 +15,7 @@ namespace FlameEdge.Cli.Live;
 internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
 {
     private const int Capacity = 16;
-    private readonly Channel<DeviceRequest> requests = Channel.CreateBounded<DeviceRequest>(new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<DeviceRequest> requests = Queues.DropNewest<DeviceRequest>(Capacity, "requests");
     private readonly ConcurrentDictionary<string, DeviceReading> asked = new(StringComparer.Ordinal);
 
     /// <summary>Takes a request; without a broker the newest of many are dropped.</summary>

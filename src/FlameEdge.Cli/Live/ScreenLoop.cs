@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
@@ -26,15 +27,8 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
     /// <param name="cancellationToken">Ends it.</param>
     public async Task RunAsync(LiveScreen screen, ChannelReader<ConsoleKeyInfo> keys, Action show, CancellationToken cancellationToken)
     {
-        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] pumps =
-        [
-            PumpAsync(feed.WatchAsync(stopping.Token), static changed => new() { Changed = changed }, isNeeded: true, stopping.Token),
-            PumpAsync(keys.ReadAllAsync(stopping.Token), static key => new() { Key = key }, isNeeded: true, stopping.Token),
-            PumpAsync(sender.SentAsync(stopping.Token), static line => new() { Notice = line }, isNeeded: true, stopping.Token),
-            PumpAsync(sender.RefusedAsync(stopping.Token), static line => new() { Notice = line }, isNeeded: false, stopping.Token),
-            TickAsync(stopping.Token),
-        ];
+        await using var pumps = new TaskGroup(error => events.Writer.TryComplete(error), cancellationToken);
+        StartPumps(pumps, keys);
         try
         {
             while (!screen.IsOver && await events.Reader.WaitToReadAsync(cancellationToken))
@@ -51,11 +45,15 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
         {
             // Seen enough.
         }
-        finally
-        {
-            await stopping.CancelAsync();
-            await Task.WhenAll(pumps);
-        }
+    }
+
+    private void StartPumps(TaskGroup pumps, ChannelReader<ConsoleKeyInfo> keys)
+    {
+        pumps.Start(token => PumpAsync(feed.WatchAsync(token), static changed => new() { Changed = changed }, token));
+        pumps.Start(token => PumpAsync(keys.ReadAllAsync(token), static key => new() { Key = key }, token));
+        pumps.Start(token => PumpAsync(sender.SentAsync(token), static line => new() { Notice = line }, token));
+        pumps.Start(PumpRefusalsAsync);
+        pumps.Start(TickAsync);
     }
 
     private void Take(LiveScreen screen, ScreenEvent next)
@@ -84,39 +82,29 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
     private async Task TickAsync(CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(LookAgain, time);
-        try
+        while (await timer.WaitForNextTickAsync(cancellationToken))
         {
-            while (await timer.WaitForNextTickAsync(cancellationToken))
-            {
-                events.Writer.TryWrite(new());
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // The screen is closed.
+            events.Writer.TryWrite(new());
         }
     }
 
-    private async Task PumpAsync<T>(IAsyncEnumerable<T> source, Func<T, ScreenEvent> make, bool isNeeded, CancellationToken cancellationToken)
+    private async Task PumpRefusalsAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await foreach (var item in source)
-            {
-                await events.Writer.WriteAsync(make(item), cancellationToken);
-            }
+            await PumpAsync(sender.RefusedAsync(cancellationToken), static line => new() { Notice = line }, cancellationToken);
         }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        catch (ChannelException)
         {
-            // The screen is closed.
+            // A user who may not read the agents' events still sees the devices.
         }
-        catch (ChannelException exception)
+    }
+
+    private async Task PumpAsync<T>(IAsyncEnumerable<T> source, Func<T, ScreenEvent> make, CancellationToken cancellationToken)
+    {
+        await foreach (var item in source)
         {
-            // Who may not read everything still sees the rest.
-            if (isNeeded)
-            {
-                events.Writer.TryComplete(exception);
-            }
+            await events.Writer.WriteAsync(make(item), cancellationToken);
         }
     }
 }

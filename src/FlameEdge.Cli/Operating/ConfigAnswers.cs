@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Operating;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Operating;
 
@@ -19,11 +20,10 @@ internal static class ConfigAnswers
     {
         var answers = new Dictionary<string, ConfigReport>(StringComparer.Ordinal);
         var hashes = posted.ToDictionary(text => text.Key, text => Convert.ToHexStringLower(SHA256.HashData(text.Value))[..HashDigits], StringComparer.Ordinal);
-        using var bound = new CancellationTokenSource(patience, TimeProvider.System);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
+        using var deadline = new Deadline(patience, TimeProvider.System, cancellationToken);
         try
         {
-            await foreach (var notice in answers.Count == hashes.Count ? AsyncEnumerable.Empty<Bulletin>() : session.WatchAsync([BulletinTopic.AnyOfFleet(BulletinKind.State)], either.Token))
+            await foreach (var notice in answers.Count == hashes.Count ? AsyncEnumerable.Empty<Bulletin>() : session.WatchAsync([BulletinTopic.AnyOfFleet(BulletinKind.State)], deadline.Token))
             {
                 if (notice.Topic.Agent is { } agent && hashes.TryGetValue(agent.Value, out var hash) && FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState)?.Config is { } report && report.Hash == hash)
                 {

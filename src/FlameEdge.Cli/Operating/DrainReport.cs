@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Operating;
 
@@ -15,11 +16,10 @@ internal static class DrainReport
     public static async Task<string> WaitAsync(OperatorSession session, string agent, CancellationToken cancellationToken)
     {
         AgentState? state = null;
-        using var bound = new CancellationTokenSource(Patience, TimeProvider.System);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
+        using var deadline = new Deadline(Patience, TimeProvider.System, cancellationToken);
         try
         {
-            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.State), either.Token))
+            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.State), deadline.Token))
             {
                 state = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState) ?? state;
                 if (state is { Work.Count: 0, WorkCount: null })

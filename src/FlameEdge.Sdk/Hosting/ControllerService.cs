@@ -6,6 +6,7 @@ using FlameEdge.LiteDb;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting;
@@ -61,17 +62,12 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     private async Task<MqttSession> ConnectAsync(Func<string, Task> wait, CancellationToken cancellationToken)
     {
         mqtt.StartTimeout = Patience;
-        while (true)
-        {
-            try
-            {
-                return await MqttSession.ConnectAsync(mqtt, new AgentId(options.Name), time, loggers, cancellationToken);
-            }
-            catch (ChannelException exception) when (exception.Fault == ChannelFault.BrokerUnreachable)
-            {
-                await wait($"{exception.Message} Trying again.");
-                await Task.Delay(mqtt.ReconnectAtMost, time, cancellationToken);
-            }
-        }
+        var retry = Retry.While<ChannelException>(
+            static error => error.Fault == ChannelFault.BrokerUnreachable,
+            mqtt.ReconnectAtMost,
+            time,
+            error => wait($"{error.Message} Trying again."));
+        return await retry.ExecuteAsync(
+            async token => await MqttSession.ConnectAsync(mqtt, new AgentId(options.Name), time, loggers, token), cancellationToken);
     }
 }

@@ -1,41 +1,27 @@
 using FlameEdge.Control.Jobs;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Looks whether a controller still works: every few seconds its loop must turn once.</summary>
+/// <summary>Checks that a controller still works: its loop must turn once every few seconds.</summary>
 internal sealed class LoopWatch : IAsyncDisposable
 {
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(5);
-    private readonly Controller controller;
-    private readonly IServiceSigns signs;
-    private readonly TimeProvider time;
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Task watching;
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
+    private readonly TaskGroup _tasks;
 
     /// <param name="controller">The controller.</param>
-    /// <param name="signs">Hears of each turn.</param>
+    /// <param name="signs">Gets a sign of life for each turn.</param>
     /// <param name="time">The clock.</param>
     public LoopWatch(Controller controller, IServiceSigns signs, TimeProvider time)
     {
-        (this.controller, this.signs, this.time) = (controller, signs, time);
-        watching = WatchAsync();
+        _tasks = new(error => signs.Status($"the check of the controller has failed: {error.Message}"));
+        _tasks.StartAndRestart(s_pause, time, async token =>
+        {
+            await controller.TurnAsync(token);
+            signs.Alive();
+        });
     }
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        await stopping.CancelAsync();
-        await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        stopping.Dispose();
-    }
-
-    private async Task WatchAsync()
-    {
-        while (true)
-        {
-            await controller.TurnAsync(stopping.Token);
-            signs.Alive();
-            await Task.Delay(Look, time, stopping.Token);
-        }
-    }
+    public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 }

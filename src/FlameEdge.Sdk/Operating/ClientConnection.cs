@@ -1,5 +1,6 @@
 using FlameEdge.Mqtt;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Operating;
@@ -7,7 +8,7 @@ namespace FlameEdge.Operating;
 /// <summary>The one connection of a client, made when it is first needed. Thread-safe.</summary>
 internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFactory? loggers, TimeProvider time) : IAsyncDisposable
 {
-    private readonly SemaphoreSlim _gate = new(1, 1);
+    private readonly AsyncLock _gate = new();
     private volatile MqttSession? _session;
     private bool _isDisposed;
 
@@ -23,34 +24,23 @@ internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFa
             return known;
         }
 
-        await _gate.WaitAsync(cancellationToken).ConfigureAwait(false);
-        try
-        {
-            ObjectDisposedException.ThrowIf(_isDisposed, typeof(FlameEdgeClient));
+        using var held = await _gate.EnterAsync(cancellationToken).ConfigureAwait(false);
+        ObjectDisposedException.ThrowIf(_isDisposed, typeof(FlameEdgeClient));
 
-            // Not on the caller's thread: a program with windows may wait on its only one.
-            return _session ??= await Task.Run(() => OperatorSession.VisitAsync(options.Mqtt, options.Name, options.Timeout, time, loggers, cancellationToken), cancellationToken).ConfigureAwait(false);
-        }
-        finally
-        {
-            _gate.Release();
-        }
+        // Not on the caller's thread: a program with windows may wait on its only one.
+        return _session ??= await Task.Run(ConnectAsync, cancellationToken).ConfigureAwait(false);
+
+        Task<MqttSession> ConnectAsync() =>
+            OperatorSession.VisitAsync(options.Mqtt, options.Name, options.Timeout, time, loggers, cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await _gate.WaitAsync().ConfigureAwait(false);
-        try
+        using var held = await _gate.EnterAsync(CancellationToken.None).ConfigureAwait(false);
+        _isDisposed = true;
+        if (_session is { } session)
         {
-            _isDisposed = true;
-            if (_session is { } session)
-            {
-                await session.DisposeAsync().ConfigureAwait(false);
-            }
-        }
-        finally
-        {
-            _gate.Release();
+            await session.DisposeAsync().ConfigureAwait(false);
         }
     }
 }

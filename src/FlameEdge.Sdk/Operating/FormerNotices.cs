@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Operating;
 
@@ -34,15 +35,14 @@ internal static class FormerNotices
     // Some brokers send nothing retained for a wildcard, so topics that are known are passed in.
     private static async Task TakeDownAsync(MqttSession session, HashSet<string> found, IReadOnlyList<string> filters, CancellationToken cancellationToken)
     {
-        using var silence = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        silence.CancelAfter(Quiet);
+        using var silence = new Deadline(Quiet, TimeProvider.System, cancellationToken);
         try
         {
             await foreach (var message in session.Own.WatchAsync(filters, silence.Token))
             {
                 if (message.IsRetained && found.Count < Most && found.Add(message.Topic))
                 {
-                    silence.CancelAfter(Quiet);
+                    silence.Restart(Quiet);
                 }
             }
         }

@@ -5,6 +5,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Operating;
@@ -61,13 +62,13 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     public async Task<IReadOnlyDictionary<BulletinTopic, Bulletin>> ReadAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken)
     {
         var found = new Dictionary<BulletinTopic, Bulletin>();
-        using var bound = new CancellationTokenSource(timeout, TimeProvider.System);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
+        using var deadline = new Deadline(timeout, TimeProvider.System, cancellationToken);
+        using var silence = new Deadline(Timeout.InfiniteTimeSpan, TimeProvider.System, deadline.Token);
         var watch = new RetainedWatch(session.Bulletin, Self, Controller);
         var patience = Quiet + Quiet; // At first, for a controller that is busy.
         try
         {
-            await foreach (var notice in watch.RunAsync(topics, Listen, either.Token))
+            await foreach (var notice in watch.RunAsync(topics, Listen, silence.Token))
             {
                 found[notice.Topic] = notice;
             }
@@ -82,7 +83,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
         void Listen()
         {
-            either.CancelAfter(watch.RoundTrip * 2 > patience ? watch.RoundTrip * 2 : patience);
+            silence.Restart(watch.RoundTrip * 2 > patience ? watch.RoundTrip * 2 : patience);
             patience = Quiet;
         }
     }
@@ -102,45 +103,18 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     public async Task<JobStatus?> AskAsync(JobId job, DesiredJob wish, CancellationToken cancellationToken)
     {
         var request = $"{Self.Value}-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
-        using var bound = new CancellationTokenSource(timeout, TimeProvider.System);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
-        var asking = Task.CompletedTask;
-        try
+        var json = FleetJson.Write(wish with { Request = request }, FleetJson.Default.DesiredJob);
+        JobStatus? answer = null;
+        bool IsAnswer(Bulletin notice)
         {
-            var json = FleetJson.Write(wish with { Request = request }, FleetJson.Default.DesiredJob);
-            asking = AskAgainAsync(BulletinTopic.OfJob(job, Self, BulletinKind.Desired), json, either);
-            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfJob(job, Controller, BulletinKind.State), either.Token))
-            {
-                if (notice.Json.IsEmpty && wish.State == "deleted")
-                {
-                    return null;
-                }
-
-                if (StatusReading.StatusOf(notice, Senders) is { } status && status.Request == request)
-                {
-                    return status.Refusal is { } why ? throw new TopologyException($"refused by {Controller}: {why}") : status;
-                }
-            }
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // Said below.
-        }
-        finally
-        {
-            // Repeated after the answer, it would delete a job that is submitted again.
-            await either.CancelAsync();
-            await asking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            answer = StatusReading.StatusOf(notice, Senders);
+            return answer?.Request == request || (notice.Json.IsEmpty && wish.State == "deleted");
         }
 
-        try
+        var question = BulletinTopic.OfJob(job, Self, BulletinKind.Desired);
+        if (await AskAsync(question, json, BulletinTopic.OfJob(job, Controller, BulletinKind.State), IsAnswer, cancellationToken))
         {
-            await asking;
-        }
-        catch (ChannelException refused)
-        {
-            // To scripts it is the same as a controller that does not answer.
-            throw new JobFailedException($"controller '{Controller}' was not asked: {refused.Message}", refused) { IsTimeout = true };
+            return answer?.Refusal is { } why ? throw new TopologyException($"refused by {Controller}: {why}") : answer;
         }
 
         throw new JobFailedException($"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}, and may '{Self}' write to job/{job}/{Self}/desired? ({Names.Controller} names another one)") { IsTimeout = true };
@@ -151,12 +125,11 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     {
         var own = BulletinTopic.OfFleet(Self, BulletinKind.Event);
         var hasAsked = false;
-        using var bound = new CancellationTokenSource(LongestEcho, TimeProvider.System);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
+        using var deadline = new Deadline(LongestEcho, TimeProvider.System, cancellationToken);
         try
         {
             // The first notice is what the watch itself posts: from then on no answer is missed.
-            await foreach (var notice in WatchAsync([own, BulletinTopic.OfFleet(Controller, BulletinKind.Event)], either.Token))
+            await foreach (var notice in WatchAsync([own, BulletinTopic.OfFleet(Controller, BulletinKind.Event)], deadline.Token))
             {
                 if (FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null)
                 {
@@ -166,7 +139,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
                 if (notice.Topic == own && !hasAsked)
                 {
                     hasAsked = true;
-                    bound.CancelAfter(LongestSilence);
+                    deadline.Restart(LongestSilence);
                     await session.Bulletin.PostAsync(own, FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion), cancellationToken);
                 }
             }
@@ -183,24 +156,12 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// <exception cref="JobFailedException">It did not answer in time.</exception>
     public async Task RequireControllerAsync(CancellationToken cancellationToken)
     {
-        using var bound = new CancellationTokenSource(timeout, TimeProvider.System);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
-        try
+        var json = FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion);
+        var answers = BulletinTopic.OfFleet(Controller, BulletinKind.Event);
+        static bool IsListing(Bulletin notice) => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null;
+        if (await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsListing, cancellationToken))
         {
-            var asking = AskAgainAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion), either);
-            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(Controller, BulletinKind.Event), either.Token))
-            {
-                if (FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null)
-                {
-                    await either.CancelAsync();
-                    await asking;
-                    return;
-                }
-            }
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // Said below.
+            return;
         }
 
         throw new JobFailedException($"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}? ({Names.Controller} names another one)") { IsTimeout = true };
@@ -208,25 +169,34 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
     public ValueTask DisposeAsync() => session.DisposeAsync();
 
-    // A wish is not retained: a controller that is just starting hears the next one. Repeated, it is acted on once.
-    private async Task AskAgainAsync(BulletinTopic topic, byte[] json, CancellationTokenSource waiting)
+    // A request is not retained, so it is repeated for a controller that is starting. The controller acts on it once.
+    // No repeat follows the answer: it could delete a job that was submitted again.
+    private async Task<bool> AskAsync(
+        BulletinTopic question, byte[] json, BulletinTopic answers, Func<Bulletin, bool> isAnswer, CancellationToken cancellationToken)
     {
-        try
+        var isAnswered = false;
+        await Deadline.TryAsync(
+            timeout, TimeProvider.System, token => TaskGroup.RunAsync(token, RepeatAsync, ListenAsync), cancellationToken);
+        return isAnswered;
+
+        async Task ListenAsync(CancellationToken token) =>
+            isAnswered = await session.Bulletin.WatchAsync(answers, token).AnyAsync(isAnswer, token);
+
+        async Task RepeatAsync(CancellationToken token)
         {
-            while (true)
+            try
             {
-                await session.Bulletin.PostAsync(topic, json, waiting.Token);
-                await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System, waiting.Token);
+                while (true)
+                {
+                    await session.Bulletin.PostAsync(question, json, token);
+                    await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System, token);
+                }
             }
-        }
-        catch (ChannelException)
-        {
-            await waiting.CancelAsync(); // The broker does not let this operator ask, so no answer comes.
-            throw;
-        }
-        catch (OperationCanceledException)
-        {
-            // Answered, or given up.
+            catch (ChannelException refused)
+            {
+                // To scripts it is the same as a controller that does not answer.
+                throw new JobFailedException($"controller '{Controller}' was not asked: {refused.Message}", refused) { IsTimeout = true };
+            }
         }
     }
 }

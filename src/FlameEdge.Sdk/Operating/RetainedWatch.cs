@@ -40,42 +40,25 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     /// <param name="cancellationToken">Ends it.</param>
     public async IAsyncEnumerable<Bulletin> RunAsync(IReadOnlyList<BulletinTopic> topics, Action heard, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        List<Task> running = [.. topics.Select(topic => Task.Run(() => PumpAsync(topic, stopping.Token), CancellationToken.None))];
-
-        // Which agent reports the rounds of a job, a controller does not list.
-        var open = topics.Where(static topic => topic is { IsRetained: true, Agent: null, Kind: not BulletinKind.Round } && (topic.Job is null || topic == BulletinTopic.AnyJob(topic.Kind))).ToList();
-        if (open.Count > 0)
+        await using var tasks = new TaskGroup(error => merged.Writer.TryComplete(error), cancellationToken);
+        var open = Start(tasks, topics, heard);
+        await foreach (var notice in merged.Reader.ReadAllAsync(cancellationToken))
         {
-            running.Add(Task.Run(() => PumpAsync(BulletinTopic.OfFleet(controller, BulletinKind.Event), stopping.Token), CancellationToken.None));
-            running.AddRange(Enumerable.Range(0, ReadAtOnce).Select(_ => Task.Run(() => ReadAsync(stopping.Token), CancellationToken.None)));
-        }
-
-        running.Add(AskAsync(open.Count > 0, heard, stopping.Token));
-        try
-        {
-            await foreach (var notice in merged.Reader.ReadAllAsync(cancellationToken))
+            if (notice.Topic is { Job: null, Kind: BulletinKind.Event }
+                && FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is { } listing)
             {
-                if (notice.Topic is { Job: null, Kind: BulletinKind.Event } && FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is { } listing)
-                {
-                    Hear();
-                    Look(listing, open);
-                }
-                else if (notice.Topic.IsRetained && !last.ContainsKey(notice.Topic))
-                {
-                    Hear();
-                }
-
-                if (topics.Any(topic => topic.Covers(notice.Topic)) && IsNews(notice))
-                {
-                    yield return notice;
-                }
+                Hear();
+                Look(listing, open);
             }
-        }
-        finally
-        {
-            await stopping.CancelAsync();
-            await Task.WhenAll(running);
+            else if (notice.Topic.IsRetained && !last.ContainsKey(notice.Topic))
+            {
+                Hear();
+            }
+
+            if (topics.Any(topic => topic.Covers(notice.Topic)) && IsNews(notice))
+            {
+                yield return notice;
+            }
         }
 
         void Hear()
@@ -85,6 +68,27 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
                 heard();
             }
         }
+    }
+
+    // Returns the topics with wildcards, whose names the controller must list.
+    private List<BulletinTopic> Start(TaskGroup tasks, IReadOnlyList<BulletinTopic> topics, Action heard)
+    {
+        // A controller does not list which agent reports the rounds of a job.
+        var open = topics.Where(static topic => topic is { IsRetained: true, Agent: null, Kind: not BulletinKind.Round })
+            .Where(static topic => topic.Job is null || topic == BulletinTopic.AnyJob(topic.Kind))
+            .ToList();
+        foreach (var topic in open.Count > 0 ? [.. topics, BulletinTopic.OfFleet(controller, BulletinKind.Event)] : topics)
+        {
+            tasks.Start(token => Task.Run(() => PumpAsync(topic, token), token));
+        }
+
+        for (var reader = 0; open.Count > 0 && reader < ReadAtOnce; reader++)
+        {
+            tasks.Start(ReadAsync);
+        }
+
+        tasks.Start(token => AskAsync(open.Count > 0, heard, token));
+        return open;
     }
 
     private bool IsNews(Bulletin notice)

@@ -10,6 +10,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Running;
@@ -81,21 +82,19 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             Time = request.Time,
             Loggers = loggers,
         };
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         StateNotice? end = null;
-        var watch = WatchEndAsync(fleet, folder, notice => end = notice, ended);
         try
         {
-            await new JobRunner(setup).RunAsync(ended.Token);
-        }
-        catch (OperationCanceledException) when (end is not null && !cancellationToken.IsCancellationRequested)
-        {
-            talk.WriteLine($"the run of these workers is over, although they received no message about it: {end.State} after round {end.Round}");
+            await TaskGroup.RunAsync(
+                cancellationToken, new JobRunner(setup).RunAsync, async token => end = await WaitForEndAsync(fleet, folder, token));
+            if (end is not null)
+            {
+                talk.WriteLine(
+                    $"the run of these workers is over, although they received no message about it: {end.State} after round {end.Round}");
+            }
         }
         finally
         {
-            await ended.CancelAsync();
-            await watch.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
             await Task.WhenAll([.. events.Select(told => told.DisposeAsync().AsTask()), .. notices.Select(told => told.DisposeAsync().AsTask())]);
         }
     }
@@ -138,19 +137,26 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             : throw new TopologyException($"--replay {path} is a result of the job '{result.Job}', not of '{plan.Job.Name}': give a result of the same job");
     }
 
-    // Those above say that the job is over; where they died with the word, its retained state says it.
-    private async Task WatchEndAsync(MqttFleet fleet, RunFolder folder, Action<StateNotice> found, CancellationTokenSource ended)
+    // The aggregator sends the end of the job. If it has died before, the job's retained state shows the end.
+    private async Task<StateNotice?> WaitForEndAsync(MqttFleet fleet, RunFolder folder, CancellationToken cancellationToken)
     {
-        if (!request.HasBroker || plan.Workers.Where(plan.IsTop).All(top => workers.Contains(top.Id)))
+        try
         {
-            return;
+            if (request.HasBroker && !plan.Workers.Where(plan.IsTop).All(top => workers.Contains(top.Id)))
+            {
+                var bulletin = await fleet.BulletinOfAsync(plan.Find(workers[0])!.RunsOn, cancellationToken);
+                var end = await EndedRunCheck.WaitAsync(bulletin, plan, folder.State, cancellationToken);
+                await Task.Delay(Farewell, request.Time, cancellationToken);
+                return end;
+            }
+        }
+        catch (FlameEdgeException error)
+        {
+            talk.WriteLine($"the job's state cannot be read at the broker, so only its aggregator can end this run: {error.Message}");
         }
 
-        var agent = plan.Find(workers[0])!.RunsOn;
-        var end = await EndedRunCheck.WaitAsync(await fleet.BulletinOfAsync(agent, ended.Token), plan, folder.State, ended.Token);
-        await Task.Delay(Farewell, request.Time, ended.Token);
-        found(end);
-        await ended.CancelAsync();
+        await Task.Delay(Timeout.InfiniteTimeSpan, request.Time, cancellationToken);
+        return null;
     }
 
     // Each server tells of its own experiment. Among equals any may have to tell; the first of them announces the job.

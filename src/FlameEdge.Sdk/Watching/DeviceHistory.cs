@@ -6,6 +6,7 @@ using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Watching;
 
@@ -40,41 +41,43 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
 
     private async Task<IReadOnlyList<JsonElement>> GatherAsync(TimeSpan span, CancellationToken cancellationToken)
     {
+        await CallerThread.LeaveAsync();
         var parts = new SortedDictionary<int, JsonElement>();
-        using var bound = new CancellationTokenSource(timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, bound.Token);
-        Task asking = Task.CompletedTask;
+        var isWhole = false;
+        using var deadline = new Deadline(timeout, time, cancellationToken);
         try
         {
-            await using var messages = live.WatchAsync(device.Agent, [LiveKind.History], either.Token).GetAsyncEnumerator(either.Token);
-            var next = messages.MoveNextAsync().AsTask(); // It subscribes before anybody is asked.
-            asking = AskAsync(span, either.Token);
-            while (await next.ConfigureAwait(false))
-            {
-                if (Read(messages.Current) is { } part)
-                {
-                    bound.CancelAfter(timeout);
-                    parts[part.GetProperty("part").GetInt32()] = part;
-                    if (parts.Count == part.GetProperty("parts").GetInt32())
-                    {
-                        return [.. parts.Values];
-                    }
-                }
+            // It subscribes before it asks.
+            await TaskGroup.RunAsync(deadline.Token, ListenAsync, token => AskAsync(span, token)).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (deadline.IsOver)
+        {
+            // Reported below.
+        }
 
-                next = messages.MoveNextAsync().AsTask();
-            }
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        if (isWhole)
         {
-            // Said below.
-        }
-        finally
-        {
-            await either.CancelAsync().ConfigureAwait(false);
-            await asking.ConfigureAwait(false);
+            return [.. parts.Values];
         }
 
         throw new ChannelException($"agent '{device.Agent}' did not answer within {timeout.TotalSeconds:0.#} s; does it run, and does it monitor '{device.Device}' of '{device.Dataset}'?") { Fault = ChannelFault.TimedOut };
+
+        async Task ListenAsync(CancellationToken token)
+        {
+            await foreach (var message in live.WatchAsync(device.Agent, [LiveKind.History], token).ConfigureAwait(false))
+            {
+                if (Read(message) is { } part)
+                {
+                    deadline.Restart(timeout);
+                    parts[part.GetProperty("part").GetInt32()] = part;
+                    isWhole = parts.Count == part.GetProperty("parts").GetInt32();
+                    if (isWhole)
+                    {
+                        return;
+                    }
+                }
+            }
+        }
     }
 
     private JsonElement? Read(LiveMessage message)
@@ -99,17 +102,10 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private async Task AskAsync(TimeSpan span, CancellationToken cancellationToken)
     {
         var command = Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"history {Math.Ceiling(span.TotalSeconds):0}s {_mark}"));
-        try
+        while (true)
         {
-            while (true)
-            {
-                await live.PostAsync(device.Topic(LiveKind.Command), command, cancellationToken).ConfigureAwait(false);
-                await Task.Delay(AskAgain, time, cancellationToken).ConfigureAwait(false);
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // Answered, or given up.
+            await live.PostAsync(device.Topic(LiveKind.Command), command, cancellationToken).ConfigureAwait(false);
+            await Task.Delay(AskAgain, time, cancellationToken).ConfigureAwait(false);
         }
     }
 }

@@ -12,7 +12,7 @@ internal sealed class Latest<TKey, T>(Func<T, TKey> keyOf)
     private readonly Lock _gate = new();
     private readonly Dictionary<TKey, T> _changed = [];
     private readonly Queue<TKey> _order = new();
-    private readonly Channel<bool> _news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<bool> _news = Channel.CreateBounded<bool>(1);
 
     /// <summary>Each item that a source reports, until it ends or is cancelled. Call it once.</summary>
     /// <param name="source">Reports items, several at a time.</param>

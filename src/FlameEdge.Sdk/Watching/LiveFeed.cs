@@ -4,6 +4,7 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Watching;
 
@@ -30,41 +31,38 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     /// <exception cref="Diagnostics.ChannelException">The broker does not let this program read.</exception>
     public async IAsyncEnumerable<IReadOnlyCollection<DeviceReading>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] pumps = [PumpAsync(MessagesAsync(stopping.Token), stopping.Token), PumpAsync(SignsAsync(stopping.Token), stopping.Token)];
-        try
+        await using var pumps = new TaskGroup(error => news.Writer.TryComplete(error), cancellationToken);
+        StartPumps(pumps);
+        await GatherAsync(cancellationToken);
+        yield return [.. picture.Devices];
+        await foreach (var item in news.Reader.ReadAllAsync(cancellationToken))
         {
-            await GatherAsync(cancellationToken);
-            yield return [.. picture.Devices];
-            await foreach (var item in news.Reader.ReadAllAsync(cancellationToken))
+            if (Take(item) is { Count: > 0 } changed)
             {
-                if (Take(item) is { Count: > 0 } changed)
-                {
-                    yield return changed;
-                }
+                yield return changed;
             }
         }
-        finally
-        {
-            await stopping.CancelAsync();
-            await Task.WhenAll(pumps);
-        }
+    }
+
+    private void StartPumps(TaskGroup pumps)
+    {
+        pumps.Start(token => PumpAsync(MessagesAsync(token), token));
+        pumps.Start(token => PumpAsync(SignsAsync(token), token));
     }
 
     private async Task GatherAsync(CancellationToken cancellationToken)
     {
-        using var quiet = new CancellationTokenSource(LongestSilence, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(quiet.Token, cancellationToken);
+        using var deadline = new Deadline(LongestSilence, time, cancellationToken);
         var hasAnswered = false;
         try
         {
-            await foreach (var item in news.Reader.ReadAllAsync(either.Token))
+            await foreach (var item in news.Reader.ReadAllAsync(deadline.Token))
             {
                 Take(item);
                 hasAnswered |= item.Sign?.Topic.Agent == self;
                 if (hasAnswered && item.Message is null or { IsRetained: true })
                 {
-                    quiet.CancelAfter(Quiet);
+                    deadline.Restart(Quiet);
                 }
             }
         }
@@ -102,20 +100,9 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
 
     private async Task PumpAsync(IAsyncEnumerable<(LiveMessage?, Bulletin?)> source, CancellationToken cancellationToken)
     {
-        try
+        await foreach (var item in source)
         {
-            await foreach (var item in source)
-            {
-                await news.Writer.WriteAsync(item, cancellationToken);
-            }
-        }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-            // Seen enough.
-        }
-        catch (Diagnostics.ChannelException exception)
-        {
-            news.Writer.TryComplete(exception);
+            await news.Writer.WriteAsync(item, cancellationToken);
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.View.Jobs;
 
@@ -42,7 +43,7 @@ internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board
     }
 
     /// <summary>Reads until it is cancelled.</summary>
-    public Task RunAsync(CancellationToken cancellationToken) => Task.WhenAll(WatchWorkersAsync(cancellationToken), ReadAsync(cancellationToken));
+    public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, WatchWorkersAsync, ReadAsync);
 
     private async Task WatchWorkersAsync(CancellationToken cancellationToken)
     {

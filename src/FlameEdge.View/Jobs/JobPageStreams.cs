@@ -1,5 +1,6 @@
 using FlameEdge.Topology.Reading;
 using FlameEdge.View.Serving;
+using FlameEdge.Waiting;
 using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Jobs;
@@ -17,19 +18,10 @@ internal sealed class JobPageStreams(JobBoard board, FlameEdgeClient client, Sta
         ? streams.ServeAsync(context, (page, token) => SendAsync(name, page, token))
         : PageRequests.RefuseAsync(context);
 
-    private async Task SendAsync(string name, EventStream page, CancellationToken cancellationToken)
+    private Task SendAsync(string name, EventStream page, CancellationToken cancellationToken)
     {
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var reading = new JobPage(name, client, board, time);
-        var running = reading.RunAsync(ending.Token);
-        try
-        {
-            await beat.RunAsync(page, new JobSending(name, page, board, reading).SendAsync, cancellationToken);
-        }
-        finally
-        {
-            await ending.CancelAsync();
-            await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+        var sending = new JobSending(name, page, board, reading);
+        return TaskGroup.RunAsync(cancellationToken, reading.RunAsync, token => beat.RunAsync(page, sending.SendAsync, token));
     }
 }

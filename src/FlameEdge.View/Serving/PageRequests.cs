@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Serving;
@@ -48,12 +49,11 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
             return;
         }
 
-        using var patience = new CancellationTokenSource(Patience, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, patience.Token);
+        using var deadline = new Deadline(Patience, time, context.RequestAborted);
         try
         {
             context.Response.StatusCode = StatusCodes.Status204NoContent;
-            await doAsync(either.Token);
+            await doAsync(deadline.Token);
         }
         catch (ArgumentException error)
         {

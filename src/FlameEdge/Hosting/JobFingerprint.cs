@@ -13,86 +13,101 @@ public static class JobFingerprint
     {
         var job = plan.Job;
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        Add($"{job.Name}|{job.Seed}|{job.Optimizer}|{job.Evaluation}|{job.Rounds.LargestValue}");
+        Action<string> add = line => hash.AppendData(Encoding.UTF8.GetBytes(line + "\n"));
+        AddFeatures(job, add);
+        AddModelAndData(job, add);
+        AddWorkers(plan, add);
+        AddGraph(job, add);
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+
+    private static void AddFeatures(JobSpec job, Action<string> add)
+    {
+        add($"{job.Name}|{job.Seed}|{job.Optimizer}|{job.Evaluation}|{job.Rounds.LargestValue}");
         if (job.Robust is { } robust)
         {
-            Add($"robust={robust}");
+            add($"robust={robust}");
         }
 
         if (job.Privacy is { } privacy)
         {
             // The budget may be raised: what was spent of it is remembered.
-            Add($"privacy={privacy with { Epsilon = null }}");
+            add($"privacy={privacy with { Epsilon = null }}");
         }
 
         if (job.SecureAggregation is { } secure)
         {
-            Add($"secureAggregation={secure}");
+            add($"secureAggregation={secure}");
         }
 
         if (job.Personal is { } personal)
         {
-            Add($"personal={personal}");
+            add($"personal={personal}");
         }
 
         if (job.Sampler is { } sampler)
         {
-            Add($"sampler={sampler}");
+            add($"sampler={sampler}");
         }
+    }
 
-        Add($"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}");
+    private static void AddModelAndData(JobSpec job, Action<string> add)
+    {
+        add($"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}");
         foreach (var dataset in job.Datasets.Values.Where(dataset => dataset.HoldOut > 0).OrderBy(dataset => dataset.Id.Value, StringComparer.Ordinal))
         {
-            Add($"{dataset.Id}|holdOut={dataset.HoldOut:R}");
+            add($"{dataset.Id}|holdOut={dataset.HoldOut:R}");
         }
 
         if (job.Training.PredictsNumbers)
         {
             foreach (var (id, source) in job.Datasets.OrderBy(pair => pair.Key.Value, StringComparer.Ordinal).Select(pair => (pair.Key, pair.Value.Source)))
             {
-                Add($"{id}|numbers={string.Join(',', source?.Numbers.Select(label => $"{label.Column} {label.Unit} {label.Mean:R} {label.Deviation:R}") ?? [])}|{source?.Ahead}|{string.Join(',', source?.Lags ?? [])}");
+                add($"{id}|numbers={string.Join(',', source?.Numbers.Select(label => $"{label.Column} {label.Unit} {label.Mean:R} {label.Deviation:R}") ?? [])}|{source?.Ahead}|{string.Join(',', source?.Lags ?? [])}");
             }
         }
+    }
 
+    private static void AddWorkers(JobPlan plan, Action<string> add)
+    {
         foreach (var worker in plan.Workers)
         {
-            Add($"{worker.Id}|{worker.Dataset}|{worker.RunsOn}");
+            add($"{worker.Id}|{worker.Dataset}|{worker.RunsOn}");
             foreach (var (channel, group) in worker.Groups.OrderBy(pair => pair.Key.Value, StringComparer.Ordinal))
             {
-                Add($"{channel}={group}");
+                add($"{channel}={group}");
             }
         }
+    }
 
+    private static void AddGraph(JobSpec job, Action<string> add)
+    {
         // Only what is not the default: a run from before codecs could be chosen can still be resumed.
         foreach (var channel in job.Graph.Channels.Where(channel => channel.UpCodec != CodecSpec.Plain || channel.DownCodec != CodecSpec.Plain))
         {
-            Add($"{channel.Name}|{channel.UpCodec}|{channel.DownCodec}");
+            add($"{channel.Name}|{channel.UpCodec}|{channel.DownCodec}");
         }
 
         foreach (var channel in job.Graph.Channels.Where(channel => channel.Selector.Kind != SelectorSpec.All))
         {
-            Add($"{channel.Name}|selector={channel.Selector}");
+            add($"{channel.Name}|selector={channel.Selector}");
         }
 
         foreach (var role in job.Graph.Roles)
         {
             var training = job.TrainingOf(role.Name);
-            Add($"{role.Name}|{role.Program}|{training.Epochs}|{training.Steps}|{training.BatchSize}|{training.Loss}|{training.HuberDelta}");
-            Add($"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}");
+            add($"{role.Name}|{role.Program}|{training.Epochs}|{training.Steps}|{training.BatchSize}|{training.Loss}|{training.HuberDelta}");
+            add($"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}");
             foreach (var (name, value) in role.Settings.Where(setting => !JobKeys.Training.Contains(setting.Key)).OrderBy(setting => setting.Key, StringComparer.Ordinal))
             {
-                Add($"{name}={value}");
+                add($"{name}={value}");
             }
         }
 
         if (job.Canoe is { Preset: not "common" } or { Numbers.Count: > 0 } or { Stream: not null } or { Classes.Count: > 0 } or { Inputs: not null } or { Units: not null })
         {
-            Add($"{job.Canoe.Preset}|{job.Canoe.Inputs}|{string.Join(',', job.Canoe.Classes)}|{Path.GetFileName(job.Canoe.Stream)}|{string.Join(',', job.Canoe.Units ?? [])}|{job.Canoe.WarmUp}");
-            Add(string.Join(',', job.Canoe.Numbers.OrderBy(number => number.Key, StringComparer.Ordinal).Select(number => $"{number.Key}={number.Value:R}")));
+            add($"{job.Canoe.Preset}|{job.Canoe.Inputs}|{string.Join(',', job.Canoe.Classes)}|{Path.GetFileName(job.Canoe.Stream)}|{string.Join(',', job.Canoe.Units ?? [])}|{job.Canoe.WarmUp}");
+            add(string.Join(',', job.Canoe.Numbers.OrderBy(number => number.Key, StringComparer.Ordinal).Select(number => $"{number.Key}={number.Value:R}")));
         }
-
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-
-        void Add(string line) => hash.AppendData(Encoding.UTF8.GetBytes(line + "\n"));
     }
 }

@@ -45,6 +45,9 @@ internal sealed class Deadline : IDisposable
         }
     }
 
+    /// <summary>Starts the time again with another limit, unless it is over.</summary>
+    public void Restart(TimeSpan limit) => _timer.CancelAfter(limit);
+
     /// <inheritdoc/>
     public void Dispose()
     {

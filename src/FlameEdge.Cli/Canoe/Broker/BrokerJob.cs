@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Canoe.Broker;
 
@@ -13,8 +14,7 @@ internal static class BrokerJob
     /// <exception cref="JobFailedException">A worker ended with an error, or they took longer than ten minutes.</exception>
     public static async Task RunAsync(string job, Uri broker, string folder, IReadOnlyList<string> workers, CancellationToken cancellationToken)
     {
-        using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        bound.CancelAfter(Longest);
+        using var bound = new Deadline(Longest, TimeProvider.System, cancellationToken);
         var processes = workers.Select(worker => Start(["run", job, "--broker", broker.ToString().TrimEnd('/'), "--worker", worker, "--out", Path.Combine(folder, worker)])).ToList();
         try
         {

@@ -1,5 +1,6 @@
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Mqtt.Metering;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Canoe.Broker;
 
@@ -55,7 +56,7 @@ internal static class WireWindow
         end.ToDictionary(pair => pair.Key, pair => pair.Value - start.GetValueOrDefault(pair.Key));
 
     private static Task PauseAsync(CancellationToken cancellationToken) =>
-        Task.Delay(Glance, TimeProvider.System, cancellationToken).ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        Task.Delay(Glance, TimeProvider.System, cancellationToken).IgnoreCancellationAsync();
 
     // The last line may be half written: it is read whole at the next glance.
     private static CanoeEvent[] Read(string events)

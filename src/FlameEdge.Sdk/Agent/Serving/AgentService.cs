@@ -9,6 +9,7 @@ using FlameEdge.LiteDb;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -69,32 +70,28 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
 
     private async Task RunAsync(FleetAgent agent, MqttSession session, RemoteConfiguration config, AgentParts parts, AgentDatasets datasets, AgentGates gates, CancellationToken stoppingToken)
     {
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
-        var watch = new ProgressWatch(notifier, () => agent.SinceTurn, () => session.IsConnected ? session.Silence : null, () => StatusOf(agent, session), time);
-        Task[] loops =
-        [
-            agent.RunAsync(ending.Token),
-            config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, ending.Token), ending.Token),
-            datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), ending.Token),
-            WatchAsync(agent, watch, ending.Token),
-        ];
-        try
-        {
-            await await Task.WhenAny(loops);
-        }
-        finally
-        {
-            notifier.Stopping();
-            await ending.CancelAsync();
-            await Task.WhenAll(loops).ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
-        }
+        var watch = new ProgressWatch(
+            notifier, () => agent.SinceTurn, () => session.IsConnected ? session.Silence : null, () => StatusOf(agent, session), time);
+        await TaskGroup.RunAsync(
+            stoppingToken,
+            agent.RunAsync,
+            token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
+            token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
+            token => WatchAsync(agent, watch, token));
     }
 
     private async Task WatchAsync(FleetAgent agent, ProgressWatch watch, CancellationToken cancellationToken)
     {
-        await agent.Ready.WaitAsync(cancellationToken);
-        LogReady(local.Settings.Name, local.Settings.Broker.Url, agent.Incarnation);
-        await watch.RunAsync(cancellationToken);
+        try
+        {
+            await agent.Ready.WaitAsync(cancellationToken);
+            LogReady(local.Settings.Name, local.Settings.Broker.Url, agent.Incarnation);
+            await watch.RunAsync(cancellationToken);
+        }
+        finally
+        {
+            notifier.Stopping();
+        }
     }
 
     private async Task ApplyAsync(FleetAgent agent, AgentParts parts, TopicConfiguration present, AgentDatasets datasets, AgentGates gates, CancellationToken cancellationToken)
@@ -115,18 +112,13 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
     // Rows that were collected before are read first, and a full disk may have room later.
     private async Task ApplyAsync(AgentDatasets datasets, AgentSettings settings, AgentLimits limits, CancellationToken cancellationToken)
     {
-        while (true)
+        var retry = Retry.While<StateException>(static _ => true, DiskPause, time, ReportAsync);
+        await retry.ExecuteAsync(async token => await datasets.ApplyAsync(settings, limits, token), cancellationToken);
+
+        Task ReportAsync(StateException error)
         {
-            try
-            {
-                await datasets.ApplyAsync(settings, limits, cancellationToken);
-                return;
-            }
-            catch (StateException exception)
-            {
-                LogTelemetry($"telemetry waits for its disk: {exception.Message}");
-                await Task.Delay(DiskPause, time, cancellationToken);
-            }
+            LogTelemetry($"telemetry waits for its disk: {error.Message}");
+            return Task.CompletedTask;
         }
     }
 

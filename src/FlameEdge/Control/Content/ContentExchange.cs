@@ -1,11 +1,13 @@
 using System.Buffers;
 using System.Collections.Concurrent;
+using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Content;
 
@@ -23,15 +25,14 @@ public sealed class ContentExchange : IAsyncDisposable
     // Answers under way at once: each may be a whole model.
     private readonly SemaphoreSlim answering = new(4);
     private readonly ConcurrentDictionary<(WorkerId From, string Hash), TaskCompletionSource<(MessageKind Kind, byte[] Body)>> asked = new();
-    private readonly ConcurrentDictionary<Task, byte> answers = new();
-    private readonly CancellationTokenSource stopping = new();
     private readonly IChannel channel;
     private readonly TimeProvider time;
     private readonly Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> find;
     private readonly Action<WorkerId, ReadOnlyMemory<byte>> told;
     private readonly Action<Peer> joined;
-    private readonly Task pump;
-    private Signal arrivals = new();
+    private readonly TaskGroup tasks;
+    private readonly Signal arrivals = new();
+    private volatile Exception? failure;
 
     /// <param name="channel">One end, opened and not joined; disposed with this.</param>
     /// <param name="time">The clock of bounds.</param>
@@ -46,7 +47,8 @@ public sealed class ContentExchange : IAsyncDisposable
         this.find = find;
         this.told = told ?? ((_, _) => { });
         this.joined = joined ?? (_ => { });
-        pump = Task.Run(PumpAsync);
+        tasks = new(error => failure = error);
+        tasks.Start(token => Task.Run(() => PumpAsync(token), token));
     }
 
     /// <summary>Makes the difference of content, by its name, from other content that the reader has, by its name; null where the whole is sent.</summary>
@@ -79,18 +81,20 @@ public sealed class ContentExchange : IAsyncDisposable
     /// <summary>Leaves the channel and closes it.</summary>
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await pump;
-        await Task.WhenAll(answers.Keys);
+        await tasks.DisposeAsync();
         await channel.DisposeAsync();
         answering.Dispose();
+        if (failure is { } error)
+        {
+            ExceptionDispatchInfo.Throw(error);
+        }
     }
 
     // What came, and the content that it makes.
     private async Task<(byte[] Body, ReadOnlySequence<byte> Content)> RequestAsync(WorkerId from, string hash, KnownContent? known, TimeSpan bound, CancellationToken cancellationToken)
     {
-        using var limit = new CancellationTokenSource(bound, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken, stopping.Token);
+        using var deadline = new Deadline(bound, time, cancellationToken);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, tasks.Stopping);
         try
         {
             while (true)
@@ -127,7 +131,12 @@ public sealed class ContentExchange : IAsyncDisposable
                 }
             }
         }
-        catch (OperationCanceledException) when (limit.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (deadline.IsOver && failure is { } cause)
+        {
+            var why = $"content from {from} could not be received, because the job's spec channel has failed: {cause.Message}";
+            throw new ChannelException(why, cause) { Fault = ChannelFault.TimedOut };
+        }
+        catch (OperationCanceledException) when (deadline.IsOver)
         {
             throw new ChannelException($"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. Check that {from} runs, and that '{channel.Endpoint.Agent}' has the right to read data/{channel.Endpoint.Job}/#; if not, write the access rights again with this job") { Fault = ChannelFault.TimedOut };
         }
@@ -137,7 +146,7 @@ public sealed class ContentExchange : IAsyncDisposable
     {
         while (true)
         {
-            var changed = Volatile.Read(ref arrivals).Task;
+            var changed = arrivals.Next;
             if (channel.Peers.Any(present => present.Worker == peer))
             {
                 return;
@@ -147,19 +156,11 @@ public sealed class ContentExchange : IAsyncDisposable
         }
     }
 
-    // Who asks may have seen us before we see him.
-    private async Task MeetAsync(WorkerId peer)
-    {
-        using var limit = new CancellationTokenSource(MeetingBound, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, stopping.Token);
-        await ThereAsync(peer, either.Token);
-    }
-
     private async Task GoneAsync(WorkerId peer, CancellationToken cancellationToken)
     {
         while (true)
         {
-            var changed = Volatile.Read(ref arrivals).Task;
+            var changed = arrivals.Next;
             if (channel.Peers.All(present => present.Worker != peer))
             {
                 return;
@@ -169,34 +170,25 @@ public sealed class ContentExchange : IAsyncDisposable
         }
     }
 
-    private async Task PumpAsync()
+    private async Task PumpAsync(CancellationToken cancellationToken)
     {
-        try
+        await foreach (var item in channel.ReceiveAsync(cancellationToken))
         {
-            await foreach (var item in channel.ReceiveAsync(stopping.Token))
+            if (item is MessageArrived arrived)
             {
-                switch (item)
+                using (arrived)
                 {
-                    case MessageArrived arrived:
-                        using (arrived)
-                        {
-                            Take(arrived);
-                        }
-
-                        break;
-                    case PeerJoined peer:
-                        Interlocked.Exchange(ref arrivals, new Signal()).Set();
-                        joined(peer.Peer);
-                        break;
-                    default:
-                        Interlocked.Exchange(ref arrivals, new Signal()).Set();
-                        break;
+                    Take(arrived);
                 }
+
+                continue;
             }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            // Disposed.
+
+            arrivals.Send();
+            if (item is PeerJoined peer)
+            {
+                joined(peer.Peer);
+            }
         }
     }
 
@@ -218,9 +210,8 @@ public sealed class ContentExchange : IAsyncDisposable
         switch (arrived.Message.Kind)
         {
             case Ask:
-                var answer = AnswerAsync(arrived.Worker, hash, arrived.Message.Body.Length == HashLength ? Encoding.ASCII.GetString(arrived.Message.Body) : null);
-                answers.TryAdd(answer, 0);
-                _ = answer.ContinueWith(done => answers.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+                var known = arrived.Message.Body.Length == HashLength ? Encoding.ASCII.GetString(arrived.Message.Body) : null;
+                tasks.Start(token => AnswerAsync(arrived.Worker, hash, known, token));
                 break;
             case Content when arrived.Message.Body.ToArray() is var body && asked.TryGetValue((arrived.Worker, hash), out var wanted) && HashOf(body) == hash:
                 wanted.TrySetResult((Content, body));
@@ -236,21 +227,23 @@ public sealed class ContentExchange : IAsyncDisposable
         }
     }
 
-    private async Task AnswerAsync(WorkerId to, string hash, string? known)
+    private async Task AnswerAsync(WorkerId to, string hash, string? known, CancellationToken cancellationToken)
     {
         await Task.Yield();
         try
         {
-            await MeetAsync(to);
-            await answering.WaitAsync(stopping.Token);
+            // The peer may have seen this end before this end sees the peer.
+            using var meeting = new Deadline(MeetingBound, time, cancellationToken);
+            await ThereAsync(to, meeting.Token);
+            await answering.WaitAsync(cancellationToken);
             try
             {
                 var difference = known is null ? null : Differences?.Invoke(hash, known);
                 var head = Encoding.ASCII.GetBytes(hash);
                 var answer = difference is not null ? new Message { Kind = Difference, Head = head, Body = new ReadOnlySequence<byte>(difference) }
-                    : await find(hash, stopping.Token) is { } content ? new Message { Kind = Content, Head = head, Body = new ReadOnlySequence<byte>(content) }
+                    : await find(hash, cancellationToken) is { } content ? new Message { Kind = Content, Head = head, Body = new ReadOnlySequence<byte>(content) }
                     : new Message { Kind = Absent, Head = head };
-                await channel.SendAsync(to, answer, stopping.Token);
+                await channel.SendAsync(to, answer, cancellationToken);
             }
             finally
             {
@@ -261,14 +254,5 @@ public sealed class ContentExchange : IAsyncDisposable
         {
             // Who still wants it asks again.
         }
-    }
-
-    private sealed class Signal
-    {
-        private readonly TaskCompletionSource source = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public Task Task => source.Task;
-
-        public void Set() => source.TrySetResult();
     }
 }

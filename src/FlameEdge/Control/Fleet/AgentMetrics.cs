@@ -35,4 +35,7 @@ public sealed record AgentMetrics
 
     /// <summary>Windows that the monitors have looked at since the agent's start, by dataset. Missing without monitors.</summary>
     public IReadOnlyDictionary<string, long>? Windows { get; init; }
+
+    /// <summary>Items that full queues of the agent's process have dropped since its start, by queue. Missing without drops.</summary>
+    public IReadOnlyDictionary<string, long>? QueueDrops { get; init; }
 }

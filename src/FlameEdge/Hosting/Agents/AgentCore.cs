@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Models;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
@@ -100,18 +101,8 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
         }
     }
 
-    /// <summary>Says something once; what cannot be said within the bound is lost.</summary>
-    public async Task SayAsync(BulletinTopic topic, AgentEvent said, TimeSpan bound, CancellationToken cancellationToken)
-    {
-        using var limit = new CancellationTokenSource(bound, Setup.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
-        try
-        {
-            await Setup.Bulletin.PostAsync(topic, FleetJson.Write(said, FleetJson.Default.AgentEvent), either.Token);
-        }
-        catch (Exception exception) when (exception is Diagnostics.ChannelException or OperationCanceledException)
-        {
-            // An event is news: when the broker is back it is none.
-        }
-    }
+    /// <summary>Publishes an event once. It is lost if the broker does not take it within the limit.</summary>
+    public Task SayAsync(BulletinTopic topic, AgentEvent happened, TimeSpan limit, CancellationToken cancellationToken) =>
+        Setup.TryPostAsync(topic, FleetJson.Write(happened, FleetJson.Default.AgentEvent), limit, cancellationToken)
+            .IgnoreCancellationAsync();
 }

@@ -129,11 +129,11 @@ internal sealed partial class AgentJob : IAsyncDisposable
         await Task.Yield();
         try
         {
-            await before.WaitAsync(stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Signal.AnyAsync(Timeout.InfiniteTimeSpan, core.Setup.Time, stopping.Token, before);
             while (!stopping.IsCancellationRequested)
             {
                 var changed = pulse.Next;
-                var isComplete = await StepAsync();
+                var isComplete = await TryStepAsync();
                 await Signal.AnyAsync(isComplete ? Timeout.InfiniteTimeSpan : Retry, core.Setup.Time, stopping.Token, changed);
             }
         }
@@ -147,7 +147,20 @@ internal sealed partial class AgentJob : IAsyncDisposable
         }
     }
 
-    // True where nothing is missing.
+    private async Task<bool> TryStepAsync()
+    {
+        try
+        {
+            return await StepAsync();
+        }
+        catch (Exception exception) when (exception is not OperationCanceledException)
+        {
+            LogFailed(Key.Job.Value, exception);
+            return false;
+        }
+    }
+
+    // True if nothing is missing.
     private async Task<bool> StepAsync()
     {
         var (task, controller) = wish;
@@ -312,6 +325,9 @@ internal sealed partial class AgentJob : IAsyncDisposable
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Job {Job} waits: {Cause}")]
     private partial void LogWaits(string job, string cause);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Starting the workers of job {Job} has failed; the agent tries again")]
+    private partial void LogFailed(string job, Exception error);
 
     private sealed record Wish(TaskJob Job, AgentId Controller);
 }

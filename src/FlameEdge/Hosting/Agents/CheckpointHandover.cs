@@ -100,18 +100,17 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
     /// <summary>Gets the last committed round through, within a bound: after it the agent says that the work is over, and its folder may go.</summary>
     public async Task FinishAsync(TimeSpan atMost, CancellationToken cancellationToken)
     {
-        using var bound = new CancellationTokenSource(atMost, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
+        using var deadline = new Deadline(atMost, time, cancellationToken);
         try
         {
-            await TakeAsync(either.Token);
-            while (!await OfferAsync(either.Token) || !IsFetched())
+            await TakeAsync(deadline.Token);
+            while (!await OfferAsync(deadline.Token) || !IsFetched())
             {
                 var next = pulse.Next;
                 if (!IsFetched())
                 {
-                    await Signal.AnyAsync(Look, time, either.Token, next);
-                    either.Token.ThrowIfCancellationRequested();
+                    await Signal.AnyAsync(Look, time, deadline.Token, next);
+                    deadline.Token.ThrowIfCancellationRequested();
                 }
             }
         }

@@ -26,8 +26,14 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
         if (own.IsLive && !survey.IsCompleted)
         {
             Lacks($"needs {TelemetryCollector.EnoughForScale} windows of {own.Id} for the common scale");
-            await ((Task)survey).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            Lacks(null);
+            try
+            {
+                await survey;
+            }
+            finally
+            {
+                Lacks(null);
+            }
         }
 
         return await survey is { } report ? faults.Shared(report) : null;

@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Models;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
@@ -31,9 +32,9 @@ public sealed partial class FleetAgent : IDisposable
     private readonly ILogger logger;
     private readonly AgentMemory memory;
     private readonly AgentCore core;
-    private readonly TaskReconciler desk;
+    private readonly TaskReconciler tasks;
     private readonly RetainedAgentNotices board;
-    private readonly SemaphoreSlim atDesk = new(1, 1);
+    private readonly AsyncLock changing = new();
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly string session = Guid.NewGuid().ToString("N")[..12];
     private AgentCondition? fixedCondition = AgentCondition.Init;
@@ -53,7 +54,7 @@ public sealed partial class FleetAgent : IDisposable
         memory = new AgentMemory(setup.State);
         board = new RetainedAgentNotices(setup, () => Birth, StateNow);
         core = new AgentCore(setup, new ComputeGate(setup.Facts.Birth.Limits.Threads), board.Changed);
-        desk = new TaskReconciler(core, memory);
+        tasks = new TaskReconciler(core, memory);
         lastTurn = time.GetTimestamp();
     }
 
@@ -79,15 +80,11 @@ public sealed partial class FleetAgent : IDisposable
     {
         core.Facts = facts;
         board.Changed();
-        desk.LookAgain();
+        tasks.LookAgain();
     }
 
     /// <inheritdoc/>
-    public void Dispose()
-    {
-        core.Compute.Dispose();
-        atDesk.Dispose();
-    }
+    public void Dispose() => core.Compute.Dispose();
 
     /// <summary>Runs until cancelled, then stops its workers and says good-bye.</summary>
     /// <exception cref="StateException">Its own memory cannot be read or written.</exception>
@@ -97,29 +94,30 @@ public sealed partial class FleetAgent : IDisposable
         await KeepAsync(known => Named(known) with { Incarnation = known.Incarnation + 1 }, cancellationToken);
         core.Incarnation = memory.Known.Incarnation;
         bytesTold = setup.Bytes?.BytesToday ?? 0;
-        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         started = time.GetTimestamp();
-        var births = WatchBirthAsync(stopping.Token);
-        await board.PostAsync(cancellationToken);
-        Task[] loops = [births, board.RunAsync(stopping.Token), WatchTaskAsync(stopping.Token), new Heartbeat(core, desk).RunAsync(stopping.Token), TurnAsync(stopping.Token), FetchModelsAsync(stopping.Token)];
         try
         {
-            await await Task.WhenAny(loops);
+            await TaskGroup.RunAsync(cancellationToken, WatchBirthAsync, ServeAsync);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // Good-bye.
+            // It was asked to stop.
         }
         finally
         {
-            await stopping.CancelAsync();
-            await Task.WhenAll(loops).ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
             await LeaveAsync();
         }
     }
 
+    private async Task ServeAsync(CancellationToken cancellationToken)
+    {
+        await board.PostAsync(cancellationToken);
+        var heartbeat = new Heartbeat(core, tasks);
+        await TaskGroup.RunAsync(cancellationToken, board.RunAsync, WatchTaskAsync, heartbeat.RunAsync, TurnAsync, FetchModelsAsync);
+    }
+
     private Task FetchModelsAsync(CancellationToken cancellationToken) =>
-        setup.Models is { } models ? new ModelFetch(core, desk, models).RunAsync(cancellationToken) : Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        setup.Models is { } models ? new ModelFetch(core, tasks, models).RunAsync(cancellationToken) : Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
 
     // Tasks are counted for each name: under a new one they begin at 1.
     private RememberedAgent Named(RememberedAgent known) =>
@@ -178,15 +176,8 @@ public sealed partial class FleetAgent : IDisposable
 
     private async Task TakeAsync(Bulletin task, CancellationToken cancellationToken)
     {
-        await atDesk.WaitAsync(cancellationToken);
-        try
-        {
-            await desk.TakeAsync(task, cancellationToken);
-        }
-        finally
-        {
-            atDesk.Release();
-        }
+        using var held = await changing.EnterAsync(cancellationToken);
+        await tasks.TakeAsync(task, cancellationToken);
     }
 
     // The main loop: what is due is done, and a watchdog sees that it turns.
@@ -198,7 +189,7 @@ public sealed partial class FleetAgent : IDisposable
         while (true)
         {
             Interlocked.Exchange(ref lastTurn, time.GetTimestamp());
-            if (core.MustReadTask && setup.Contact.IsConnected && setup.Contact.Silence < desk.Jobs.Select(job => job.Lease).Append(RereadBound).Min())
+            if (core.MustReadTask && setup.Contact.IsConnected && setup.Contact.Silence < tasks.Jobs.Select(job => job.Lease).Append(RereadBound).Min())
             {
                 await ReadTaskAnewAsync(cancellationToken);
             }
@@ -244,7 +235,7 @@ public sealed partial class FleetAgent : IDisposable
         {
             core.MustReadTask = false;
             await TakeAsync(notice, cancellationToken);
-            desk.LookAgain();
+            tasks.LookAgain();
         }
     }
 
@@ -268,20 +259,13 @@ public sealed partial class FleetAgent : IDisposable
 
     private async Task KeepAsync(Func<RememberedAgent, RememberedAgent> change, CancellationToken cancellationToken)
     {
-        await atDesk.WaitAsync(cancellationToken);
-        try
-        {
-            await memory.KeepAsync(change(memory.Known), cancellationToken);
-        }
-        finally
-        {
-            atDesk.Release();
-        }
+        using var held = await changing.EnterAsync(cancellationToken);
+        await memory.KeepAsync(change(memory.Known), cancellationToken);
     }
 
     private async Task LeaveAsync()
     {
-        await desk.StopAsync();
+        await tasks.StopAsync();
         fixedCondition = AgentCondition.Disconnected;
         using var bound = new CancellationTokenSource(Farewell, time);
         try
@@ -298,8 +282,8 @@ public sealed partial class FleetAgent : IDisposable
     private AgentState StateNow()
     {
         // Before the work: what a reader of this revision finds is at least as new.
-        var revision = desk.Revision;
-        IReadOnlyList<WorkReport> work = desk.Reports;
+        var revision = tasks.Revision;
+        IReadOnlyList<WorkReport> work = tasks.Reports;
         var (condition, reason) = ConditionOf(work);
         return new AgentState
         {

@@ -1,17 +1,17 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>Speaks regularly, so that silence of the broker means that it is away: figures for people, an answer for the agent.</summary>
-internal sealed class Heartbeat(AgentCore core, TaskReconciler desk)
+internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan PostBound = TimeSpan.FromSeconds(5);
 
     /// <summary>Time between two figures: a third of the shortest lease, 10 s at most.</summary>
-    public TimeSpan Interval => desk.Jobs.Select(job => job.Lease / 3).Append(Longest).Min();
+    public TimeSpan Interval => tasks.Jobs.Select(job => job.Lease / 3).Append(Longest).Min();
 
     /// <summary>Speaks until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -46,21 +46,14 @@ internal sealed class Heartbeat(AgentCore core, TaskReconciler desk)
             MemoryBytes = vitals.MemoryBytes,
             Processor = vitals.Processor is { } share ? Math.Round(share, 3) : null,
             TemperatureCelsius = vitals.TemperatureCelsius,
-            Workers = NoticeSize.Count(desk.Reports),
+            Workers = NoticeSize.Count(tasks.Reports),
             Telemetry = core.Setup.Telemetry(),
             Devices = live?.Devices,
             Alarms = live is { Alarms.Count: > 0 } ? live.Alarms : null,
             Windows = live?.Windows,
+            QueueDrops = Queues.Dropped.Count > 0 ? Queues.Dropped : null,
         };
-        using var bound = new CancellationTokenSource(PostBound, core.Setup.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
-        try
-        {
-            await core.Setup.Bulletin.PostAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Metrics), FleetJson.Write(metrics, FleetJson.Default.AgentMetrics), either.Token);
-        }
-        catch (Exception exception) when (exception is ChannelException || (exception is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            // The next one may get through.
-        }
+        var json = FleetJson.Write(metrics, FleetJson.Default.AgentMetrics);
+        await core.Setup.TryPostAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Metrics), json, PostBound, cancellationToken);
     }
 }

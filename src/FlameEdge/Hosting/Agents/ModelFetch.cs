@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>Fetches the models that a device uses on live data and its controller has, also those of jobs without work here.</summary>
-internal sealed partial class ModelFetch(AgentCore core, TaskReconciler desk, JobModels models)
+internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, JobModels models)
 {
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(30);
@@ -61,12 +61,12 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler desk, Jo
     // An agent has one place on a job's channel.
     private async Task<byte[]> FetchAsync(JobId job, string hash, CancellationToken cancellationToken)
     {
-        if (desk.Jobs.FirstOrDefault(work => work.Key.Job == job) is { } work)
+        if (tasks.Jobs.FirstOrDefault(work => work.Key.Job == job) is { } work)
         {
             return await work.FetchAsync(hash, cancellationToken);
         }
 
-        var controller = desk.Controller ?? throw new ChannelException($"no controller has sent the address of the model of '{job}'");
+        var controller = tasks.Controller ?? throw new ChannelException($"no controller has sent the address of the model of '{job}'");
         await using var content = await JobContent.OpenAsync(core, job, controller, static _ => null, static (_, _) => null, static () => { }, cancellationToken);
         return await content.FetchAsync(hash, cancellationToken);
     }

@@ -1,6 +1,5 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Diagnostics;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
@@ -58,19 +57,6 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
 
         // The transport keeps it from here on and repeats it after a reconnect, whether this call comes back or not.
         posted[kind] = json;
-        using var bound = new CancellationTokenSource(PostBound, setup.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
-        try
-        {
-            await setup.Bulletin.PostAsync(BulletinTopic.OfFleet(new(setup.Facts.Birth.Agent), kind), json, either.Token);
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // No broker for now.
-        }
-        catch (ChannelException)
-        {
-            // Not allowed: whoever set the rights sees no agent, and the transport has said why.
-        }
+        await setup.TryPostAsync(BulletinTopic.OfFleet(new(setup.Facts.Birth.Agent), kind), json, PostBound, cancellationToken);
     }
 }

@@ -2,19 +2,21 @@ using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>Everything that watches one run of a worker: its log and, for a top aggregator, notices, results and the handing over of checkpoints.</summary>
-internal sealed class RunWatch : IJobObserver, IAsyncDisposable
+internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
 {
     private static readonly TimeSpan LastWord = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan PartingWord = TimeSpan.FromSeconds(2);
-    private readonly CancellationTokenSource stopping = new();
+    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(10);
     private readonly AgentWorker worker;
     private readonly JobNotices? notices;
     private readonly JobEvents? events;
-    private readonly Task handing;
+    private readonly TaskGroup handing;
 
     public RunWatch(AgentCore core, AgentJob job, AgentWorker worker, JobPlan plan, IStateStore state, WorkerLog log)
     {
@@ -38,7 +40,12 @@ internal sealed class RunWatch : IJobObserver, IAsyncDisposable
         }
 
         Observer = new ObserverGroup(all);
-        handing = Handover?.RunAsync(stopping.Token) ?? Task.CompletedTask;
+        var logger = log.CreateLogger(typeof(CheckpointHandover).FullName!);
+        handing = new(error => LogHandoverFailed(logger, error.Message));
+        if (Handover is not null)
+        {
+            handing.StartAndRestart(RestartAfter, core.Setup.Time, Handover.RunAsync);
+        }
     }
 
     /// <summary>Who the runner tells.</summary>
@@ -69,8 +76,7 @@ internal sealed class RunWatch : IJobObserver, IAsyncDisposable
     /// <param name="cancellationToken">Gives up.</param>
     public async Task FinishAsync(bool isDone, CancellationToken cancellationToken)
     {
-        await stopping.CancelAsync();
-        await handing;
+        await handing.DisposeAsync();
         if (Handover is not null)
         {
             await Handover.FinishAsync(isDone ? LastWord : PartingWord, cancellationToken);
@@ -79,9 +85,7 @@ internal sealed class RunWatch : IJobObserver, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await handing;
-        stopping.Dispose();
+        await handing.DisposeAsync();
         if (notices is not null)
         {
             await notices.DisposeAsync();
@@ -92,4 +96,7 @@ internal sealed class RunWatch : IJobObserver, IAsyncDisposable
             await events.DisposeAsync();
         }
     }
+
+    [LoggerMessage(LogLevel.Error, "sending checkpoints to the controller has failed and starts again: {Cause}")]
+    private static partial void LogHandoverFailed(ILogger logger, string cause);
 }

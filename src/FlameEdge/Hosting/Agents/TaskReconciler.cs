@@ -156,7 +156,15 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     private async Task EndAsync(AgentJob job, Task before)
     {
         await Task.Yield();
-        await Task.WhenAll(before, job.EndAsync());
+        try
+        {
+            await Task.WhenAll(before, job.EndAsync());
+        }
+        catch (Exception error)
+        {
+            LogNotRemoved(job.Key.Job.Value, error);
+        }
+
         await core.Memory.GiveBackAsync(); // What its store and its content held.
         lock (gate)
         {
@@ -191,4 +199,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A task is refused: {Why}")]
     private partial void LogRefused(string why);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Removing job {Job} has failed; its folder may stay until the agent's next start")]
+    private partial void LogNotRemoved(string job, Exception error);
 }

@@ -4,6 +4,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
@@ -63,6 +64,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         if (!lines.Writer.TryWrite(said))
         {
             Interlocked.Increment(ref dropped);
+            Queues.CountDrop("log lines");
         }
     }
 
