@@ -1,10 +1,10 @@
 using System.Globalization;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
-using FlameEdge.Models.Loading;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
@@ -61,8 +61,8 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
             throw new ArgumentException($"'{name}' cannot name a dataset: it is taken, or is not 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes", nameof(name));
         }
 
-        // A loader runs on a thread of the pool, and a worker that stops does not wait for it.
-        roles.AddDatasetFormat(FormatOf(datasets.Count), _ => rows(Services)(CancellationToken.None).GetAwaiter().GetResult());
+        Func<CancellationToken, Task<Dataset>> fetch = token => rows(Services)(token);
+        roles.Kinds.Add(BuiltInKinds.Format, FormatOf(datasets.Count), fetch);
         datasets.Add(name);
     }
 

@@ -71,7 +71,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             Engines = parts.Engines,
             LoadAsync = (spec, token) => spec.Source is null && telemetry?.Has(spec.Id) is true
                 ? LoadTelemetryAsync(telemetry, spec, token)
-                : Task.Run(() => loader.Load(spec), token),
+                : loader.ReadAsync(spec, ready => ready.Load(spec), token),
             Datasets = new TelemetryDatasets(telemetry, plan.Job.Rounds.Patience, new FileDatasets(loader)),
             State = folder.State,
             Backends = request.IsInProcess

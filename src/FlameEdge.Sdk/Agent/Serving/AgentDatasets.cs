@@ -106,7 +106,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <summary>A dataset's rows, from a file or as collected so far.</summary>
     public Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) => dataset.Source is null
         ? collector.LoadAsync(dataset, Patience, cancellationToken)
-        : Task.Run(() => loader.Load(dataset), cancellationToken);
+        : loader.ReadAsync(dataset, ready => ready.Load(dataset), cancellationToken);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

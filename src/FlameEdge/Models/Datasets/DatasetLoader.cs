@@ -26,6 +26,16 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private readonly SharedCache _cache = new(cacheBytes);
 
+    // The rows of one call, fetched before it began. The cache may give them up at any time.
+    private readonly (string Key, RowTable Rows)? _fetched;
+
+    private DatasetLoader(SharedCache cache, string key, RowTable rows)
+        : this(0)
+    {
+        _cache = cache;
+        _fetched = (key, rows);
+    }
+
     /// <summary>Reads a dataset's source and reports what it holds: names and counts, never rows.</summary>
     /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
     public DataReport Survey(DatasetSpec dataset)
@@ -94,6 +104,26 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             : Cut(dataset, table, description.Measured);
     }
 
+    /// <summary>Runs <paramref name="read"/> on the thread pool. Rows that a program's code fetches are awaited first.</summary>
+    internal async Task<T> ReadAsync<T>(DatasetSpec dataset, Func<DatasetLoader, T> read, CancellationToken cancellationToken)
+    {
+        var loader = this;
+        if (dataset.Source is { Own: { Create: Func<CancellationToken, Task<Dataset>> } kind } source)
+        {
+            var key = KeyOf(kind, source);
+            var rows = _cache.Find<RowTable>(key) ?? await OwnRows.FetchAsync(kind, source, cancellationToken);
+            loader = new(_cache, key, _cache.Get(key, () => rows, BytesOf));
+        }
+
+        // A format of a user's own may never end: its worker stops all the same.
+        var reading = Task.Run(() => read(loader), cancellationToken);
+        return await (dataset.Source?.Own is null ? reading : reading.WaitAsync(cancellationToken));
+    }
+
+    private static string KeyOf(OwnKind kind, SourceSpec source) => $"own {kind} {SourceKey.Of(source)}";
+
+    private static long BytesOf(RowTable rows) => rows.Count * ((rows.FeatureCount * 4L) + 8);
+
     private ChosenRows Open(DatasetSpec dataset) =>
         ChosenRows.Of(dataset, Open(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column));
 
@@ -148,7 +178,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         "csv" => Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
         "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
         "vibration" => VibrationRows.Open(source, GenerateSite),
-        _ when source.Own is { } own => ReadOwn(own, source),
+        _ when source.Own is { } own => _fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
         _ => throw new DatasetException($"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, Formats)}"),
     };
 
@@ -166,7 +196,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     // Parts of one dataset share one reading. A folder does not show that a file in it has changed: it is read each time.
     private RowTable ReadOwn(OwnKind kind, SourceSpec source) => source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
-        ? _cache.Get($"own {kind} {SourceKey.Of(source)}", () => OwnRows.Open(kind, source), static rows => rows.Count * ((rows.FeatureCount * 4L) + 8))
+        ? _cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
         : OwnRows.Open(kind, source);
 
     // By site, whoever asks: the pooled rows and a site's own share one making.

@@ -8,20 +8,16 @@ public sealed class FileDatasets(DatasetLoader loader) : IDescribedDatasets
 {
     /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        ReadAsync<DataReport?>(dataset, () => loader.Survey(dataset), cancellationToken);
+        loader.ReadAsync<DataReport?>(dataset, ready => ready.Survey(dataset), cancellationToken);
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
-        ReadAsync(dataset, () => description is null ? new DescribedRows(loader.LoadReleased(dataset), []) : loader.Load(dataset, description), cancellationToken);
+        loader.ReadAsync(
+            dataset,
+            ready => description is null ? new DescribedRows(ready.LoadReleased(dataset), []) : ready.Load(dataset, description),
+            cancellationToken);
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
-        ReadAsync(dataset, () => loader.Complete(dataset, description), cancellationToken);
-
-    // A format of a user's own may never end: its worker stops all the same.
-    private static Task<T> ReadAsync<T>(DatasetSpec dataset, Func<T> read, CancellationToken cancellationToken)
-    {
-        var reading = Task.Run(read, cancellationToken);
-        return dataset.Source?.Own is null ? reading : reading.WaitAsync(cancellationToken);
-    }
+        loader.ReadAsync(dataset, ready => ready.Complete(dataset, description), cancellationToken);
 }

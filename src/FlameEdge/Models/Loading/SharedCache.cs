@@ -26,6 +26,16 @@ internal sealed class SharedCache(long budgetBytes)
         }
     }
 
+    /// <summary>The value of a key, if it is computed and still kept.</summary>
+    public T? Find<T>(string key)
+        where T : class
+    {
+        lock (_gate)
+        {
+            return _entries.GetValueOrDefault(key) is { Value.IsValueCreated: true } entry ? (T)entry.Value.Value : null;
+        }
+    }
+
     private Entry Enter(string key, Func<object> make)
     {
         lock (_gate)
