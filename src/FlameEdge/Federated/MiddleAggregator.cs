@@ -63,7 +63,11 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
             return null;
         }
 
-        var terms = new RoundTerms(head.Run, round, model.Base, StepOf(head), head.Ticket, head.Plan) { Traceparent = head.Traceparent };
+        var terms = new RoundTerms(head.Run, round, model.Base, StepOf(head), head.Ticket, head.Plan)
+        {
+            Traceparent = head.Traceparent,
+            Takeover = head.Takeover,
+        };
         var deadline = (TimeSpan.FromSeconds(Math.Clamp(head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds)) - Context.Time.GetElapsedTime(request.ArrivedAt)) * ShareOfDeadline;
         var collected = await rounds!.CollectAsync(terms, model, layout, deadline, MinimumAfter(0), both.Token);
         cohort = collected.Cohort;

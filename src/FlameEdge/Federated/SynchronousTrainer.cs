@@ -93,8 +93,13 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     {
         if (aggregator!.HolderOf(round!.Terms.Run, round.Number) is { } holder && holder != round.Request.From)
         {
-            // Another replica has its update of this round, or may have it: that one counts it, nobody else.
-            return Flow.Again;
+            // Another replica may have this round's update. Only the aggregator above can allow a second copy, because it detects both.
+            if (round.Terms.Takeover?.Replaces(holder.Value) != true)
+            {
+                return Flow.Again;
+            }
+
+            await aggregator.RebindAsync(round.Terms.Run, round.Number, round.Request.From, cancellationToken);
         }
 
         if (await outbox.FindAsync(round.Terms, round.Number, cancellationToken) is { } kept)
@@ -202,6 +207,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     // The update travels while it is being kept; the channel holds its last piece back until it is.
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
+        feed!.BeginUpload();
         bool isSent;
         try
         {

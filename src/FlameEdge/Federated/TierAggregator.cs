@@ -133,7 +133,9 @@ public abstract class TierAggregator : IRole
     {
         // Not null: without a request this step is not reached.
         var asked = request!;
-        if (await Outbox.FindAsync(asked.Head, asked.Round, cancellationToken) is { } known)
+
+        // An abstention is not repeated: the replica may have trainers by now.
+        if (await Outbox.FindAsync(asked.Head, asked.Round, cancellationToken) is { Entry.IsAbstention: false } known)
         {
             (entry, body) = known;
             return Flow.Next;

@@ -58,13 +58,13 @@ public class ModeKillTests
     [Trait("kill", "short")]
     public async Task The_trainers_of_a_replica_that_dies_for_good_go_on_with_the_other_in_the_running_job()
     {
-        // On a busy machine one replica may start late, so that the other has all trainers in the first round. It is killed in a later round, when both have some, but before the last one.
+        // On a busy machine trainers may come to this replica only after some rounds, and it must die before the last one.
         var mode = ModeKill.Of("replicated") with { Job = KillJob.Replicated("kill-replicated", rounds: 10) };
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(mode.Job, broker.Port);
         foreach (var worker in fleet.Job.Workers)
         {
-            fleet.Start(worker, worker == "middle_1" ? "update-stored:6" : null);
+            fleet.Start(worker, worker == "middle_1" ? "update-stored:2" : null);
         }
 
         await fleet.CrashedAsync("middle_1");

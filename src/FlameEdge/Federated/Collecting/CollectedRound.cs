@@ -16,7 +16,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     private readonly Lock gate = new();
     private readonly Dictionary<WorkerId, string> refused = [];
     private readonly HashSet<WorkerId> seen = [];
-    private readonly HashSet<WorkerId> abstained = [];
+    private readonly Dictionary<WorkerId, string> abstained = [];
     private readonly Dictionary<string, WorkerId> voices = new(StringComparer.Ordinal);
     private int hostile;
 
@@ -85,7 +85,8 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     {
         lock (gate)
         {
-            return IsCounted(worker) || refused.ContainsKey(worker) || abstained.Contains(worker) || (Groups.HasRings && refused.Keys.Any(other => Groups.Of(other) == Groups.Of(worker)));
+            return IsCounted(worker) || refused.ContainsKey(worker) || abstained.ContainsKey(worker)
+                || (Groups.HasRings && refused.Keys.Any(other => Groups.Of(other) == Groups.Of(worker)));
         }
     }
 
@@ -109,16 +110,25 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         UpdateBytes = UpdateBytes.Plus(UpdateCodec.Plain.LargestBytesOf(length), bytes);
     }
 
-    /// <summary>It has no trainers in this round, and so nothing to bring.</summary>
-    public void Abstain(WorkerId worker)
+    /// <summary>A replica adds nothing to this round, and the quorum does not need it.</summary>
+    public void Abstain(WorkerId worker, string reason)
     {
         lock (gate)
         {
-            abstained.Add(worker);
+            abstained[worker] = reason;
         }
     }
 
-    public bool HasAbstained(WorkerId worker) => abstained.Contains(worker);
+    /// <summary>The round waits again for a replica that has abstained.</summary>
+    public void WithdrawAbstention(WorkerId worker)
+    {
+        lock (gate)
+        {
+            abstained.Remove(worker);
+        }
+    }
+
+    public bool HasAbstained(WorkerId worker) => abstained.ContainsKey(worker);
 
     /// <summary>Updates that were refused by what is in them.</summary>
     public int Hostile => Replayed ?? hostile;
@@ -207,7 +217,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         }
 
         var (verdict, reason) = refused.TryGetValue(worker, out var why) ? (Verdict.Refused, why)
-            : abstained.Contains(worker) ? (Verdict.NotSelected, "it had no trainer in this round")
+            : abstained.TryGetValue(worker, out why) ? (Verdict.NotSelected, why)
             : Choice?.Has(worker) == false ? (Verdict.NotSelected, "it was not selected for this round")
             : isPresent && counted.Count >= Goal ? (Verdict.Surplus, $"the round already had its {Goal} updates")
             : isPresent ? (Verdict.Late, WaitsForNobody ? "its update was not there when the new model was made" : $"no complete update within {(EndedBy ?? deadline).TotalSeconds:0.###} s")

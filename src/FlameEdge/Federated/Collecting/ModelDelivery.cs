@@ -23,6 +23,7 @@ internal sealed class ModelDelivery(
     private readonly BackgroundSends sends = new(inbox.Source, context.Time, context.Logger, cancellationToken);
     private readonly HashSet<(WorkerId Worker, long Incarnation)> asked = [];
     private readonly Dictionary<WorkerId, long> unreported = [];
+    private readonly Dictionary<WorkerId, Takeover> takeovers = [];
     private HashSet<(WorkerId Worker, long Incarnation)>? covered;
 
     /// <summary>Bytes of the model as it is broadcast.</summary>
@@ -140,6 +141,13 @@ internal sealed class ModelDelivery(
         }
     }
 
+    /// <summary>Sends a replica the model again. All later copies for it, such as after its restart, carry the same takeover.</summary>
+    public void AskToTakeOver(CollectedRound round, WorkerId replica, Takeover takeover)
+    {
+        takeovers[replica] = takeover;
+        Send(round, replica);
+    }
+
     /// <summary>Answers an update.</summary>
     /// <param name="worker">Whose it was.</param>
     /// <param name="number">The round it was for.</param>
@@ -158,7 +166,11 @@ internal sealed class ModelDelivery(
         round.Choice?.Sent(worker);
         pace?.Sent(worker);
         round.Sent(model.Whole.Value.Length);
-        sends.Send(worker, () => MessageOf(round.Terms, null, model.Whole.Value), () => !round.IsResolved(worker) && inbox.Source.Peers.Any(peer => peer.Worker == worker));
+        var terms = takeovers.TryGetValue(worker, out var takeover) ? round.Terms with { Takeover = takeover } : round.Terms;
+        sends.Send(
+            worker,
+            () => MessageOf(terms, null, model.Whole.Value),
+            () => !round.IsResolved(worker) && inbox.Source.Peers.Any(peer => peer.Worker == worker));
     }
 
     private Message MessageOf(RoundTerms terms, string? against, ReadOnlySequence<byte> body)

@@ -28,9 +28,15 @@ internal sealed class ReplicaSets
         return bySet.Count > 0 ? new(bySet) : null;
     }
 
+    /// <summary>The replicas of each group.</summary>
+    public IEnumerable<IReadOnlyList<WorkerId>> All => sets.Values.Distinct();
+
+    /// <summary>The other replicas of a worker's group.</summary>
+    public IEnumerable<WorkerId> OthersOf(WorkerId worker) => sets.GetValueOrDefault(worker, []).Where(other => other != worker);
+
     /// <summary>True for one that has an equal.</summary>
     public bool Has(WorkerId worker) => sets.ContainsKey(worker);
 
     /// <summary>Of so many workers, those a round can do without: all of a set but who takes part, and of each set all but one.</summary>
-    public int Dispensable(Func<WorkerId, bool> takesPart) => sets.Values.Distinct().Sum(set => set.Count - Math.Max(1, set.Count(takesPart)));
+    public int Dispensable(Func<WorkerId, bool> takesPart) => All.Sum(set => set.Count - Math.Max(1, set.Count(takesPart)));
 }

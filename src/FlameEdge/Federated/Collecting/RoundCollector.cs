@@ -56,12 +56,14 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         }
 
         SendModel(round, delivery);
+        var takeovers = new ReplicaTakeovers(round, inbox, delivery);
         while (!round.IsOver())
         {
             round.ReportProgress();
             var item = await inbox.NextAsync(round.LongestWait(), cancellationToken);
             delivery.AskAgain(round.Updates);
             await HandleAsync(item, round, delivery, layout, cancellationToken);
+            takeovers.Review();
             round.Recount();
         }
 

@@ -16,6 +16,9 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
     /// <summary>The trace that the round belongs to; null where nobody traces it.</summary>
     public string? Traceparent { get; init; }
 
+    /// <summary>Set if a replica collects the round in place of the others of its group; null otherwise.</summary>
+    public Takeover? Takeover { get; init; }
+
     /// <summary>The head of a model that goes out so long after the first.</summary>
     public ModelHead Head(TimeSpan remaining, string? against, TimeSpan elapsed = default) => new()
     {
@@ -24,6 +27,7 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
         Against = against,
         Ticket = Ticket,
         Plan = Plan,
+        Takeover = Takeover,
         LossThreshold = Pace?.LossThreshold,
         PaceSeconds = Pace?.Deadline is { } pace ? Math.Max(0, (pace - elapsed).TotalSeconds) : null,
         RemainingSeconds = Math.Max(0, remaining.TotalSeconds),

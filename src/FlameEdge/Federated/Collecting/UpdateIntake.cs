@@ -101,10 +101,9 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             return new VerdictHead(VerdictHead.Unreported, null);
         }
 
-        if (head is { Samples: <= 0, HasReport: true } && report is not { Count: > 0 } && round.Replicas?.Has(worker) == true)
+        if (round.Replicas?.Has(worker) == true && JudgeReplica(round, worker, head, report) is { } verdict)
         {
-            round.Abstain(worker);
-            return new VerdictHead("abstained", null);
+            return verdict;
         }
 
         if (head.Samples <= 0)
@@ -150,6 +149,30 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
         CrashPoint.Reach("update-stored");
         round.Count(worker, update, arrived.Message.Body.Length);
         return new VerdictHead("counted", null) { OnTheWay = sinceSent is null ? null : update.Effort?.OnTheWay };
+    }
+
+    // Null if the replica's update is judged like any other.
+    private VerdictHead? JudgeReplica(CollectedRound round, WorkerId replica, UpdateHead head, List<WorkerVerdict>? report)
+    {
+        if (head is { Samples: <= 0, HasReport: true } && report is not { Count: > 0 })
+        {
+            round.Abstain(replica, "it had no trainer in this round");
+            return new VerdictHead("abstained", null);
+        }
+
+        if (head.HasReport && report is null)
+        {
+            return Refuse(round, replica, "its report did not arrive, so its trainers could count twice");
+        }
+
+        if (ReplicaTakeovers.FindCountedTrainer(round, replica, report) is { } trainer)
+        {
+            var reason = $"another replica has already brought the update of {trainer}";
+            round.Abstain(replica, reason);
+            return new VerdictHead("abstained", reason);
+        }
+
+        return null;
     }
 
     private VerdictHead Refuse(CollectedRound round, WorkerId worker, string reason, bool isHostile = false)

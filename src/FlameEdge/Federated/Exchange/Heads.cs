@@ -35,6 +35,9 @@ internal sealed record ModelHead
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ScoreOnly { get; init; }
 
+    /// <summary>Set if a replica gets the model again to take over its group; null otherwise.</summary>
+    public Takeover? Takeover { get; init; }
+
     /// <summary>Rows of this loss or more are worth training on, nats; null without a sampler.</summary>
     public double? LossThreshold { get; init; }
 

@@ -10,6 +10,10 @@ internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, Me
     /// <summary>True for a request for the same update.</summary>
     public bool Asks(ModelRequest other) => Round == other.Round && Head.Run == other.Head.Run && Head.Base == other.Head.Base && Head.Ticket == other.Head.Ticket && Head.Plan == other.Head.Plan;
 
+    /// <summary>True if this asks for the same update as <paramref name="former"/>, in a new takeover by a replica.</summary>
+    public bool TakesOver(ModelRequest former) =>
+        Asks(former) && Head.Takeover is { } takeover && takeover.Number != former.Head.Takeover?.Number;
+
     /// <summary>True where an aggregator this worker belonged to before is the one that asks now, late.</summary>
     public bool IsAfter(ModelRequest other) => Head.Ticket == 0 && From != other.From && Head.Run == other.Head.Run && (Round > other.Round || Head.Plan > other.Head.Plan);
 
@@ -34,6 +38,7 @@ internal sealed class ModelFeed : IAsyncDisposable
     private readonly List<ModelRequest> pending = [];
     private ModelRequest? current;
     private CancellationTokenSource work = new();
+    private bool isUploading;
     private Exception? fault;
     private long heard;
 
@@ -90,6 +95,7 @@ internal sealed class ModelFeed : IAsyncDisposable
                 if (pending is [var first, ..])
                 {
                     current = first;
+                    isUploading = false;
                     pending.RemoveAt(0);
                     work.Dispose();
                     work = new CancellationTokenSource();
@@ -130,6 +136,16 @@ internal sealed class ModelFeed : IAsyncDisposable
             {
                 FinishCurrent();
             }
+        }
+    }
+
+    /// <summary>Marks the current update as made. From now on a takeover cancels the work, which may be sending to a lost replica.</summary>
+    public void BeginUpload()
+    {
+        lock (gate)
+        {
+            isUploading = true;
+            CancelUploadIfTakenOver();
         }
     }
 
@@ -243,6 +259,15 @@ internal sealed class ModelFeed : IAsyncDisposable
     {
         lock (gate)
         {
+            if (current is not null && request.TakesOver(current))
+            {
+                // Training continues, because the same update answers the new request.
+                Forget(request.Asks);
+                pending.Add(request);
+                CancelUploadIfTakenOver();
+                return true;
+            }
+
             if (current?.Asks(request) == true || current?.IsAfter(request) == true || pending.Exists(known => known.IsAfter(request)))
             {
                 return false;
@@ -258,6 +283,14 @@ internal sealed class ModelFeed : IAsyncDisposable
             }
 
             return true;
+        }
+    }
+
+    private void CancelUploadIfTakenOver()
+    {
+        if (isUploading && current is { } uploaded && pending.Exists(request => request.TakesOver(uploaded)))
+        {
+            work.Cancel();
         }
     }
 

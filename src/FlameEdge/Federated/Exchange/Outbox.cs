@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text.Json.Serialization;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
@@ -20,6 +21,10 @@ internal sealed record OutboxEntry
     public CarriedBlobs? Carried { get; init; }
 
     public List<Rounds.WorkerVerdict>? Report { get; init; }
+
+    /// <summary>True for the answer of a replica that had no trainers in a synchronous round.</summary>
+    [JsonIgnore]
+    public bool IsAbstention => Head is { Samples: <= 0, HasReport: true, Ticket: 0 } && Report is not { Count: > 0 };
 }
 
 /// <summary>A vector that goes on from update to update: what this one started from, and what it left. Blobs in the float32 format, null for none.</summary>

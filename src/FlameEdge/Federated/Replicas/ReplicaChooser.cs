@@ -10,7 +10,8 @@ namespace FlameEdge.Federated.Replicas;
 
 /// <summary>
 /// A trainer's end of replicas: which of the aggregators of its group it works with, decided by itself from who is there and told by its presence. It stays with one while it is at work, and
-/// takes the next at once where that one is gone. An update is bound to one replica, durably, before that can have it: no other ever gets one of the same round.
+/// takes the next at once where that one is gone. An update is bound to one replica, durably, before that can have it.
+/// Another replica gets it only in a <see cref="Exchange.Takeover"/>.
 /// </summary>
 internal sealed class ReplicaChooser : AggregatorChoice
 {
@@ -80,7 +81,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
         }
     }
 
-    /// <summary>Who gets the update of a round: from here on nobody else, whatever becomes of it.</summary>
+    /// <summary>Who gets the update of a round: no other replica gets it afterwards, except in a takeover.</summary>
     public override (WorkerId To, IReadOnlyList<StateChange> Changes) Bind(string run, int round, WorkerId asker)
     {
         lock (gate)
@@ -88,8 +89,21 @@ internal sealed class ReplicaChooser : AggregatorChoice
             // In a replay it is the one that counted it.
             var to = HolderOf(run, round) ?? (context.Replay is null ? with ?? asker : asker);
             given = new GivenUpdate(to.Value, run, round);
-            return (to, [new StateChange(Collection, context.Worker.Id.Value, PresenceJson.Write(given))]);
+            return (to, [ChangeOf(given)]);
         }
+    }
+
+    /// <inheritdoc/>
+    public override async Task RebindAsync(string run, int round, WorkerId to, CancellationToken cancellationToken)
+    {
+        var moved = new GivenUpdate(to.Value, run, round);
+        await context.State.CommitAsync([ChangeOf(moved)], cancellationToken);
+        lock (gate)
+        {
+            given = moved;
+        }
+
+        Review();
     }
 
     /// <summary>Who has the update of a round that is kept.</summary>
@@ -116,6 +130,8 @@ internal sealed class ReplicaChooser : AggregatorChoice
         changed.Dispose();
         await base.DisposeAsync();
     }
+
+    private StateChange ChangeOf(GivenUpdate update) => new(Collection, context.Worker.Id.Value, PresenceJson.Write(update));
 
     private async Task StopAsync()
     {
@@ -178,7 +194,12 @@ internal sealed class ReplicaChooser : AggregatorChoice
     {
         lock (gate)
         {
-            return with is { } chosen && card.Replica?.With != chosen.Value ? card with { Replica = new(chosen.Value, given) } : null;
+            // A lost replica that comes back must see that the update has moved, or it would wait for it.
+            var isRebound = card.Replica?.Given is { } shown && given is { } last && shown.Run == last.Run && shown.Round == last.Round
+                && shown.To != last.To;
+            return with is { } chosen && (card.Replica?.With != chosen.Value || isRebound)
+                ? card with { Replica = new(chosen.Value, given) }
+                : null;
         }
     }
 }

@@ -76,7 +76,7 @@ internal sealed class ReplicaMembers : Participation
         var chosen = inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().ToHashSet();
         return chosen.Contains(Self) ? [.. group.Where(worker => (inbox.Present.TryGetValue(worker, out var peer) ? SeatOf(peer, terms) : Rendezvous.Of(worker, chosen)) == Self)] : [];
 
-        TimeSpan WaitFor() => inbox.Present.Values.Any(peer => peer.Card.Replica is null) ? bound
+        TimeSpan WaitFor() => inbox.Present.Values.Any(peer => HasToChoose(peer, terms)) ? bound
             : Coming(terms).Any(peer => !awaitedInVain.Contains((peer.Worker, peer.Incarnation))) ? Sooner(Moment, bound)
             : TimeSpan.Zero;
     }
@@ -122,7 +122,13 @@ internal sealed class ReplicaMembers : Participation
     private static WorkerId? SeatOf(Peer peer, RoundTerms terms) => peer.Card.Replica is not { } choice ? null
         : new(IsGiven(choice, terms) ? choice.Given!.To : choice.With);
 
-    private static bool IsGiven(ReplicaChoice choice, RoundTerms terms) => choice.Given is { } given && given.Run == terms.Run && given.Round == terms.Round;
+    // An update that went to a lost replica is free again in a takeover.
+    private static bool IsGiven(ReplicaChoice choice, RoundTerms terms) =>
+        choice.Given is { } given && given.Run == terms.Run && given.Round == terms.Round && terms.Takeover?.Replaces(given.To) != true;
+
+    // A trainer may learn of a lost replica later than the aggregator above.
+    private static bool HasToChoose(Peer peer, RoundTerms terms) =>
+        peer.Card.Replica is not { } choice || terms.Takeover?.Replaces(choice.With) == true;
 
     private static TimeSpan Sooner(TimeSpan one, TimeSpan other) => one < other ? one : other;
 }

@@ -40,6 +40,9 @@ internal class AggregatorChoice(IChannel channel, IChannel? coordinator = null) 
     /// <summary>Who gets the update of a round. The changes say so durably and belong into the commit that keeps the update.</summary>
     public virtual (WorkerId To, IReadOnlyList<StateChange> Changes) Bind(string run, int round, WorkerId asker) => (asker, []);
 
+    /// <summary>Binds the update of a round to the replica that takes over from a lost one, and stores this.</summary>
+    public virtual Task RebindAsync(string run, int round, WorkerId to, CancellationToken cancellationToken) => Task.CompletedTask;
+
     /// <summary>Tells all of them that the trainer leaves.</summary>
     public virtual async Task LeaveAsync(CancellationToken cancellationToken)
     {
