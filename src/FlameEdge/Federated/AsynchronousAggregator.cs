@@ -26,7 +26,7 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
 
     private protected override Dictionary<string, long> Samples { get; } = new(StringComparer.Ordinal);
 
-    private protected override Dictionary<string, long>? Taken => collector!.Taken;
+    private protected override Dictionary<string, long>? Taken => collector!.Intake.Taken;
 
     private protected override bool EndsSends => false;
 
@@ -68,7 +68,7 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
 
     private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) => collector!.EndAsync(end, cancellationToken);
 
-    private protected override void Know(RoundResult round) => collector!.Know(round.Round, round.Base);
+    private protected override void Know(RoundResult round) => collector!.Intake.Know(round.Round, round.Base);
 
     private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, Task committed, CancellationToken cancellationToken)
     {
@@ -87,7 +87,8 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
     }
 
     // What is buffered stays, in the state as in the buffer, until it is in a model.
-    private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) => isEnough ? collector!.Forget(collected) : [];
+    private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) =>
+        isEnough ? collector!.Intake.Forget(collected) : [];
 
     // Nothing is summed exactly; the largest value still bounds what is taken.
     private protected override SumStep StepOf(int round) => SumStep.For(1, (float)Context.Job.Rounds.LargestValue);

@@ -89,8 +89,8 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
         }
 
         buffer.Restore(round - 1, buffer.Count);
-        collector!.Know(round, head.Base);
-        await Context.State.CommitAsync([Change(collector.Consumed)], cancellationToken);
+        collector!.Intake.Know(round, head.Base);
+        await Context.State.CommitAsync([Change(collector.Intake.Consumed)], cancellationToken);
     }
 
     // What came is handed on as it is where both tiers write alike.
@@ -132,15 +132,17 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
 
         var change = new ParameterSet(layout);
         buffer.Step(change.Values);
-        collector!.Consume();
-        var kept = await Writer.KeepAsync(collected.Terms.Round, head, change, verdicts, [.. collector.Forget(collected), Change(collector.Consumed)], cancellationToken);
+        collector!.Intake.Consume();
+        StateChange[] also = [.. collector.Intake.Forget(collected), Change(collector.Intake.Consumed)];
+        var kept = await Writer.KeepAsync(collected.Terms.Round, head, change, verdicts, also, cancellationToken);
         CrashPoint.Reach("middle-kept");
         return kept;
     }
 
     private StateChange Change(IReadOnlyDictionary<string, long> consumed)
     {
-        var bases = collector!.Bases.OrderByDescending(known => known.Key).Take(Math.Min(settings!.MaxStaleness ?? RememberedBases, RememberedBases) + 1).ToDictionary();
+        var remembered = Math.Min(settings!.MaxStaleness ?? RememberedBases, RememberedBases) + 1;
+        var bases = collector!.Intake.Bases.OrderByDescending(known => known.Key).Take(remembered).ToDictionary();
         var state = new MiddleAggregatorState { Run = run, Taken = consumed.ToDictionary(StringComparer.Ordinal), Bases = bases };
         return new(Collection, Context.Worker.Id.Value, FederatedJson.Write(state, FederatedJson.Default.MiddleAggregatorState));
     }

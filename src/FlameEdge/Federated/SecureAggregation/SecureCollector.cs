@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
@@ -46,128 +44,53 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
         }
 
         var attempt = new SecureAttempt(context, spec, terms, cohort, layout, context.Job.Rounds.QuorumOf(cohort.Count));
-        await using var sends = new BackgroundSends(inbox.Source, context.Time, context.Logger, cancellationToken);
-        var start = context.Time.GetTimestamp();
-        foreach (var worker in inbox.Present.Keys.Where(attempt.Has).ToList())
-        {
-            Invite(worker);
-        }
-
-        await UntilAsync(() => attempt.HasKeysOf(inbox.Present.Keys), KeysBy);
-        if (attempt.CloseKeys())
-        {
-            Tell(attempt.Roster(), attempt.WithKeys);
-            CrashPoint.Reach("secure-roster");
-            await UntilAsync(() => attempt.HasSharesOf(inbox.Present.Keys), SharesBy);
-            if (attempt.CloseShares())
-            {
-                foreach (var partner in attempt.WithShares)
-                {
-                    Tell(attempt.SharesFor(partner), [partner]);
-                }
-
-                CrashPoint.Reach("secure-partners");
-                await UntilAsync(() => attempt.HasUpdatesOf(inbox.Present.Keys), UpdatesBy);
-                if (attempt.CloseUpdates())
-                {
-                    CrashPoint.Reach("secure-summed");
-                    Tell(attempt.Question(), attempt.WithUpdate);
-                    await UntilAsync(() => attempt.HasEnoughReveals, 1);
-                }
-            }
-        }
-
+        await using var exchange = new SecureExchange(context, inbox, plain.Members, attempt, model, deadline, cancellationToken);
+        await RunStepsAsync(attempt, exchange, cancellationToken);
         var round = attempt.Finish(out var failure);
         if (failure is not null)
         {
             LogFailed(context.Logger, Self, terms.Round, failure);
         }
 
-        foreach (var update in round.Counted)
-        {
-            var head = FederatedJson.Write(new VerdictHead("counted", null), FederatedJson.Default.VerdictHead);
-            Send(new WorkerId(update.Member), new Message { Kind = MessageKind.Verdict, Round = terms.Round, Head = head });
-        }
-
+        exchange.SendVerdicts();
         return round;
+    }
 
-        void Invite(WorkerId worker)
+    // Ends at the first step that too few members complete.
+    private async Task RunStepsAsync(SecureAttempt attempt, SecureExchange exchange, CancellationToken cancellationToken)
+    {
+        exchange.InviteAll();
+        await exchange.ReceiveUntilAsync(() => attempt.HasKeysOf(inbox.Present.Keys), KeysBy, cancellationToken);
+        if (!attempt.CloseKeys())
         {
-            attempt.Round.Sent(model.Whole.Value.Length);
-            var begin = attempt.Begin().In(terms.Round);
-            var head = FederatedJson.Write(terms.Head(deadline - context.Time.GetElapsedTime(start), null), FederatedJson.Default.ModelHead);
-            Send(worker, begin);
-            Send(worker, new Message { Kind = MessageKind.Model, Round = terms.Round, Head = head, Body = model.Whole.Value });
+            return;
         }
 
-        void Tell(SecureMessage message, IEnumerable<WorkerId> to)
+        exchange.Send(attempt.Roster(), attempt.WithKeys);
+        CrashPoint.Reach("secure-roster");
+        await exchange.ReceiveUntilAsync(() => attempt.HasSharesOf(inbox.Present.Keys), SharesBy, cancellationToken);
+        if (!attempt.CloseShares())
         {
-            foreach (var worker in to.ToList())
-            {
-                Send(worker, message.In(terms.Round));
-            }
+            return;
         }
 
-        void Send(WorkerId worker, Message message) => sends.Send(worker, () => message, () => inbox.Source.Peers.Any(peer => peer.Worker == worker));
-
-        async Task UntilAsync(Func<bool> isDone, double share)
+        foreach (var partner in attempt.WithShares)
         {
-            while (!isDone() && context.Time.GetElapsedTime(start) < deadline * share)
-            {
-                context.Observer.RoundProgress(Self, terms.Round, inbox.Present.Count, attempt.WithUpdate.Count, cohort.Count);
-                var item = await inbox.NextAsync((deadline * share) - context.Time.GetElapsedTime(start), cancellationToken);
-                if (item is null)
-                {
-                    return;
-                }
-
-                plain.Members.Note(item);
-                attempt.Round.Saw(item.Worker);
-                switch (item)
-                {
-                    case PeerJoined joined when attempt.IsOpen && attempt.Has(joined.Worker):
-                        Invite(joined.Worker);
-                        break;
-                    case PeerJoined or PeerLeft:
-                        // Its secrets are gone with the process that had them.
-                        attempt.Lose(item.Worker);
-                        break;
-                    case MessageArrived arrived:
-                        using (arrived)
-                        {
-                            Take(arrived);
-                        }
-
-                        break;
-                }
-            }
+            exchange.Send(attempt.SharesFor(partner), [partner]);
         }
 
-        void Take(MessageArrived arrived)
+        CrashPoint.Reach("secure-partners");
+        await exchange.ReceiveUntilAsync(() => attempt.HasUpdatesOf(inbox.Present.Keys), UpdatesBy, cancellationToken);
+        if (!attempt.CloseUpdates())
         {
-            try
-            {
-                if (arrived.Message.Kind == MessageKind.Secure)
-                {
-                    attempt.Take(arrived.Worker, SecureMessage.Of(arrived.Message));
-                }
-                else if (arrived.Message.Kind == MessageKind.Update)
-                {
-                    attempt.Add(arrived.Worker, arrived.Message);
-                }
-            }
-            catch (Exception error) when (error is PayloadException or CryptographicException)
-            {
-                attempt.Round.Refuse(arrived.Worker, error.Message);
-                attempt.Lose(arrived.Worker);
-                LogRefused(context.Logger, Self, terms.Round, arrived.Worker, error.Message);
-            }
+            return;
         }
+
+        CrashPoint.Reach("secure-summed");
+        exchange.Send(attempt.Question(), attempt.WithUpdate);
+        await exchange.ReceiveUntilAsync(() => attempt.HasEnoughReveals, 1, cancellationToken);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Self} has no sum of round {Round}: {Reason}")]
     private static partial void LogFailed(ILogger logger, WorkerId self, int round, string reason);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Self} refused round {Round} of {Worker}: {Reason}")]
-    private static partial void LogRefused(ILogger logger, WorkerId self, int round, WorkerId worker, string reason);
 }
