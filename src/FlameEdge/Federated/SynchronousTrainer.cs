@@ -14,7 +14,6 @@ namespace FlameEdge.Federated;
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1, ClientUpdate</seealso>
 public partial class SynchronousTrainer(RoleContext context) : IRole
 {
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
     private readonly Outbox outbox = new(context.State, context.Worker.Id);
     private readonly List<TrainerPart> parts = [];
     private LocalModel? local;
@@ -240,17 +239,12 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             await EndAsync(end, cancellationToken);
         }
 
-        // The job is over; a broker that is over too must not keep its workers.
-        using var patience = new CancellationTokenSource(Farewell, Context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        try
-        {
-            await aggregator!.LeaveAsync(both.Token);
-        }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            LogNoFarewell(Context.Logger, Context.Worker.Id.Value, error.Message);
-        }
+        await Farewell.SendAsync(
+            Farewell.Long,
+            Context.Time,
+            aggregator!.LeaveAsync,
+            cause => LogNoFarewell(Context.Logger, Context.Worker.Id.Value, cause),
+            cancellationToken);
     }
 
     private async Task EndAsync(EndHead end, CancellationToken cancellationToken)

@@ -16,7 +16,6 @@ public abstract class TierAggregator : IRole
 {
     // What is left of the time for the last model's score is for the way up.
     private const double ShareOfLastScore = 0.8;
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
     private readonly RoleContext context;
     private IChannel? lower;
     private IChannel? upper;
@@ -141,7 +140,7 @@ public abstract class TierAggregator : IRole
             return Flow.Next;
         }
 
-        using var isOver = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var isOver = new CancellationTokenSource();
         var scoring = Task.CompletedTask;
         try
         {
@@ -207,21 +206,20 @@ public abstract class TierAggregator : IRole
         CrashPoint.Reach("middle-sent");
     }
 
-    private async Task FinishAsync(CancellationToken cancellationToken)
+    private Task FinishAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("middle-ended");
-        using var patience = new CancellationTokenSource(Farewell, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        var message = new Message { Kind = MessageKind.End, Head = FederatedJson.Write(Feed.End!, FederatedJson.Default.EndHead) }; // Not null: it is why the loop was left.
-        try
-        {
-            await Lower.BroadcastAsync(message, HearerCount, both.Token);
-            await Lower.LeaveAsync(both.Token);
-            await Upper.LeaveAsync(both.Token);
-        }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            context.Observer.Say(context.Worker.Id, $"some workers may not have heard that the job is over: {error.Message}");
-        }
+        var head = FederatedJson.Write(Feed.End!, FederatedJson.Default.EndHead); // Not null: the loop has ended.
+        return Farewell.SendAsync(
+            Farewell.Short,
+            context.Time,
+            async token =>
+            {
+                await Lower.BroadcastAsync(new Message { Kind = MessageKind.End, Head = head }, HearerCount, token);
+                await Lower.LeaveAsync(token);
+                await Upper.LeaveAsync(token);
+            },
+            cause => context.Observer.Say(context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
+            cancellationToken);
     }
 }

@@ -11,6 +11,7 @@ using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated;
 
@@ -20,8 +21,6 @@ namespace FlameEdge.Federated;
 /// </summary>
 public abstract class TopAggregator : IRole
 {
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
-
     // The job is over but for the last model's score: no worker should wait long for it.
     private static readonly TimeSpan LastScore = TimeSpan.FromMinutes(1);
     private readonly Checkpoints checkpoints;
@@ -84,7 +83,16 @@ public abstract class TopAggregator : IRole
     /// <inheritdoc/>
     public virtual async ValueTask DisposeAsync()
     {
-        await committing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // A fault has been told where it was waited for.
+        try
+        {
+            await committing.IgnoreCancellationAsync();
+        }
+        catch (Exception error)
+        {
+            // The worker may have stopped for another reason before it saw this failure.
+            BackgroundLog.Of(context, "storing the last round")(error);
+        }
+
         if (inbox is not null)
         {
             await inbox.DisposeAsync();
@@ -256,7 +264,7 @@ public abstract class TopAggregator : IRole
             throw new TopologyException($"the result to replay has no round {number}: set rounds.count to at most {number - 1}");
         }
 
-        using (var isOver = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken))
+        using (var isOver = new CancellationTokenSource())
         {
             var scoring = ScoreFormerAsync(number, isOver.Token);
             try
@@ -408,20 +416,20 @@ public abstract class TopAggregator : IRole
     }
 
     // Whoever is away learns of the end from the job's retained state.
-    private async Task SayGoodbyeAsync(EndHead end, CancellationToken cancellationToken)
+    private Task SayGoodbyeAsync(EndHead end, CancellationToken cancellationToken)
     {
-        using var patience = new CancellationTokenSource(Farewell, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        var message = new Message { Kind = MessageKind.End, Round = rounds.Count, Head = FederatedJson.Write(end, FederatedJson.Default.EndHead) };
-        try
-        {
-            await channel!.BroadcastAsync(message, cohort.Count, both.Token);
-            await EndCoordinationAsync(message, both.Token);
-            await channel.LeaveAsync(both.Token);
-        }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            context.Observer.Say(context.Worker.Id, $"some workers may not have heard that the job is over: {error.Message}");
-        }
+        var head = FederatedJson.Write(end, FederatedJson.Default.EndHead);
+        var message = new Message { Kind = MessageKind.End, Round = rounds.Count, Head = head };
+        return Farewell.SendAsync(
+            Farewell.Long,
+            context.Time,
+            async token =>
+            {
+                await channel!.BroadcastAsync(message, cohort.Count, token);
+                await EndCoordinationAsync(message, token);
+                await channel.LeaveAsync(token);
+            },
+            cause => context.Observer.Say(context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
+            cancellationToken);
     }
 }

@@ -97,6 +97,8 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     public async ValueTask DisposeAsync()
     {
         await stopping.CancelAsync();
+
+        // A failed read matters only to a reader, which got the failure from NextAsync or has stopped reading.
         await (next ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (next is { IsCompletedSuccessfully: true, Result: true })
         {

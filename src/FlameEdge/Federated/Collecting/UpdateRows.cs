@@ -19,25 +19,22 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
     /// <exception cref="StateException">A stored update is gone.</exception>
     public async Task AggregateAsync(IRobustRule rule, CollectedRound collected, ParameterLayout layout, float[] mean, CancellationToken cancellationToken)
     {
-        var opened = new List<BlobContent>();
-        var aggregating = Task.CompletedTask;
-        try
+        var opened = await OpenAsync(collected, cancellationToken);
+
+        // A user's rule may never end. The worker still stops, and the files stay open until the rule returns.
+        await Task.Run(Aggregate, CancellationToken.None).WaitAsync(cancellationToken);
+
+        void Aggregate()
         {
-            foreach (var update in collected.Counted.OrderBy(update => update.Member, StringComparer.Ordinal))
+            try
             {
-                opened.Add(await state.BlobsOf(owner).OpenAsync(update.Blob, cancellationToken)
-                    ?? throw new StateException($"the update of {update.Member} in round {update.Round} is gone from the state folder; go on with --resume, and it is asked for again"));
+                rule.Aggregate(codec.IsExact ? new PlainRows(opened, layout.Length) : new MemoryRows([.. opened.Select(Decoded)]), mean);
             }
-
-            aggregating = Task.Run(() => rule.Aggregate(codec.IsExact ? new PlainRows(opened, layout.Length) : new MemoryRows([.. opened.Select(Decoded)]), mean), CancellationToken.None);
+            finally
+            {
+                opened.ForEach(blob => blob.Dispose());
+            }
         }
-        finally
-        {
-            // A rule of a user's own may never end. Its worker stops all the same, and leaves it what it reads.
-            _ = aggregating.ContinueWith(_ => opened.ForEach(blob => blob.Dispose()), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
-        }
-
-        await aggregating.WaitAsync(cancellationToken);
 
         ReadOnlyMemory<float> Decoded(BlobContent blob)
         {
@@ -45,6 +42,27 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
             var values = new float[layout.Length];
             codec.Decode(blob.Bytes, layout, values);
             return values;
+        }
+    }
+
+    private async Task<List<BlobContent>> OpenAsync(CollectedRound collected, CancellationToken cancellationToken)
+    {
+        var opened = new List<BlobContent>();
+        try
+        {
+            foreach (var update in collected.Counted.OrderBy(update => update.Member, StringComparer.Ordinal))
+            {
+                opened.Add(await state.BlobsOf(owner).OpenAsync(update.Blob, cancellationToken) ?? throw new StateException(
+                    $"the update of {update.Member} in round {update.Round} is gone from the state folder; "
+                    + "go on with --resume, and it is asked for again"));
+            }
+
+            return opened;
+        }
+        catch
+        {
+            opened.ForEach(blob => blob.Dispose());
+            throw;
         }
     }
 

@@ -6,6 +6,7 @@ using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Coordination;
 
@@ -17,7 +18,6 @@ internal sealed class CoordinatedPlan : Participation
 {
     private const string Collection = "plans";
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
     private readonly RoleContext context;
     private readonly IChannel channel;
     private readonly ChannelInbox inbox;
@@ -94,10 +94,10 @@ internal sealed class CoordinatedPlan : Participation
     /// <inheritdoc/>
     public override async Task EndAsync(Message end, CancellationToken cancellationToken)
     {
-        using var patience = new CancellationTokenSource(Farewell, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        await channel.BroadcastAsync(end, channel.Peers.Count, both.Token);
-        await channel.LeaveAsync(both.Token);
+        // The top aggregator reports a failure as part of its own farewell.
+        using var deadline = new Deadline(Farewell.Short, context.Time, cancellationToken);
+        await channel.BroadcastAsync(end, channel.Peers.Count, deadline.Token);
+        await channel.LeaveAsync(deadline.Token);
     }
 
     /// <inheritdoc/>

@@ -4,6 +4,7 @@ using FlameEdge.Federated.Exchange;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Coordination;
 
@@ -18,7 +19,6 @@ public sealed class Coordinator(RoleContext context) : IRole
     // Aggregators ask by themselves for a plan that did not reach them; who is slow to take one must not hold the others up.
     private static readonly TimeSpan Delivery = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
     private readonly CoordinatorChannels seats = new(context);
     private readonly Dictionary<string, CoordinationMessage> measured = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> delays = new(StringComparer.Ordinal);
@@ -175,12 +175,11 @@ public sealed class Coordinator(RoleContext context) : IRole
 
     private async Task DeliverAsync(WorkerId aggregator, CancellationToken cancellationToken)
     {
-        using var bound = new CancellationTokenSource(Delivery, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken);
+        using var deadline = new Deadline(Delivery, context.Time, cancellationToken);
         var start = context.Time.GetTimestamp();
         try
         {
-            await seats.Middle.SendAsync(aggregator, PartOf(aggregator), both.Token);
+            await seats.Middle.SendAsync(aggregator, PartOf(aggregator), deadline.Token);
             lock (delivered)
             {
                 delivered.Add(aggregator.Value);
@@ -204,17 +203,10 @@ public sealed class Coordinator(RoleContext context) : IRole
     private Message PartOf(WorkerId aggregator) =>
         new CoordinationMessage { Step = CoordinationMessage.Plan, Run = state!.Run, Round = state.Round, Number = state.Plan, Members = state.Assignment[aggregator.Value] }.ToMessage();
 
-    private async Task LeaveAsync(CancellationToken cancellationToken)
-    {
-        using var patience = new CancellationTokenSource(Farewell, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        try
-        {
-            await seats.LeaveAsync(both.Token);
-        }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            context.Observer.Say(Self, $"could not tell the others that it leaves: {error.Message}");
-        }
-    }
+    private Task LeaveAsync(CancellationToken cancellationToken) => Farewell.SendAsync(
+        Farewell.Short,
+        context.Time,
+        seats.LeaveAsync,
+        cause => context.Observer.Say(Self, $"could not tell the others that it leaves: {cause}"),
+        cancellationToken);
 }

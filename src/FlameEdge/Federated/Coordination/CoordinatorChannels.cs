@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Coordination;
 
@@ -11,8 +12,6 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
 {
     private readonly RoleContext context;
     private readonly List<ChannelInbox> inboxes;
-    private readonly Task<ChannelEvent?>?[] waiting;
-    private readonly CancellationTokenSource stopping = new();
 
     public CoordinatorChannels(RoleContext context)
     {
@@ -20,7 +19,6 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
         (Top, Middle, Trainers) = (Towards(Seat.Top), Towards(Seat.Middle), Towards(Seat.Trainer));
         IsAsynchronous = context.Job.Graph.Roles.First(role => role.Name == Top.Endpoint.OtherRole).Program == Programs.AsynchronousAggregator;
         inboxes = [.. new[] { Top, Middle, Trainers }.Select(channel => new ChannelInbox(channel, context.Time))];
-        waiting = new Task<ChannelEvent?>?[inboxes.Count];
     }
 
     private enum Seat
@@ -58,26 +56,9 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     /// <summary>The next event of any channel; nothing where <paramref name="wait"/> was over first.</summary>
     public async Task<(IChannel? Channel, ChannelEvent? Item)> NextAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
-        using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var bound = Task.Delay(wait.Bounded(), context.Time, timer.Token);
-        for (var at = 0; at < inboxes.Count; at++)
-        {
-            // What waits on one goes on waiting while another brings something.
-            waiting[at] ??= inboxes[at].NextAsync(null, stopping.Token);
-        }
-
-        var first = await Task.WhenAny(waiting.OfType<Task>().Append(bound));
-        await timer.CancelAsync();
+        await Signal.AnyAsync(wait.Bounded(), context.Time, cancellationToken, [.. inboxes.Select(inbox => inbox.Arrival)]);
         cancellationToken.ThrowIfCancellationRequested();
-        var found = Array.FindIndex(waiting, task => task == first);
-        if (found < 0)
-        {
-            return (null, null);
-        }
-
-        var item = await waiting[found]!; // Not null: it was just found.
-        waiting[found] = null;
-        return (inboxes[found].Source, item);
+        return inboxes.Find(inbox => inbox.HasNext) is { } ready ? (ready.Source, await ready.NextAsync(null, cancellationToken)) : default;
     }
 
     /// <summary>Waits until everybody of the plan is there, at most <paramref name="bound"/>: the first plan is made for all where that costs little.</summary>
@@ -105,25 +86,10 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        foreach (var task in waiting.OfType<Task<ChannelEvent?>>())
-        {
-            try
-            {
-                (await task as IDisposable)?.Dispose();
-            }
-            catch (Exception error) when (error is OperationCanceledException or ChannelException)
-            {
-                // Nobody waits for it any more.
-            }
-        }
-
         foreach (var inbox in inboxes)
         {
             await inbox.DisposeAsync();
         }
-
-        stopping.Dispose();
     }
 
     private IChannel Towards(Seat seat)

@@ -1,78 +1,91 @@
+using System.Runtime.ExceptionServices;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
+using Polly;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>Sends that go on while a round collects; all end with it. A send that fails is repeated while its receiver is still wanted.</summary>
-internal sealed partial class BackgroundSends(IChannel channel, TimeProvider time, ILogger logger, CancellationToken cancellationToken) : IAsyncDisposable
+/// <summary>Sends that continue while a round collects, and end with it. A failed send is repeated while it is still wanted.</summary>
+internal sealed partial class BackgroundSends : IAsyncDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
-    private readonly CancellationTokenSource stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-    private readonly List<Task> running = [];
+    private readonly IChannel _channel;
+    private readonly ILogger _logger;
+    private readonly ResiliencePipeline _retry;
+    private readonly TaskGroup _sends;
+    private Exception? _failure;
 
-    /// <summary>Sends to one worker until it has the message or <paramref name="isWanted"/> says no, which may be asked on any thread.</summary>
-    public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted) => Start(async token =>
+    public BackgroundSends(IChannel channel, TimeProvider time, ILogger logger, CancellationToken cancellationToken)
     {
-        while (isWanted())
-        {
-            try
-            {
-                await channel.SendAsync(to, message(), token);
-                return;
-            }
-            catch (ChannelException error)
-            {
-                // What is no longer wanted has cost nobody anything: a device that dies would bring a line for every round it was told of.
-                if (isWanted())
-                {
-                    LogRepeated(logger, to, error.Message);
-                    await Task.Delay(Pause, time, token);
-                }
-            }
-        }
-    });
+        _channel = channel;
+        _logger = logger;
+        _retry = ChannelRetry.On(time);
+        _sends = new TaskGroup(Fail, cancellationToken);
+    }
 
-    /// <summary>Broadcasts once; whoever lags is served by the channel.</summary>
-    public void Broadcast(Message message, int quorum) => Start(async token =>
+    /// <summary>Sends to one worker until it has the message or <paramref name="isWanted"/>, called on any thread, is false.</summary>
+    public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted) =>
+        _sends.Start(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
+
+    /// <summary>Broadcasts once. The channel serves workers that lag.</summary>
+    public void Broadcast(Message message, int quorum) => _sends.Start(async stopping =>
     {
         try
         {
-            await channel.BroadcastAsync(message, quorum, token);
+            await _channel.BroadcastAsync(message, quorum, stopping);
         }
         catch (ChannelException error)
         {
-            LogRepeated(logger, new WorkerId("everyone"), error.Message);
+            LogRepeated(_logger, new WorkerId("everyone"), error.Message);
         }
     });
 
-    /// <summary>Ends all sends that are still under way and waits for them.</summary>
+    /// <summary>Cancels the remaining sends and waits for them. Throws the first failure that was not a channel's.</summary>
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await Task.WhenAll(running);
-        stopping.Dispose();
+        await _sends.DisposeAsync();
+        if (Interlocked.Exchange(ref _failure, null) is { } failure)
+        {
+            ExceptionDispatchInfo.Throw(failure);
+        }
     }
 
-    private void Start(Func<CancellationToken, Task> send)
+    private async ValueTask SendOnceAsync(WorkerId to, Func<Message> message, Func<bool> isWanted, CancellationToken cancellationToken)
     {
-        running.RemoveAll(task => task.IsCompletedSuccessfully);
-        running.Add(RunAsync(send));
-    }
+        if (!isWanted())
+        {
+            return;
+        }
 
-    private async Task RunAsync(Func<CancellationToken, Task> send)
-    {
         try
         {
-            await send(stopping.Token);
+            await _channel.SendAsync(to, message(), cancellationToken);
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        catch (ChannelException error)
         {
-            // The round is over.
+            // An unwanted send is not logged: a dead device would cause a line for each round that it was sent.
+            if (isWanted())
+            {
+                LogRepeated(_logger, to, error.Message);
+                throw;
+            }
+        }
+    }
+
+    // Logged at once, because some owners are disposed only when the job ends.
+    private void Fail(Exception error)
+    {
+        if (Interlocked.CompareExchange(ref _failure, error, null) is null)
+        {
+            LogFailed(_logger, _channel.Endpoint.Self, error.Message);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "sending to {Worker} failed: {Cause}")]
     private static partial void LogRepeated(ILogger logger, WorkerId worker, string cause);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} could not send a message: {Cause}")]
+    private static partial void LogFailed(ILogger logger, WorkerId worker, string cause);
 }

@@ -1,8 +1,9 @@
+using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Topology;
-using System.Threading.Channels;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Exchange;
 
@@ -14,10 +15,10 @@ internal sealed class ChannelInbox : IAsyncDisposable
     private readonly Channel<ChannelEvent> queue = Channel.CreateBounded<ChannelEvent>(new BoundedChannelOptions(Capacity) { SingleReader = true, SingleWriter = true });
     // Never changed, only replaced: sends that are repeated ask who is there on threads of their own.
     private volatile Dictionary<WorkerId, Peer> present = [];
-    private readonly CancellationTokenSource stopping = new();
+    private readonly Signal arrived = new();
     private readonly TimeProvider time;
     private readonly HeldScores? scores;
-    private readonly Task pump;
+    private readonly TaskGroup pump;
 
     /// <param name="channel">What it reads.</param>
     /// <param name="time">The clock of waits.</param>
@@ -26,13 +27,27 @@ internal sealed class ChannelInbox : IAsyncDisposable
     {
         Source = channel;
         (this.time, this.scores) = (time, scores);
-        pump = Task.Run(PumpAsync);
+        pump = new TaskGroup(Close);
+        pump.Start(stopping => Task.Run(() => PumpAsync(stopping), stopping));
     }
 
     public IChannel Source { get; }
 
     /// <summary>Peers present as of the last event read; what one call gave does not change afterwards.</summary>
     public IReadOnlyDictionary<WorkerId, Peer> Present => present;
+
+    /// <summary>True if <see cref="NextAsync"/> would not wait: an event is queued, or the channel has ended.</summary>
+    public bool HasNext => queue.Reader.Count > 0 || queue.Reader.Completion.IsCompleted;
+
+    /// <summary>Completes at the latest when <see cref="HasNext"/> becomes true. For a role that also waits for other things.</summary>
+    public Task Arrival
+    {
+        get
+        {
+            var next = arrived.Next;
+            return HasNext ? Task.CompletedTask : next;
+        }
+    }
 
     /// <summary>The next event, or null when <paramref name="wait"/> is over first; null for who bounds it by the token.</summary>
     public async Task<ChannelEvent?> NextAsync(TimeSpan? wait, CancellationToken cancellationToken)
@@ -44,11 +59,10 @@ internal sealed class ChannelInbox : IAsyncDisposable
                 return null;
             }
 
-            using var timer = new CancellationTokenSource(wait?.Bounded() ?? Timeout.InfiniteTimeSpan, time);
-            using var both = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
+            using var deadline = new Deadline(wait?.Bounded() ?? Timeout.InfiniteTimeSpan, time, cancellationToken);
             try
             {
-                item = await queue.Reader.ReadAsync(both.Token);
+                item = await queue.Reader.ReadAsync(deadline.Token);
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
@@ -83,15 +97,12 @@ internal sealed class ChannelInbox : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
+        await pump.DisposeAsync();
         queue.Writer.TryComplete();
-        await pump;
         while (queue.Reader.TryRead(out var item))
         {
             (item as IDisposable)?.Dispose();
         }
-
-        stopping.Dispose();
     }
 
     private void Note(ChannelEvent item)
@@ -109,30 +120,24 @@ internal sealed class ChannelInbox : IAsyncDisposable
         }
     }
 
-    private async Task PumpAsync()
+    private async Task PumpAsync(CancellationToken stopping)
     {
-        Exception? cause = null;
-        try
+        await foreach (var item in Source.ReceiveAsync(stopping))
         {
-            await foreach (var item in Source.ReceiveAsync(stopping.Token))
+            if (item is not MessageArrived message || scores?.Take(message) != true)
             {
-                if (item is not MessageArrived arrived || scores?.Take(arrived) != true)
-                {
-                    await queue.Writer.WriteAsync(item, stopping.Token);
-                }
+                await queue.Writer.WriteAsync(item, stopping);
+                arrived.Send();
             }
-
-            cause = new InvalidOperationException("it was closed");
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            // The role is done reading.
-        }
-        catch (Exception error)
-        {
-            cause = error;
         }
 
+        Close(new InvalidOperationException("it was closed"));
+    }
+
+    // The reader gets the cause after the queued events.
+    private void Close(Exception cause)
+    {
         queue.Writer.TryComplete(cause);
+        arrived.Send();
     }
 }

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Exchange;
 
@@ -27,14 +28,13 @@ internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, Me
 internal sealed class ModelFeed : IAsyncDisposable
 {
     private readonly Lock gate = new();
-    private readonly SemaphoreSlim changed = new(0, 1);
-    private readonly CancellationTokenSource stopping = new();
+    private readonly Wakeup changed = new();
     private readonly IChannel channel;
     private readonly TimeProvider time;
     private readonly Action<WorkerId, int, VerdictHead> onVerdict;
     private readonly Action<MessageArrived>? onMessage;
     private readonly Action? onPeers;
-    private readonly Task pump;
+    private readonly TaskGroup pump;
     private readonly List<ModelRequest> pending = [];
     private ModelRequest? current;
     private CancellationTokenSource work = new();
@@ -53,7 +53,8 @@ internal sealed class ModelFeed : IAsyncDisposable
         this.channel = channel;
         this.time = time;
         this.onVerdict = onVerdict;
-        pump = Task.Run(PumpAsync);
+        pump = new TaskGroup(Close);
+        pump.Start(stopping => Task.Run(() => PumpAsync(stopping), stopping));
     }
 
     /// <summary>How the upper side ended the job; null while it has not.</summary>
@@ -112,19 +113,16 @@ internal sealed class ModelFeed : IAsyncDisposable
                     : $"{channel.Endpoint.Self} found no {channel.Endpoint.OtherRole} for {patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
             }
 
-            await changed.WaitAsync((left < patience ? left : patience).Bounded(), cancellationToken);
+            await changed.WaitAsync((left < patience ? left : patience).Bounded(), time, cancellationToken);
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await pump;
+        await pump.DisposeAsync();
         FinishCurrent();
         Forget(static _ => true);
         work.Dispose();
-        changed.Dispose();
-        stopping.Dispose();
     }
 
     /// <summary>Gives a model back before it was worked on, so that the same one may come once more in another form.</summary>
@@ -168,28 +166,26 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
     }
 
-    private async Task PumpAsync()
+    private async Task PumpAsync(CancellationToken stopping)
     {
-        try
+        await foreach (var item in channel.ReceiveAsync(stopping))
         {
-            await foreach (var item in channel.ReceiveAsync(stopping.Token))
-            {
-                Take(item);
-                Wake();
-            }
-
-            fault = new InvalidOperationException("it was closed");
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            return;
-        }
-        catch (Exception error)
-        {
-            fault = error;
+            Take(item);
+            changed.Send();
         }
 
-        Wake();
+        Close(new InvalidOperationException("it was closed"));
+    }
+
+    // The next wait for a model throws with this cause.
+    private void Close(Exception cause)
+    {
+        lock (gate)
+        {
+            fault = cause;
+        }
+
+        changed.Send();
     }
 
     private void Take(ChannelEvent item)
@@ -323,17 +319,6 @@ internal sealed class ModelFeed : IAsyncDisposable
             }
 
             Forget(request => request.Round <= round);
-        }
-    }
-
-    private void Wake()
-    {
-        lock (gate)
-        {
-            if (changed.CurrentCount == 0)
-            {
-                changed.Release();
-            }
         }
     }
 }

@@ -4,42 +4,38 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using Polly;
 
 namespace FlameEdge.Federated.Exchange;
 
 /// <summary>The way up of an update: out of the outbox, repeated until the aggregator's transport holds it or the round is over.</summary>
 internal sealed class UpdateSender(RoleContext context, IChannel channel)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
+    private readonly ResiliencePipeline retry = ChannelRetry.On(context.Time);
 
     /// <summary>True when the update was handed over, which it is only once it is <paramref name="kept"/>; false when <paramref name="superseded"/> came first.</summary>
     public async Task<bool> SendAsync(WorkerId to, int round, UpdateHead head, ReadOnlySequence<byte> body, List<WorkerVerdict>? report, Task kept, CancellationToken superseded, CancellationToken cancellationToken)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(superseded, cancellationToken);
-        while (!superseded.IsCancellationRequested)
+        try
         {
-            try
-            {
-                if (report is not null)
-                {
-                    await channel.SendAsync(to, Report(round, report), both.Token);
-                }
-
-                await channel.SendAsync(to, Update(round, head, body, kept), both.Token);
-                return true;
-            }
-            catch (ChannelException)
-            {
-                // The aggregator is away or its broker is: while the round lasts, the update waits here.
-                await PauseAsync(both.Token, cancellationToken);
-            }
-            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-            {
-                return false;
-            }
+            await retry.ExecuteAsync(SendOnceAsync, both.Token);
+            return true;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return false;
         }
 
-        return false;
+        async ValueTask SendOnceAsync(CancellationToken token)
+        {
+            if (report is not null)
+            {
+                await channel.SendAsync(to, Report(round, report), token);
+            }
+
+            await channel.SendAsync(to, Update(round, head, body, kept), token);
+        }
     }
 
     /// <summary>Asks for the whole model. A request that does not arrive costs this worker the round: the next one brings another chance.</summary>
@@ -66,18 +62,6 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         catch (ChannelException)
         {
             // It is away.
-        }
-    }
-
-    private async Task PauseAsync(CancellationToken either, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await Task.Delay(Pause, context.Time, either);
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // Superseded: the caller sees it.
         }
     }
 

@@ -4,6 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.HeldOut;
 
@@ -68,8 +69,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
             return null;
         }
 
-        using var timer = new CancellationTokenSource(wait, context.Time);
-        using var until = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
+        using var until = new Deadline(wait, context.Time, cancellationToken);
         var message = new Message { Kind = MessageKind.Model, Round = round, Head = FederatedJson.Write(head with { ScoreOnly = true }, FederatedJson.Default.ModelHead), Body = model };
         var begun = Begin(head.Run, round, asked);
         await using var sends = new BackgroundSends(channel, context.Time, context.Logger, until.Token);
@@ -87,7 +87,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
 
     private async Task<HeldScore?> EndAsync(ScoreTally begun, CancellationToken until)
     {
-        await begun.Whole.WaitAsync(until).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await begun.Whole.WaitAsync(until).IgnoreCancellationAsync();
         lock (gate)
         {
             return begun.Sum;

@@ -5,6 +5,7 @@ using FlameEdge.Parameters;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated.Hybrid;
@@ -12,16 +13,14 @@ namespace FlameEdge.Federated.Hybrid;
 /// <summary>A leader's end of the channel above: joined while it leads its group, left when another member does. Called from one task.</summary>
 internal sealed partial class GroupUplink : IAsyncDisposable
 {
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
     private readonly RoleContext context;
     private readonly IChannel channel;
     private readonly ModelFeed feed;
     private readonly ModelReader reader;
     private readonly UpdateWriter writer;
     private readonly UpdateSender sender;
-    private CancellationTokenSource tenure = new();
-    private Task<ModelRequest?>? asking;
-    private Task<bool>? sending;
+    private readonly PendingWork<ModelRequest?> asking;
+    private readonly PendingWork<bool> sending;
     private ModelRequest? request;
     private Task? superseded;
 
@@ -32,6 +31,8 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         reader = new ModelReader(context.DownCodecOf(channel));
         writer = new UpdateWriter(context.UpCodecOf(channel), context.State, context.Worker.Id);
         sender = new UpdateSender(context, channel);
+        asking = new(BackgroundLog.Of(context, "waiting for its group's model"));
+        sending = new(BackgroundLog.Of(context, "sending its group's update"));
     }
 
     /// <summary>True while this member stands on the channel.</summary>
@@ -41,7 +42,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     public EndHead? End => feed.End;
 
     /// <summary>Completes when <see cref="LookAsync"/> has something new.</summary>
-    public Task? News => (Task?)sending ?? asking ?? superseded;
+    public Task? News => sending.Completion ?? asking.Completion ?? superseded;
 
     private RoundSpec Rounds => context.Job.Rounds;
 
@@ -61,49 +62,41 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     {
         IsJoined = false;
         await StopAsync();
-        tenure.Dispose();
-        tenure = new CancellationTokenSource();
-        using var patience = new CancellationTokenSource(Farewell, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        try
-        {
-            await channel.LeaveAsync(both.Token);
-        }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            context.Observer.Say(context.Worker.Id, $"could not tell the aggregator that it leaves: {error.Message}");
-        }
+        await Farewell.SendAsync(
+            Farewell.Short,
+            context.Time,
+            channel.LeaveAsync,
+            cause => context.Observer.Say(context.Worker.Id, $"could not tell the aggregator that it leaves: {cause}"),
+            cancellationToken);
     }
 
     /// <summary>The model the group is asked to work on as of now; null while nobody asks, or its answer is on its way.</summary>
     /// <exception cref="JobFailedException">Nobody is above, or is silent, for too long.</exception>
     public async Task<ModelRequest?> LookAsync()
     {
-        if (sending is { IsCompleted: true })
+        if (sending.IsCompleted)
         {
-            if (!await sending)
+            if (!await sending.TakeAsync())
             {
                 // A piece of it may still be under way.
                 writer.Abandon();
             }
 
-            sending = null;
             Ask();
         }
 
-        if (sending is null && request is not null && feed.Superseded.IsCancellationRequested)
+        if (sending.Completion is null && request is not null && feed.Superseded.IsCancellationRequested)
         {
             Ask();
         }
 
-        if (asking is { IsCompleted: true })
+        if (asking.IsCompleted)
         {
-            request = await asking;
-            asking = null;
+            request = await asking.TakeAsync();
             superseded = request is null ? null : Task.Delay(Timeout.InfiniteTimeSpan, context.Time, feed.Superseded);
         }
 
-        return sending is null ? request : null;
+        return sending.Completion is null ? request : null;
     }
 
     /// <summary>The values of the model asked for; null where it comes as a change of one that is not held here, or cannot be read: it will come again.</summary>
@@ -134,7 +127,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     public void Send(UpdateHead head, ParameterSet mean, List<WorkerVerdict> report)
     {
         var asked = request!; // not null: it is what the part answers.
-        sending = SendAsync(tenure.Token);
+        sending.Start(SendAsync);
 
         async Task<bool> SendAsync(CancellationToken cancellationToken)
         {
@@ -151,29 +144,26 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     {
         await StopAsync();
         await feed.DisposeAsync();
-        tenure.Dispose();
     }
 
     private void Ask()
     {
-        (request, superseded) = (null, null);
-        asking = feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, tenure.Token);
+        request = null;
+        superseded = null;
+        asking.Start(token => feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, token));
     }
 
     private async Task StopAsync()
     {
-        await tenure.CancelAsync();
-        foreach (var task in new Task?[] { asking, sending }.OfType<Task>())
+        await asking.StopAsync();
+        if (sending.Completion is not null)
         {
-            await task.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
-        if (sending is not null)
-        {
+            await sending.StopAsync();
             writer.Abandon();
         }
 
-        (asking, sending, request, superseded) = (null, null, null, null);
+        request = null;
+        superseded = null;
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Worker}: its group's part in round {Round} was answered '{Answer}' {Reason}")]

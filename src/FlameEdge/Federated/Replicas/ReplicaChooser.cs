@@ -1,35 +1,39 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
-using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.Training;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Replicas;
 
 /// <summary>
 /// A trainer's end of replicas: which of the aggregators of its group it works with, decided by itself from who is there and told by its presence. It stays with one while it is at work, and
 /// takes the next at once where that one is gone. An update is bound to one replica, durably, before that can have it.
-/// Another replica gets it only in a <see cref="Exchange.Takeover"/>.
+/// Another replica gets it only in a <see cref="Takeover"/>.
 /// </summary>
 internal sealed class ReplicaChooser : AggregatorChoice
 {
     private const string Collection = "replica";
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
     private readonly RoleContext context;
     private readonly IChannel channel;
     private readonly Lock gate = new();
-    private readonly SemaphoreSlim changed = new(0, 1);
-    private readonly CancellationTokenSource stopping = new();
-    private Task telling = Task.CompletedTask;
+    private readonly Wakeup changed = new();
+    private readonly TaskGroup announcing;
     private PeerCard card = new(0);
     private WorkerId? with;
     private GivenUpdate? given;
     private bool isAtWork;
 
     private ReplicaChooser(RoleContext context, IChannel channel)
-        : base(channel) => (this.context, this.channel) = (context, channel);
+        : base(channel)
+    {
+        this.context = context;
+        this.channel = channel;
+        announcing = new TaskGroup(BackgroundLog.Of(context, "choosing a replica"));
+    }
 
     /// <summary>The one of a trainer that may meet several aggregators; null where there is one, or a coordinator that says which.</summary>
     public static ReplicaChooser? For(RoleContext context, IChannel channel) =>
@@ -45,21 +49,11 @@ internal sealed class ReplicaChooser : AggregatorChoice
 
         card = plain;
         await channel.JoinAsync(card, cancellationToken);
-        telling = Task.Run(TellAsync, CancellationToken.None);
-        Review();
+        announcing.StartAndRestart(ChannelRetry.Pause, context.Time, KeepAnnouncingAsync);
     }
 
     /// <summary>Somebody has come or gone.</summary>
-    public override void Review()
-    {
-        lock (gate)
-        {
-            if (changed.CurrentCount == 0)
-            {
-                changed.Release();
-            }
-        }
-    }
+    public override void Review() => changed.Send();
 
     /// <summary>It waits for a model: a replica that is a better one for it may have it from the next round on.</summary>
     public override void Rest()
@@ -118,59 +112,37 @@ internal sealed class ReplicaChooser : AggregatorChoice
     /// <summary>Tells nothing any more, and leaves.</summary>
     public override async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        await StopAsync();
+        await announcing.DisposeAsync();
         await base.LeaveAsync(cancellationToken);
     }
 
     /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
-        await StopAsync();
-        stopping.Dispose();
-        changed.Dispose();
+        await announcing.DisposeAsync();
         await base.DisposeAsync();
     }
 
     private StateChange ChangeOf(GivenUpdate update) => new(Collection, context.Worker.Id.Value, PresenceJson.Write(update));
 
-    private async Task StopAsync()
+    private async Task KeepAnnouncingAsync(CancellationToken stopping)
     {
-        await stopping.CancelAsync();
-        await telling;
-    }
-
-    private async Task TellAsync()
-    {
-        try
+        // While the broker is offline, so are all replicas: each attempt chooses again.
+        var retry = ChannelRetry.On(context.Time);
+        while (true)
         {
-            while (true)
-            {
-                await changed.WaitAsync(stopping.Token);
-                await TellChoiceAsync();
-            }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            // It leaves.
+            await retry.ExecuteAsync(AnnounceAsync, stopping);
+            await changed.WaitAsync(stopping);
         }
     }
 
-    private async Task TellChoiceAsync()
+    private async ValueTask AnnounceAsync(CancellationToken cancellationToken)
     {
         Choose();
         while (Next() is { } next)
         {
-            try
-            {
-                await channel.JoinAsync(next, stopping.Token);
-                card = next;
-            }
-            catch (ChannelException)
-            {
-                // The broker is away, and with it all replicas.
-                await Task.Delay(Pause, context.Time, stopping.Token);
-                Choose();
-            }
+            await channel.JoinAsync(next, cancellationToken);
+            card = next;
         }
     }
 

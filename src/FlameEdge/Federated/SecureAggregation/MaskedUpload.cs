@@ -11,6 +11,7 @@ using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
+using Polly;
 
 namespace FlameEdge.Federated.SecureAggregation;
 
@@ -24,19 +25,21 @@ internal sealed partial class MaskedUpload : TrainerPart
         Queues.DropOldest<(WorkerId From, int Round, SecureMessage Message)>(16, "secure aggregation");
 
     private readonly Lock gate = new();
-    private readonly CancellationTokenSource stopping = new();
+    private readonly Signal changed = new();
     private readonly RoleContext context;
     private readonly IChannel channel;
     private readonly SecureAggregationSpec spec;
     private readonly ParameterLayout layout;
-    private readonly Task pump;
-    private TaskCompletionSource changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ResiliencePipeline retry;
+    private readonly TaskGroup pump;
     private SecureSession? session;
 
     private MaskedUpload(RoleContext context, IChannel channel, SecureAggregationSpec spec, ParameterLayout layout)
     {
         (this.context, this.channel, this.spec, this.layout) = (context, channel, spec, layout);
-        pump = Task.Run(PumpAsync);
+        retry = ChannelRetry.On(context.Time);
+        pump = new TaskGroup(BackgroundLog.Of(context, "a step of secure aggregation"));
+        pump.StartAndRestart(ChannelRetry.Pause, context.Time, PumpAsync);
     }
 
     /// <summary>The part of a job with secure aggregation; null in another.</summary>
@@ -55,32 +58,18 @@ internal sealed partial class MaskedUpload : TrainerPart
     /// <summary>Masks the update as soon as its round's members are known, and sends it so.</summary>
     public override async Task<bool> SendAsync(LocalRound round, Func<Task<bool>> next, CancellationToken cancellationToken)
     {
-        using var bound = new CancellationTokenSource(((context.Job.Rounds.Deadline * 2) + context.Job.Rounds.Patience).Bounded(), context.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken, bound.Token);
+        var rounds = context.Job.Rounds;
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
+        using var deadline = new Deadline(((rounds.Deadline * 2) + rounds.Patience).Bounded(), context.Time, either.Token);
         try
         {
             var values = new float[layout.Length];
             UpdateCodec.Plain.Decode(round.Body, layout, values);
             TensorPrimitives.Multiply(values, (float)round.Head.Samples, values);
-            while (true)
-            {
-                var change = Changed();
-                if (Masked(round.Head.Run, round.Number, values) is not var (attempt, masked))
-                {
-                    await change.WaitAsync(either.Token);
-                    continue;
-                }
 
-                CrashPoint.Reach("secure-masked");
-                var head = round.Head with { Attempt = attempt, Loss = null };
-                var message = new Message { Kind = MessageKind.Update, Round = round.Number, Head = FederatedJson.Write(head, FederatedJson.Default.UpdateHead), Body = masked };
-                if (await TrySendAsync(round.Receiver, message, either.Token))
-                {
-                    return true;
-                }
-
-                await Task.Delay(TimeSpan.FromMilliseconds(500), context.Time, either.Token);
-            }
+            // An aggregator that comes back begins a new attempt, so each send masks again.
+            await retry.ExecuteAsync(token => SendMaskedAsync(round, values, token), deadline.Token);
+            return true;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -96,18 +85,33 @@ internal sealed partial class MaskedUpload : TrainerPart
     /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await pump;
+        await pump.DisposeAsync();
         session?.Dispose();
-        stopping.Dispose();
         await base.DisposeAsync();
     }
 
-    private Task Changed()
+    private async ValueTask SendMaskedAsync(LocalRound round, float[] values, CancellationToken cancellationToken)
     {
-        lock (gate)
+        var (attempt, masked) = await MaskAsync(round, values, cancellationToken);
+        CrashPoint.Reach("secure-masked");
+        var head = FederatedJson.Write(round.Head with { Attempt = attempt, Loss = null }, FederatedJson.Default.UpdateHead);
+        var message = new Message { Kind = MessageKind.Update, Round = round.Number, Head = head, Body = masked };
+        await channel.SendAsync(round.Receiver, message, cancellationToken);
+    }
+
+    // Waits until the partners of the round are known.
+    private async Task<(string Attempt, ReadOnlySequence<byte> Masked)> MaskAsync(
+        LocalRound round, float[] values, CancellationToken cancellationToken)
+    {
+        while (true)
         {
-            return changed.Task;
+            var change = changed.Next;
+            if (Masked(round.Head.Run, round.Number, values) is { } masked)
+            {
+                return masked;
+            }
+
+            await change.WaitAsync(cancellationToken);
         }
     }
 
@@ -115,33 +119,26 @@ internal sealed partial class MaskedUpload : TrainerPart
     {
         lock (gate)
         {
-            return session is { Ready.IsCompleted: true } open && open.Run == run && open.Round == round ? (open.Attempt, open.Mask(values)) : null;
+            return session is { IsReady: true } open && open.Run == run && open.Round == round ? (open.Attempt, open.Mask(values)) : null;
         }
     }
 
-    private async Task PumpAsync()
+    private async Task PumpAsync(CancellationToken stopping)
     {
-        try
+        await foreach (var (from, round, message) in arrivals.Reader.ReadAllAsync(stopping))
         {
-            await foreach (var (from, round, message) in arrivals.Reader.ReadAllAsync(stopping.Token))
+            try
             {
-                try
+                if (Answer(round, message) is { } answer)
                 {
-                    if (Answer(round, message) is { } answer)
-                    {
-                        await TrySendAsync(from, answer.In(round), stopping.Token);
-                        CrashPoint.Reach($"secure-{answer.Step}-sent");
-                    }
-                }
-                catch (PayloadException error)
-                {
-                    LogDropped(context.Logger, context.Worker.Id, round, error.Message);
+                    await SendOnceAsync(from, answer.In(round), stopping);
+                    CrashPoint.Reach($"secure-{answer.Step}-sent");
                 }
             }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            // The worker is done.
+            catch (PayloadException error)
+            {
+                LogDropped(context.Logger, context.Worker.Id, round, error.Message);
+            }
         }
     }
 
@@ -158,23 +155,20 @@ internal sealed partial class MaskedUpload : TrainerPart
 
             // What belongs to an earlier attempt has nothing to answer any more.
             var answer = message.Attempt == session?.Attempt ? session.Answer(message) : null;
-            changed.TrySetResult();
-            changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            changed.Send();
             return answer;
         }
     }
 
-    private async Task<bool> TrySendAsync(WorkerId to, Message message, CancellationToken cancellationToken)
+    private async Task SendOnceAsync(WorkerId to, Message message, CancellationToken cancellationToken)
     {
         try
         {
             await channel.SendAsync(to, message, cancellationToken);
-            return true;
         }
         catch (ChannelException)
         {
-            // The aggregator is away: it begins anew when it is back.
-            return false;
+            // The aggregator is offline. It begins a new attempt when it is back.
         }
     }
 

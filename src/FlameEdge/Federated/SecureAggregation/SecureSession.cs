@@ -6,10 +6,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.SecureAggregation;
 
-/// <summary>A member's part in one attempt at a round. Its masks are used once: asked again, it gives the same bytes. Not thread-safe, but for <see cref="Ready"/>.</summary>
+/// <summary>A member's part in one attempt at a round. Its masks are used once: asked again, it gives the same bytes. Not thread-safe.</summary>
 internal sealed class SecureSession : IDisposable
 {
-    private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SecureClient client;
     private readonly byte index;
     private List<byte> partners = [];
@@ -43,8 +42,8 @@ internal sealed class SecureSession : IDisposable
 
     public string Attempt { get; }
 
-    /// <summary>Ends when the partners are known, or the session is over.</summary>
-    public Task Ready => ready.Task;
+    /// <summary>True when the partners are known, so that an update can be masked.</summary>
+    public bool IsReady { get; private set; }
 
     /// <summary>What all keys of an attempt are bound to.</summary>
     public static string ContextOf(string run, int round, string attempt) => $"{run} {round} {attempt}";
@@ -67,7 +66,7 @@ internal sealed class SecureSession : IDisposable
                 }
 
                 partners = named;
-                ready.TrySetResult();
+                IsReady = true;
                 return null;
             case { Step: SecureMessage.Reveal, Counted: { } counted, Dropped: { } dropped }:
                 return new() { Step = SecureMessage.Reveal, Attempt = Attempt, Revealed = client.Reveal(counted, dropped) };
@@ -94,9 +93,5 @@ internal sealed class SecureSession : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose()
-    {
-        ready.TrySetResult();
-        client.Dispose();
-    }
+    public void Dispose() => client.Dispose();
 }

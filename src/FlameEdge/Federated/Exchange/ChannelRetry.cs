@@ -1,0 +1,15 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
+using Polly;
+
+namespace FlameEdge.Federated.Exchange;
+
+/// <summary>Repeats a send while its receiver or the broker is offline.</summary>
+internal static class ChannelRetry
+{
+    /// <summary>The time between two attempts.</summary>
+    public static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>A pipeline that repeats work after each <see cref="ChannelException"/> until it is cancelled.</summary>
+    public static ResiliencePipeline On(TimeProvider time) => Retry.While<ChannelException>(static _ => true, Pause, time);
+}

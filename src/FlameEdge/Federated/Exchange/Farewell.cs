@@ -1,0 +1,42 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Federated.Exchange;
+
+/// <summary>Sends a worker's last messages within a time limit, so that a stopped broker cannot keep the worker running.</summary>
+internal static class Farewell
+{
+    /// <summary>The limit for an aggregator in the middle, a group's leader and a coordinator.</summary>
+    public static readonly TimeSpan Short = TimeSpan.FromSeconds(5);
+
+    /// <summary>The limit for the top aggregator, a trainer and a member of a ring.</summary>
+    public static readonly TimeSpan Long = TimeSpan.FromSeconds(10);
+
+    /// <summary>Runs <paramref name="leave"/> until it ends, a channel fails or the time is over.</summary>
+    /// <param name="limit">How long it may take.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="leave">Sends the last messages and leaves the channels.</param>
+    /// <param name="onFailure">Gets the cause if it does not succeed.</param>
+    /// <param name="cancellationToken">Gives up; this throws.</param>
+    public static async Task SendAsync(
+        TimeSpan limit,
+        TimeProvider time,
+        Func<CancellationToken, Task> leave,
+        Action<string> onFailure,
+        CancellationToken cancellationToken)
+    {
+        using var deadline = new Deadline(limit, time, cancellationToken);
+        try
+        {
+            await leave(deadline.Token);
+        }
+        catch (ChannelException error)
+        {
+            onFailure(error.Message);
+        }
+        catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
+        {
+            onFailure(error.Message);
+        }
+    }
+}
