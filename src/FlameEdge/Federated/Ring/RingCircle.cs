@@ -1,113 +1,84 @@
-using System.Buffers;
-using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
-using FlameEdge.Parameters;
 using FlameEdge.Tasklets;
-using FlameEdge.Topology;
-using Microsoft.Extensions.Logging;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
-/// One member of a group that sums changes around a ring. The lowest member present coordinates: it brings everybody to the same standing, begins a sum of those who are ready, and, when all of them
-/// say that they hold the same result, makes it valid. A member that dies in the midst of it ends that try, and those who remain begin another with their own changes, so that nothing is counted twice.
+/// The loop of one member of a group that sums changes around a ring. The online member with the lowest name coordinates. It brings
+/// all members to the same standing, begins a sum of those that are ready, and commits it when all report the same result.
+/// If a member dies during a sum, the others begin another with their own changes, so nothing counts twice.
 /// </summary>
-/// <remarks>What only a few have made valid before they died is taken over when they come back, or given up where the others are further: the furthest standing wins, then the one most have.</remarks>
-internal sealed partial class RingCircle : IAsyncDisposable
+/// <remarks>
+/// A few members may commit a sum and then die. When they return, the furthest standing wins, then the one that most members have.
+/// </remarks>
+internal sealed class RingCircle : IAsyncDisposable
 {
-    private static readonly TimeSpan Idle = TimeSpan.FromHours(1);
-
-    // A member that says more is wrong, or means harm: sums of weights and the count of sums must not overflow.
-    private const long LargestWeight = 1L << 48;
-    private const int LargestLeap = 1 << 20;
-
-    // Said again from time to time: whatever was lost on the way, the coordinator knows it soon.
-    private static readonly TimeSpan Repeat = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
-    private readonly RoleContext context;
-    private readonly IChannel channel;
-    private readonly IRingWork work;
-    private readonly ChannelInbox inbox;
-    private readonly BackgroundSends sends;
-    private readonly CancellationTokenSource stopping;
-    private readonly RingTable table = new();
-    private readonly HashSet<WorkerId> seen = [];
-    private readonly Dictionary<WorkerId, string> refused = [];
-    private readonly HashSet<(WorkerId, long, RingStanding)> handed = [];
-    private readonly List<MessageArrived> stash = [];
-    private Task<ChannelEvent?>? reading;
-    private CancellationTokenSource training = new();
-    private Task<RingChange>? learning;
-    private RingChange? change;
-    private RingAttempt? attempt;
-    private (WorkerId Worker, long Incarnation)? told;
-    private (WorkerId Worker, RingStanding Target, long At)? wanted;
-    private int newest;
-    private int said;
-    private long toldAt;
-    private int failures;
-    private long opened;
-    private long begun;
-    private long heard;
-    private bool hasGathered;
-    private EndHead? end;
+    private static readonly TimeSpan s_shortestWait = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_overdueWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(5);
+    private readonly RoleContext _context;
+    private readonly IRingWork _work;
+    private readonly RingLink _link;
+    private readonly RingRound _round;
+    private readonly RingTraining _training;
+    private readonly RingReports _reports;
+    private readonly RingGathering _gathering;
+    private readonly RingHandover _handover;
+    private readonly RingSum _sum;
+    private readonly RingCoordinator _coordinator;
+    private readonly RingReceiver _receiver;
+    private EndHead? _ownEnd;
 
     public RingCircle(RoleContext context, IChannel channel, IRingWork work, CancellationToken cancellationToken)
     {
-        (this.context, this.channel, this.work, led) = (context, channel, work, work as ILedWork);
-        inbox = new ChannelInbox(channel, context.Time);
-        stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        sends = new BackgroundSends(channel, context.Time, context.Logger, stopping.Token);
-        heard = opened = context.Time.GetTimestamp();
+        _context = context;
+        _work = work;
+        _link = new(context, channel, work, cancellationToken);
+        _round = new(context, _link, Led);
+        _training = new(context, work);
+        _reports = new(context.Time, _link, work);
+        _gathering = new(context.Time, _link, work, _round);
+        _handover = new(context.Time, _link, work, _reports.Table, _round);
+        _sum = new(_link, work, _round);
+        _coordinator = new(context, _link, work, _reports.Table, _round, _handover, _sum);
+        var follower = new RingFollower(_link, work, _round, _reports, _training, _handover, _sum);
+        _receiver = new(context.Logger, _link, work, _round, _reports, _gathering, _handover, _sum, _coordinator, follower);
     }
 
     /// <summary>How the group ended; null while it has not.</summary>
-    public EndHead? End => end;
+    public EndHead? End => _ownEnd ?? _receiver.End;
 
-    /// <summary>True where this member is the lowest present.</summary>
-    public bool IsCoordinator => Coordinator == Self;
+    /// <summary>True if this member has the lowest name of those online.</summary>
+    public bool IsCoordinator => _link.IsCoordinator;
 
-    private WorkerId Self => context.Worker.Id;
+    // Null in a ring without an aggregator above it.
+    private ILedWork? Led => _work as ILedWork;
 
-    private RoundSpec Rounds => context.Job.Rounds;
+    private TimeSpan LongestSilence => (_context.Job.Rounds.Deadline + _context.Job.Rounds.Patience) * 2;
 
-    // The others of the group.
-    private List<WorkerId> Cohort => [.. context.CohortOf(channel).Select(worker => worker.Id).Where(worker => worker != Self)];
+    /// <summary>Joins the ring.</summary>
+    public Task JoinAsync(long samples, CancellationToken cancellationToken) => _gathering.JoinAsync(samples, cancellationToken);
 
-    private WorkerId Coordinator => inbox.Present.Keys.Append(Self).MinBy(worker => worker.Value, StringComparer.Ordinal);
-
-    private TimeSpan Silence => (Rounds.Deadline + Rounds.Patience) * 2;
-
-    private TimeSpan Age => context.Time.GetElapsedTime(opened);
-
-    /// <summary>Meets the others.</summary>
-    public Task JoinAsync(long samples, CancellationToken cancellationToken)
-    {
-        announced[Self] = samples;
-        joined = context.Time.GetTimestamp();
-        return channel.JoinAsync(new PeerCard(samples), cancellationToken);
-    }
-
-    /// <summary>Goes on until this member stands somewhere else, or the group has ended.</summary>
-    /// <exception cref="JobFailedException">Too few came, or the coordinator is silent.</exception>
+    /// <summary>Runs until this member has another standing, or the group has ended.</summary>
+    /// <exception cref="JobFailedException">Too few members came, or the coordinator is silent.</exception>
     public async Task MoveAsync(CancellationToken cancellationToken)
     {
-        await OpenAsync();
-        var before = work.Standing;
-        if (work.CanTrain)
+        await OpenRoundAsync();
+        var before = _work.Standing;
+        if (_work.CanTrain)
         {
-            learning = work.TrainAsync(training.Token);
+            _training.Start();
         }
 
-        Place(isReady: false);
-        while (work.Standing == before && end is null && led?.End is null)
+        while (_work.Standing == before && End is null && Led?.End is null)
         {
             RequireProgress();
-            TellIfNew();
+            Report();
             await CoordinateAsync(cancellationToken);
-            if (work.Standing != before || led?.End is not null)
+            if (_work.Standing != before || Led?.End is not null)
             {
                 break;
             }
@@ -116,22 +87,23 @@ internal sealed partial class RingCircle : IAsyncDisposable
         }
     }
 
-    /// <summary>Stays until everybody has what this member has, or the coordinator says that it is over; <paramref name="tell"/> runs at the coordinator.</summary>
-    public async Task FinishAsync(Func<EndHead> tell, CancellationToken cancellationToken)
+    /// <summary>Stays until all members have this member's standing, or the coordinator ends the job. Then it leaves.</summary>
+    /// <param name="reportEnd">Reports the job's end; only the coordinator calls it.</param>
+    /// <param name="cancellationToken">Stops it.</param>
+    public async Task FinishAsync(Func<EndHead> reportEnd, CancellationToken cancellationToken)
     {
-        await OpenAsync();
-        Place(isReady: false);
+        await OpenRoundAsync();
         EndHead? own = null;
-        while (end is null && own is null)
+        while (End is null && own is null)
         {
-            TellIfNew();
+            Report();
             if (IsCoordinator)
             {
-                own = tell();
-                await AwaitOthersAsync(cancellationToken);
+                own = reportEnd();
+                await WaitForOthersAsync(cancellationToken);
                 own = IsCoordinator ? own : null;
             }
-            else if (Age > Silence)
+            else if (_round.Age > LongestSilence)
             {
                 return;
             }
@@ -144,112 +116,131 @@ internal sealed partial class RingCircle : IAsyncDisposable
         await LeaveAsync(own, cancellationToken);
     }
 
+    /// <summary>Leaves the ring. If <paramref name="own"/> is not null, it is sent to all members as the job's end.</summary>
+    public Task LeaveAsync(EndHead? own, CancellationToken cancellationToken)
+    {
+        _ownEnd = own ?? _ownEnd;
+        return _link.LeaveAsync(own, cancellationToken);
+    }
+
+    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await StopTrainingAsync();
-        await stopping.CancelAsync();
-        await sends.DisposeAsync();
-        await inbox.DisposeAsync();
-        stash.ForEach(item => item.Dispose());
-        training.Dispose();
-        stopping.Dispose();
+        await _training.StopAsync();
+        await _link.DisposeAsync();
+        _sum.Dispose();
     }
 
-    // A new round: what was known of the last is over, where the others stand is not.
-    private async Task OpenAsync()
+    // The other members' places stay from round to round.
+    private async Task OpenRoundAsync()
     {
-        await StopTrainingAsync();
-        training.Dispose();
-        training = new CancellationTokenSource();
-        (attempt, change, wanted) = (null, null, null);
-        failures = 0;
-        refused.Clear();
-        handed.Clear();
-        seen.Clear();
-        seen.UnionWith(inbox.Present.Keys);
-        heard = opened = context.Time.GetTimestamp();
-        told = null;
+        await _training.ResetAsync();
+        _sum.Abandon();
+        _coordinator.Open();
+        _handover.Open();
+        _round.Open();
+        _reports.ResetSilence();
+        _reports.Place(null, null);
     }
-
-    private async Task StopTrainingAsync()
-    {
-        await training.CancelAsync();
-        if (learning is not null)
-        {
-            // A fault of it has been told where it was waited for, or is nobody's any more.
-            await ((Task)learning).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            learning = null;
-        }
-    }
-
-    private void Place(bool isReady, string? refusal = null) =>
-        table[Self] = new RingPlace(work.Standing, channel.Endpoint.Incarnation, change?.Samples ?? 0, isReady, refusal, change?.Loss);
 
     private void RequireProgress()
     {
-        if (IsCoordinator && attempt is null && led?.IsLed != true && Age > Rounds.Deadline + Rounds.Patience)
+        if (IsCoordinator && Led?.IsLed != true)
         {
-            var ready = table.All.Count(member => member.Place.IsReady);
-            throw new JobFailedException($"{Self} has {ready} of {Cohort.Count + 1} members of its ring ready after {Age.TotalSeconds:0} s and needs {Quorum}. Start them, raise rounds.patience or lower rounds.quorum, and go on with --resume.") { IsTimeout = true };
+            _coordinator.RequireQuorumInTime();
         }
 
-        if (!IsCoordinator && context.Time.GetElapsedTime(heard) > Silence)
+        if (!IsCoordinator && _reports.Silence > LongestSilence)
         {
-            throw new JobFailedException($"{Self} received nothing from {Coordinator}, which coordinates its ring, for {Silence.TotalSeconds:0} s, although that is online") { IsTimeout = true };
+            throw new JobFailedException(
+                $"{_link.Self} received nothing from {_link.Coordinator}, which coordinates its ring, "
+                + $"for {LongestSilence.TotalSeconds:0} s, although that is online")
+            {
+                IsTimeout = true,
+            };
         }
     }
 
-    private int Quorum => Rounds.QuorumOf(Cohort.Count + 1);
+    private void Report()
+    {
+        // A new coordinator does not continue the sum of the former one.
+        if (_reports.IsCallDue && _sum.Own is null)
+        {
+            _sum.Abandon();
+        }
 
-    // An event, the end of the training, or a moment to look again.
+        _reports.ReportIfDue();
+    }
+
+    private async Task CoordinateAsync(CancellationToken cancellationToken)
+    {
+        _gathering.Review();
+        if (!await TryLeadAsync(cancellationToken) && IsCoordinator)
+        {
+            await _coordinator.StepAsync(_training.Change, _gathering.IsComplete, cancellationToken);
+        }
+    }
+
+    // True if this member leads its group and has received a new model from above.
+    private async Task<bool> TryLeadAsync(CancellationToken cancellationToken)
+    {
+        if (Led is not { } led)
+        {
+            return false;
+        }
+
+        var before = led.Standing;
+        await led.LeadAsync(_gathering.IsLeader ? _gathering.GroupSamples : null, cancellationToken);
+        if (led.Standing == before)
+        {
+            return false;
+        }
+
+        _handover.BeginPassing();
+        return true;
+    }
+
+    // Members that lag or restart get a short time to reach the last standing.
+    private async Task WaitForOthersAsync(CancellationToken cancellationToken)
+    {
+        var since = _context.Time.GetTimestamp();
+        while (IsCoordinator && End is null && _context.Time.GetElapsedTime(since) < Farewell.Long)
+        {
+            Report();
+            await CoordinateAsync(cancellationToken);
+            if (_link.Others.TrueForAll(member => _reports.Table[member] is { IsSaid: true } place && place.Standing == _work.Standing))
+            {
+                return;
+            }
+
+            await WaitAsync(cancellationToken);
+        }
+    }
+
+    // Waits for an event, the end of training, news from above or the next deadline, and handles the first two.
     private async Task WaitAsync(CancellationToken cancellationToken)
     {
-        reading ??= inbox.NextAsync(Idle, stopping.Token);
-        using var look = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var pause = Task.Delay(NextLook().Bounded(), context.Time, look.Token);
-        await Task.WhenAny(new[] { reading, pause, learning, led?.News }.OfType<Task>());
-        await look.CancelAsync();
+        Task?[] events = [_link.Inbox.Arrival, _training.Completion, Led?.News];
+        await Signal.AnyAsync(LongestWait(), _context.Time, cancellationToken, [.. events.OfType<Task>()]);
         cancellationToken.ThrowIfCancellationRequested();
-        if (learning?.IsCompleted == true)
+        if (_training.Completion is { IsCompleted: true })
         {
-            await LearnedAsync();
+            var refusal = await _training.FinishAsync();
+            _reports.Place(_training.Change, refusal);
+            CrashPoint.Reach("ring-trained");
         }
 
-        if (reading.IsCompleted)
+        if (_link.Inbox.HasNext)
         {
-            var item = await reading;
-            reading = null;
-            await TakeAsync(item, cancellationToken);
+            await _receiver.TakeAsync(await _link.Inbox.NextAsync(null, cancellationToken), cancellationToken);
         }
     }
 
-    private TimeSpan NextLook()
+    private TimeSpan LongestWait()
     {
-        var next = attempt?.Coordinator == Self ? Deadline - context.Time.GetElapsedTime(begun) : Age < Deadline ? Deadline - Age : TimeSpan.FromSeconds(1);
-        return next < TimeSpan.FromMilliseconds(10) ? TimeSpan.FromMilliseconds(10) : next < TimeSpan.FromSeconds(5) ? next : TimeSpan.FromSeconds(5);
+        var wait = _sum.Own is not null ? _coordinator.TimeLeft
+            : _round.Age < _round.Deadline ? _round.Deadline - _round.Age
+            : s_overdueWait;
+        return TimeSpan.FromTicks(Math.Clamp(wait.Ticks, s_shortestWait.Ticks, s_longestWait.Ticks));
     }
-
-    private async Task LearnedAsync()
-    {
-        var learned = await learning!; // not null: asked by who calls.
-        learning = null;
-        var worst = ParameterMath.LargestMagnitude(learned.Values);
-        change = learned;
-        var refusal = float.IsFinite(worst) && worst <= Rounds.LargestValue ? null
-            : float.IsFinite(worst) ? $"a value of {worst:g3} is beyond rounds.largestValue, {Rounds.LargestValue}" : "its change is not finite";
-        if (refusal is not null)
-        {
-            change = null;
-        }
-
-        Place(isReady: refusal is null, refusal);
-        told = null;
-        CrashPoint.Reach("ring-trained");
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} cannot read a message of {From}: {Cause}")]
-    private static partial void LogUnreadable(ILogger logger, WorkerId worker, WorkerId from, string cause);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Worker}: sum {Order} starts again without {Lost}")]
-    private static partial void LogAgain(ILogger logger, WorkerId worker, int order, WorkerId lost);
 }

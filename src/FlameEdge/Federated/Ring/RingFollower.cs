@@ -1,0 +1,69 @@
+using System.Buffers;
+using FlameEdge.Federated.Exchange;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Ring;
+
+/// <summary>Follows the coordinator of a ring. If a request does not fit this member, it reports its place instead.</summary>
+internal sealed class RingFollower(
+    RingLink link, IRingWork work, RingRound round, RingReports reports, RingTraining training, RingHandover handover, RingSum sum)
+{
+    /// <summary>Adopts another member's snapshot if it is ahead, and passes on a model that goes through the ring.</summary>
+    public async Task AdoptAsync(WorkerId from, RingHead head, ReadOnlySequence<byte> snapshot, CancellationToken cancellationToken)
+    {
+        if (!handover.IsBetter(from, head.Standing))
+        {
+            reports.ReportTo(from);
+            return;
+        }
+
+        await training.StopAsync();
+        await work.AdoptAsync(head.Standing, snapshot, cancellationToken);
+        if (head.Kind == RingHead.Pass)
+        {
+            handover.PassOn();
+        }
+    }
+
+    /// <summary>Joins a sum that a coordinator has begun, unless the current one is newer.</summary>
+    public void Begin(WorkerId from, RingHead head, ReadOnlySequence<byte> body)
+    {
+        if (!sum.IsNewer(head.Order, from))
+        {
+            return;
+        }
+
+        var weights = FederatedJson.Read(body.ToArray(), RingJson.Default.DictionaryStringInt64);
+        if (head.Standing != work.Standing || training.Change is not { } change || !AreValid(weights, change))
+        {
+            reports.ReportTo(from);
+            return;
+        }
+
+        sum.Open(new RingAttempt(head.Order, from, weights, link.Self, change.Values));
+        sum.Start();
+    }
+
+    /// <summary>Applies the sum that the coordinator has committed.</summary>
+    public async Task CommitAsync(WorkerId from, RingHead head, ReadOnlySequence<byte> body, CancellationToken cancellationToken)
+    {
+        if (!sum.IsCurrent(head) || sum.Attempt is not { IsComplete: true } whole || whole.Coordinator != from
+            || head.Hash is null || head.Run is null || head.Standing != work.Standing)
+        {
+            reports.ReportTo(from);
+            return;
+        }
+
+        var outcome = new RingOutcome(head.Run, whole, [], round.Age.TotalSeconds) { Round = work.Standing.Round + 1 };
+        await work.FollowAsync(outcome, head.Hash, body, cancellationToken);
+    }
+
+    private bool AreValid(Dictionary<string, long> weights, RingChange change)
+    {
+        var members = link.Others.Append(link.Self).Select(member => member.Value).ToHashSet(StringComparer.Ordinal);
+        return weights.GetValueOrDefault(link.Self.Value) == change.Samples
+            && weights.Keys.All(members.Contains)
+            && weights.Values.All(weight => weight is >= 0 and <= RingLink.LargestWeight)
+            && weights.Values.Sum() > 0;
+    }
+}

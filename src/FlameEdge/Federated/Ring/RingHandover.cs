@@ -1,0 +1,103 @@
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Ring;
+
+/// <summary>Brings members to the same standing: asks for, sends and passes on snapshots.</summary>
+internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork work, RingTable table, RingRound round)
+{
+    private readonly HashSet<(WorkerId Worker, long Incarnation, RingStanding Standing)> _handed = [];
+    private (WorkerId Worker, RingStanding Target, long At)? _asked;
+    private long? _passingSince;
+
+    // While a model goes from member to member, no second copy is sent, unless a member is lost or it takes too long.
+    private bool IsPassing =>
+        _passingSince is { } since && time.GetElapsedTime(since) < round.Deadline / 4 && time.GetElapsedTime(since) < RingReports.Repeat;
+
+    private WorkerId? Next => link.Present.Keys
+        .Where(member => string.CompareOrdinal(member.Value, link.Self.Value) > 0)
+        .OrderBy(member => member.Value, StringComparer.Ordinal)
+        .Select(member => (WorkerId?)member)
+        .FirstOrDefault();
+
+    /// <summary>Begins a round.</summary>
+    public void Open()
+    {
+        _asked = null;
+        _handed.Clear();
+    }
+
+    /// <summary>A member has left or restarted.</summary>
+    public void Lose(WorkerId member)
+    {
+        _passingSince = null;
+        _handed.RemoveWhere(entry => entry.Worker == member);
+        if (_asked?.Worker == member)
+        {
+            _asked = null;
+        }
+    }
+
+    /// <summary>True if this member should adopt the standing that another one offers.</summary>
+    public bool IsBetter(WorkerId from, RingStanding standing) =>
+        standing.Round > work.Standing.Round
+        || (standing.Round == work.Standing.Round && standing != work.Standing && (from == link.Coordinator || link.IsCoordinator));
+
+    /// <summary>Asks a member for the snapshot of a standing, and again after each deadline.</summary>
+    public void AskFor(RingStanding target)
+    {
+        var holder = table.HolderOf(target);
+        if (_asked is not { } asked || asked.Worker != holder || asked.Target != target || time.GetElapsedTime(asked.At) > round.Deadline)
+        {
+            _asked = (holder, target, time.GetTimestamp());
+            link.Send(holder, link.Head(RingHead.Want) with { Standing = target }, default, () => work.Standing != target);
+        }
+    }
+
+    /// <summary>Sends this member's snapshot, once for each standing of the receiver.</summary>
+    public void HandTo(WorkerId member)
+    {
+        if (_handed.Add((member, link.Present[member].Incarnation, table[member]?.Standing ?? work.Standing)))
+        {
+            SendSnapshot(member, RingHead.State);
+        }
+    }
+
+    /// <summary>Sends the snapshot to all members that are online and have another standing.</summary>
+    public void HandToOthers()
+    {
+        foreach (var (member, place) in table.All)
+        {
+            if (!IsPassing && place.Standing != work.Standing && link.Present.ContainsKey(member))
+            {
+                HandTo(member);
+            }
+        }
+    }
+
+    /// <summary>At the leader: starts a new model on its way through the ring.</summary>
+    public void BeginPassing()
+    {
+        // A member that has not reported yet may not know this leader and would reject the model. It gets it after its report.
+        _passingSince = null;
+        if (Next is { } next && table[next] is not null)
+        {
+            _passingSince = time.GetTimestamp();
+            PassOn();
+        }
+    }
+
+    /// <summary>Sends the model to the member with the next higher name, so that each member sends it once.</summary>
+    public void PassOn()
+    {
+        if (Next is { } next)
+        {
+            SendSnapshot(next, RingHead.Pass);
+        }
+    }
+
+    private void SendSnapshot(WorkerId to, string kind)
+    {
+        var standing = work.Standing;
+        link.Send(to, link.Head(kind), work.Snapshot(), () => work.Standing == standing);
+    }
+}

@@ -1,0 +1,99 @@
+using System.Buffers;
+using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Exchange;
+using FlameEdge.Tasklets;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Ring;
+
+/// <summary>A member's end of its ring's channel: who is online, who coordinates, and sending to them.</summary>
+internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork work, CancellationToken stopping) : IAsyncDisposable
+{
+    /// <summary>The largest weight of a member, so that sums of weights cannot overflow.</summary>
+    public const long LargestWeight = 1L << 48;
+
+    // The largest step in the numbers of sums, so that they cannot overflow.
+    private const int LargestLeap = 1 << 20;
+    private readonly BackgroundSends _sends = new(channel, context.Time, context.Logger, stopping);
+
+    public ChannelInbox Inbox { get; } = new(channel, context.Time);
+
+    public WorkerId Self => context.Worker.Id;
+
+    /// <summary>The other members that are online.</summary>
+    public IReadOnlyDictionary<WorkerId, Peer> Present => Inbox.Present;
+
+    /// <summary>The other members of the plan.</summary>
+    public List<WorkerId> Others => [.. context.CohortOf(channel).Select(worker => worker.Id).Where(worker => worker != Self)];
+
+    /// <summary>The number of members in the plan, with this one.</summary>
+    public int Size => Others.Count + 1;
+
+    /// <summary>The member with the lowest name that is online.</summary>
+    public WorkerId Coordinator => Present.Keys.Append(Self).MinBy(worker => worker.Value, StringComparer.Ordinal);
+
+    public bool IsCoordinator => Coordinator == Self;
+
+    /// <summary>The highest number of a sum that this member has seen.</summary>
+    public int NewestOrder { get; private set; }
+
+    /// <summary>Takes the number for a new sum.</summary>
+    public int NextOrder() => ++NewestOrder;
+
+    /// <summary>Records the number of a sum that another member has sent.</summary>
+    /// <exception cref="PayloadException">It is out of range.</exception>
+    public void NoteOrder(int order)
+    {
+        if (order < 0 || order - NewestOrder > LargestLeap)
+        {
+            throw new PayloadException($"sum {order} cannot follow sum {NewestOrder}");
+        }
+
+        NewestOrder = Math.Max(NewestOrder, order);
+    }
+
+    /// <summary>A head with this member's standing.</summary>
+    public RingHead Head(string kind) => new() { Kind = kind, Standing = work.Standing };
+
+    /// <summary>Sends to the running incarnation of a member while <paramref name="isWanted"/>, called on any thread, is true.</summary>
+    public void Send(WorkerId to, RingHead head, ReadOnlySequence<byte> body, Func<bool> isWanted)
+    {
+        var incarnation = Present.GetValueOrDefault(to)?.Incarnation;
+        var message = new Message
+        {
+            Kind = MessageKind.Ring,
+            Round = work.Standing.Round + 1,
+            Head = FederatedJson.Write(head, RingJson.Default.RingHead),
+            Body = body,
+        };
+        _sends.Send(to, () => message, () => channel.Peers.Any(peer => peer.Worker == to && peer.Incarnation == incarnation) && isWanted());
+    }
+
+    /// <summary>Asks a member for its place, as long as this one coordinates.</summary>
+    public void Call(WorkerId member) => Send(member, Head(RingHead.Call), default, () => IsCoordinator);
+
+    /// <summary>Leaves the ring. If <paramref name="end"/> is not null, it is sent to all members first.</summary>
+    public Task LeaveAsync(EndHead? end, CancellationToken cancellationToken) => Farewell.SendAsync(
+        Farewell.Long,
+        context.Time,
+        async token =>
+        {
+            if (end is not null)
+            {
+                var message = new Message { Kind = MessageKind.End, Head = FederatedJson.Write(end, FederatedJson.Default.EndHead) };
+                await channel.BroadcastAsync(message, Present.Count, token);
+            }
+
+            await channel.LeaveAsync(token);
+        },
+        cause => context.Observer.Say(Self, $"some members of the ring may not have heard that the job is over: {cause}"),
+        cancellationToken);
+
+    /// <inheritdoc/>
+    public async ValueTask DisposeAsync()
+    {
+        await _sends.DisposeAsync();
+        await Inbox.DisposeAsync();
+    }
+}

@@ -1,0 +1,93 @@
+using FlameEdge.Channels;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Ring;
+
+/// <summary>Reports this member's place to the coordinator, and records the places that others report.</summary>
+internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork work)
+{
+    /// <summary>How often a member repeats its report, in case one was lost.</summary>
+    public static readonly TimeSpan Repeat = TimeSpan.FromSeconds(10);
+    private (WorkerId Worker, long Incarnation)? _receiver;
+    private int _number;
+    private long _reportedAt;
+    private long _heardAt = time.GetTimestamp();
+
+    /// <summary>The places of all members, as far as they are known.</summary>
+    public RingTable Table { get; } = new();
+
+    /// <summary>The time since the coordinator's last message, or since it was first sent the current place.</summary>
+    public TimeSpan Silence => time.GetElapsedTime(_heardAt);
+
+    /// <summary>True if this member coordinates, and has not asked the others since its place or the coordinator changed.</summary>
+    public bool IsCallDue => link.IsCoordinator && _receiver?.Worker != link.Self;
+
+    /// <summary>Sets this member's place. The next <see cref="ReportIfDue"/> sends it.</summary>
+    /// <param name="change">Its change; null if it has none that can be summed.</param>
+    /// <param name="refusal">Why it has none, if training has ended.</param>
+    public void Place(RingChange? change, string? refusal)
+    {
+        var incarnation = link.Inbox.Source.Endpoint.Incarnation;
+        Table[link.Self] = new RingPlace(work.Standing, incarnation, change?.Samples ?? 0, change is not null, refusal, change?.Loss);
+        _receiver = null;
+    }
+
+    /// <summary>Restarts <see cref="Silence"/>.</summary>
+    public void ResetSilence() => _heardAt = time.GetTimestamp();
+
+    /// <summary>Reports a new place, to a new coordinator, or after <see cref="Repeat"/>. A coordinator asks the others instead.</summary>
+    public void ReportIfDue()
+    {
+        var to = link.Coordinator;
+        var receiver = (to, to == link.Self ? 0 : link.Present[to].Incarnation);
+        if (_receiver != receiver)
+        {
+            ResetSilence();
+        }
+        else if (to == link.Self || time.GetElapsedTime(_reportedAt) < Repeat)
+        {
+            return;
+        }
+
+        _receiver = receiver;
+        _reportedAt = time.GetTimestamp();
+        if (to != link.Self)
+        {
+            ReportTo(to);
+            return;
+        }
+
+        foreach (var other in link.Present.Keys)
+        {
+            link.Call(other);
+        }
+    }
+
+    /// <summary>Sends this member's place.</summary>
+    public void ReportTo(WorkerId to)
+    {
+        var place = Table[link.Self]!; // Not null: it is set when a round begins.
+        var head = link.Head(RingHead.Here) with
+        {
+            Order = link.NewestOrder,
+            Number = ++_number,
+            Samples = place.Samples,
+            IsReady = place.IsReady,
+            Refusal = place.Refusal,
+            Loss = place.Loss,
+        };
+        link.Send(to, head, default, () => ReferenceEquals(Table[link.Self], place));
+    }
+
+    /// <summary>Records another member's report, unless a later one has overtaken it.</summary>
+    public void Take(MessageArrived arrived, RingHead head)
+    {
+        if (Table[arrived.Worker] is { } known && known.Incarnation == arrived.Incarnation && known.Number > head.Number)
+        {
+            return;
+        }
+
+        var samples = Math.Clamp(head.Samples, 0, RingLink.LargestWeight);
+        Table[arrived.Worker] = new(head.Standing, arrived.Incarnation, samples, head.IsReady, head.Refusal, head.Loss, head.Number);
+    }
+}

@@ -1,0 +1,63 @@
+using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Ring;
+
+/// <summary>The time of a ring's current round, and what became of each member in it.</summary>
+internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? led)
+{
+    private readonly HashSet<WorkerId> _seen = [];
+    private readonly Dictionary<WorkerId, string> _refused = [];
+    private long _openedAt = context.Time.GetTimestamp();
+
+    /// <summary>How long the ring waits for its members' changes, and then for their sum.</summary>
+    public TimeSpan Deadline => led?.Deadline ?? context.Job.Rounds.Deadline;
+
+    /// <summary>The time since the round began.</summary>
+    public TimeSpan Age => context.Time.GetElapsedTime(_openedAt);
+
+    /// <summary>Members whose part of a sum was rejected, with the reason.</summary>
+    public IReadOnlyDictionary<WorkerId, string> Refused => _refused;
+
+    /// <summary>Begins a round.</summary>
+    public void Open()
+    {
+        _refused.Clear();
+        _seen.Clear();
+        _seen.UnionWith(link.Present.Keys);
+        _openedAt = context.Time.GetTimestamp();
+    }
+
+    /// <summary>Sets the round's age so that <paramref name="left"/> remains until the deadline.</summary>
+    public void SetTimeLeft(TimeSpan left) =>
+        _openedAt = context.Time.GetTimestamp() - (long)((Deadline - left).TotalSeconds * context.Time.TimestampFrequency);
+
+    /// <summary>A member has come online.</summary>
+    public void Saw(WorkerId member) => _seen.Add(member);
+
+    /// <summary>Excludes a member from the round's further sums.</summary>
+    public void Refuse(WorkerId member, string reason) => _refused[member] = reason;
+
+    /// <summary>A verdict for each member after a complete sum, sorted by name.</summary>
+    public List<WorkerVerdict> Verdicts(RingAttempt sum, RingTable table) =>
+    [
+        .. link.Others.Append(link.Self).OrderBy(member => member.Value, StringComparer.Ordinal)
+            .Select(member => VerdictOn(member, sum.Weights.GetValueOrDefault(member.Value), table[member])),
+    ];
+
+    private WorkerVerdict VerdictOn(WorkerId member, long samples, RingPlace? place)
+    {
+        if (samples > 0)
+        {
+            return new() { Worker = member.Value, Verdict = Verdict.Counted, Samples = samples, Loss = place?.Loss };
+        }
+
+        var isOnline = member == link.Self || link.Present.ContainsKey(member);
+        var (verdict, reason) = (_refused.GetValueOrDefault(member) ?? place?.Refusal) is { } why ? (Verdict.Refused, why)
+            : isOnline ? (Verdict.Late, $"no change from it within {Deadline.TotalSeconds:0.#} s")
+            : _seen.Contains(member) ? (Verdict.Left, "it left, or its device was lost, before the sum was complete")
+            : (Verdict.Absent, "it was offline in this round");
+        return new() { Worker = member.Value, Verdict = verdict, Reason = reason };
+    }
+}
