@@ -121,7 +121,8 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     }
 
     private bool IsUncounted(OpenStep step, StoredUpdate kept) =>
-        kept.Run == step.Terms.Run && _bases.GetValueOrDefault(kept.Round) == kept.Base && kept.Order > Taken.GetValueOrDefault(kept.Member);
+        kept.Run == step.Terms.Run && _bases.GetValueOrDefault(kept.Round) == kept.Base
+        && kept.Order > Taken.GetValueOrDefault(kept.Member);
 
     private void Restore(OpenStep step, StoredUpdate update, ReadOnlySequence<byte> body)
     {

@@ -27,10 +27,10 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
 
     /// <summary>Sends to one worker until it has the message or <paramref name="isWanted"/>, called on any thread, is false.</summary>
     public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted) =>
-        _sends.Start(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
+        _sends.Add(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
 
     /// <summary>Broadcasts once. The channel serves workers that lag.</summary>
-    public void Broadcast(Message message, int quorum) => _sends.Start(async stopping =>
+    public void Broadcast(Message message, int quorum) => _sends.Add(async stopping =>
     {
         try
         {

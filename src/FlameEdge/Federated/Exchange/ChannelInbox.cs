@@ -28,7 +28,7 @@ internal sealed class ChannelInbox : IAsyncDisposable
         Source = channel;
         (this.time, this.scores) = (time, scores);
         pump = new TaskGroup(Close);
-        pump.Start(stopping => Task.Run(() => PumpAsync(stopping), stopping));
+        pump.AddOnPool(PumpAsync);
     }
 
     public IChannel Source { get; }

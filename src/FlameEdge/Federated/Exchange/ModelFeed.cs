@@ -54,7 +54,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         this.time = time;
         this.onVerdict = onVerdict;
         pump = new TaskGroup(Close);
-        pump.Start(stopping => Task.Run(() => PumpAsync(stopping), stopping));
+        pump.AddOnPool(PumpAsync);
     }
 
     /// <summary>How the upper side ended the job; null while it has not.</summary>
@@ -137,7 +137,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
     }
 
-    /// <summary>Marks the current update as made. From now on a takeover cancels the work, which may be sending to a lost replica.</summary>
+    /// <summary>Marks the current update as made. A takeover then cancels the work, which may be sending to a lost replica.</summary>
     public void BeginUpload()
     {
         lock (gate)

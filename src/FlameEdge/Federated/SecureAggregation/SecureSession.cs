@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.SecureAggregation;
 
-/// <summary>A member's part in one attempt at a round. Its masks are used once: asked again, it gives the same bytes. Not thread-safe.</summary>
+/// <summary>A member's part in one attempt at a round. Asked again, it gives the same masked bytes. Not thread-safe.</summary>
 internal sealed class SecureSession : IDisposable
 {
     private readonly SecureClient client;

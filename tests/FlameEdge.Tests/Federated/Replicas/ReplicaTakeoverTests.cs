@@ -179,8 +179,8 @@ public sealed class ReplicaTakeoverTests : IAsyncDisposable
         await life.Run.IgnoreCancellationAsync();
     }
 
-    private Task AnsweredAsync(WorkerId replica) =>
-        Eventually.HoldsAsync(() => _gates.Passed.Any(sent => sent.From == s_top && sent.To == replica && sent.Kind == MessageKind.Verdict));
+    private Task AnsweredAsync(WorkerId replica) => Eventually.HoldsAsync(
+        () => _gates.Passed.Any(sent => sent.From == s_top && sent.To == replica && sent.Kind == MessageKind.Verdict));
 
     private async Task<RoundResult> RequireAllCountedOnceAsync(WorkerId via)
     {
@@ -190,7 +190,8 @@ public sealed class ReplicaTakeoverTests : IAsyncDisposable
         Assert.Equal(s_trainers.Length * RowsOfTrainer, round.Samples);
         Assert.Equal(
             s_trainers.Select(trainer => (trainer.Value, Verdict.Counted, (string?)via.Value)).Order(),
-            round.Verdicts.Where(verdict => verdict.Via is not null).Select(verdict => (verdict.Worker, verdict.Verdict, verdict.Via)).Order());
+            round.Verdicts.Where(verdict => verdict.Via is not null)
+                .Select(verdict => (verdict.Worker, verdict.Verdict, verdict.Via)).Order());
 
         var undisturbed = await new InMemoryJob(_plan).RunAsync(TestContext.Current.CancellationToken);
         Assert.Equal(undisturbed.Rounds[0].Norm, round.Norm, 1e-6);
