@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.LiteDb;
@@ -13,11 +14,12 @@ namespace FlameEdge.LiteDb;
 /// </remarks>
 public sealed partial class LiteDbStateStore : IStateStore
 {
-    private readonly SemaphoreSlim writer = new(1, 1);
+    private readonly AsyncLock writer = new();
     private readonly FileStream lockFile;
     private readonly ManifestFolder manifests;
     private readonly string path;
     private DatabaseFile? database;
+    private bool isDisposed;
     private readonly string folder;
     private readonly ConcurrentDictionary<WorkerId, FileBlobStore> blobs = new();
 
@@ -54,35 +56,24 @@ public sealed partial class LiteDbStateStore : IStateStore
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken)
     {
-        await writer.WaitAsync(cancellationToken);
-        try
-        {
-            return Opened().Database.GetCollection(collection).FindById(key) is { } row ? DocumentRow.Json(row) : null;
-        }
-        finally
-        {
-            writer.Release();
-        }
+        using var held = await writer.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(isDisposed, this);
+        return Opened().Database.GetCollection(collection).FindById(key) is { } row ? DocumentRow.Json(row) : null;
     }
 
     /// <inheritdoc/>
     public async ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken)
     {
-        await writer.WaitAsync(cancellationToken);
-        try
-        {
-            return [.. Opened().Database.GetCollection(collection).FindAll().Select(row => KeyValuePair.Create(DocumentRow.Key(row), DocumentRow.Json(row)))];
-        }
-        finally
-        {
-            writer.Release();
-        }
+        using var held = await writer.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(isDisposed, this);
+        return [.. Opened().Database.GetCollection(collection).FindAll().Select(row => KeyValuePair.Create(DocumentRow.Key(row), DocumentRow.Json(row)))];
     }
 
     /// <inheritdoc/>
     public async ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
     {
-        await writer.WaitAsync(cancellationToken);
+        using var held = await writer.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(isDisposed, this);
         try
         {
             // A manifest may be older than its row, never newer, and never of a row that is gone: what it lacks is what the database tells.
@@ -96,16 +87,18 @@ public sealed partial class LiteDbStateStore : IStateStore
         {
             throw new StateException($"the state in {folder} cannot be written: {CauseOf(error)}. Free space or give the process write access to the folder; a run goes on with --resume.", error);
         }
-        finally
-        {
-            writer.Release();
-        }
     }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await writer.WaitAsync();
+        using var held = await writer.EnterAsync(CancellationToken.None);
+        if (isDisposed)
+        {
+            return;
+        }
+
+        isDisposed = true;
         try
         {
             database?.Dispose();
@@ -113,7 +106,6 @@ public sealed partial class LiteDbStateStore : IStateStore
         finally
         {
             await lockFile.DisposeAsync();
-            writer.Dispose();
         }
     }
 

@@ -1,3 +1,5 @@
+using FlameEdge.Waiting;
+
 namespace FlameEdge.Models;
 
 /// <summary>Limits how many processor threads training and scoring use at the same time in a process.</summary>
@@ -6,7 +8,7 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
 {
     private readonly int limit = limit ?? Environment.ProcessorCount;
     private readonly SemaphoreSlim places = new(limit ?? Environment.ProcessorCount);
-    private readonly SemaphoreSlim entry = new(1, 1);
+    private readonly AsyncLock entry = new();
 
     /// <summary>Runs <paramref name="work"/> when there are threads for it.</summary>
     /// <param name="threads">What its engine uses; more than the limit counts as all of it.</param>
@@ -18,17 +20,12 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
         try
         {
             // One at a time: two that each hold half of what they need would wait for each other.
-            await entry.WaitAsync(cancellationToken);
-            try
+            using (await entry.EnterAsync(cancellationToken))
             {
                 for (; taken < Math.Clamp(threads, 1, limit); taken++)
                 {
                     await places.WaitAsync(cancellationToken);
                 }
-            }
-            finally
-            {
-                entry.Release();
             }
 
             return await Task.Factory.StartNew(work, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
@@ -43,9 +40,5 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose()
-    {
-        places.Dispose();
-        entry.Dispose();
-    }
+    public void Dispose() => places.Dispose();
 }
