@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Roles;
 
@@ -10,14 +11,17 @@ internal sealed class Inbox : IAsyncDisposable
     // A slow site must slow its channels, not fill memory.
     private const int Capacity = 64;
     private readonly Channel<(IChannel From, ChannelEvent Event)> queue = Channel.CreateBounded<(IChannel, ChannelEvent)>(new BoundedChannelOptions(Capacity) { SingleReader = true });
-    private readonly CancellationTokenSource stopping = new();
     private readonly TimeProvider time;
-    private readonly Task[] pumps;
+    private readonly TaskGroup pumps;
 
     public Inbox(IEnumerable<IChannel> channels, TimeProvider time)
     {
         this.time = time;
-        pumps = [.. channels.Select(channel => Task.Run(() => PumpAsync(channel)))];
+        pumps = new TaskGroup(onFailure: error => queue.Writer.TryComplete(error));
+        foreach (var channel in channels)
+        {
+            pumps.Start(stopping => PumpAsync(channel, stopping));
+        }
     }
 
     /// <summary>The next event, or null when <paramref name="wait"/> is over first.</summary>
@@ -34,13 +38,12 @@ internal sealed class Inbox : IAsyncDisposable
             return null;
         }
 
-        using var timer = new CancellationTokenSource(wait.Bounded(), time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
+        using var deadline = new Deadline(wait.Bounded(), time, cancellationToken);
         try
         {
-            return await queue.Reader.ReadAsync(both.Token);
+            return await queue.Reader.ReadAsync(deadline.Token);
         }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (deadline.IsOver)
         {
             return null;
         }
@@ -52,38 +55,21 @@ internal sealed class Inbox : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
+        await pumps.DisposeAsync();
         queue.Writer.TryComplete();
-        await Task.WhenAll(pumps);
         while (queue.Reader.TryRead(out var item))
         {
             (item.Event as IDisposable)?.Dispose();
         }
-
-        stopping.Dispose();
     }
 
-    private async Task PumpAsync(IChannel channel)
+    private async Task PumpAsync(IChannel channel, CancellationToken stopping)
     {
-        Exception cause;
-        try
+        await foreach (var item in channel.ReceiveAsync(stopping))
         {
-            await foreach (var item in channel.ReceiveAsync(stopping.Token))
-            {
-                await queue.Writer.WriteAsync((channel, item), stopping.Token);
-            }
-
-            cause = new InvalidOperationException($"'{channel.Endpoint.Channel}' was closed");
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            return;
-        }
-        catch (Exception error)
-        {
-            cause = error;
+            await queue.Writer.WriteAsync((channel, item), stopping);
         }
 
-        queue.Writer.TryComplete(cause);
+        throw new InvalidOperationException($"'{channel.Endpoint.Channel}' was closed");
     }
 }

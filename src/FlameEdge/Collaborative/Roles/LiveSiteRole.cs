@@ -17,7 +17,6 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Answers = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Save = TimeSpan.FromHours(1);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
     private static readonly Batch? s_nothing = new(Array.Empty<float>(), Array.Empty<int>());
     private readonly SiteMemory memory = new(context.State, context.Worker.Id);
     private readonly RelativeMemory relativeMemory = new(context.State, context.Worker.Id);
@@ -226,19 +225,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         from = present;
     }
 
-    // Stopped or ended, it forgets nothing. A broker that is gone too must not keep it.
+    // The site stores its state first, so that a later run continues from here.
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
         await KeepAsync(cancellationToken);
-        using var patience = new CancellationTokenSource(Farewell, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        try
-        {
-            await mail!.LeaveAsync(both.Token);
-        }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            // Nobody is left to be told.
-        }
+        await mail!.LeaveAsync(cancellationToken);
     }
 }

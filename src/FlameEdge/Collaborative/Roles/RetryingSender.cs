@@ -11,96 +11,85 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) : IAsyncDisposable
 {
     private const int MostWaiting = 64;
-    private const int FewRounds = 64;
+    private const int FewQueues = 64;
     private static readonly TimeSpan Idle = TimeSpan.FromHours(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Dictionary<(IChannel Channel, WorkerId To), (ChannelWriter<Letter> Letters, Task Sending, long Since)> rounds = [];
+    private readonly TaskGroup tasks = new(FailureLog.Of(logger, "Sending a Canoe message"));
+    private readonly Dictionary<(IChannel Channel, WorkerId To), (ChannelWriter<Outgoing> Writer, long LastUsed)> queues = [];
 
     /// <summary>Sends a message, for at most <paramref name="patience"/>. Of too many that wait for one worker the oldest are dropped: newer ones say more.</summary>
     public void Post(IChannel channel, WorkerId to, Message message, TimeSpan patience)
     {
-        if (!rounds.TryGetValue((channel, to), out var round))
+        if (!queues.TryGetValue((channel, to), out var queue))
         {
-            var letters = Queues.DropOldest<Letter>(MostWaiting, "Canoe");
-            round = (letters.Writer, Task.Run(() => SendAsync(channel, to, letters.Reader)), 0);
+            var messages = Queues.DropOldest<Outgoing>(MostWaiting, "Canoe");
+            queue.Writer = messages.Writer;
+            tasks.Start(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
             EndIdle();
         }
 
-        rounds[(channel, to)] = round with { Since = time.GetTimestamp() };
-
-        round.Letters.TryWrite(new Letter(message, time.GetTimestamp(), patience));
+        queues[(channel, to)] = (queue.Writer, time.GetTimestamp());
+        queue.Writer.TryWrite(new Outgoing(message, time.GetTimestamp(), patience));
     }
 
-    /// <summary>Waits until everything has been handed over or given up, at most so long.</summary>
+    /// <summary>Waits until every message is sent or given up, at most so long. Nothing is sent afterwards.</summary>
     public async Task FinishAsync(TimeSpan bound)
     {
-        foreach (var (letters, _, _) in rounds.Values)
+        foreach (var (writer, _) in queues.Values)
         {
-            letters.TryComplete();
+            writer.TryComplete();
         }
 
-        stopping.CancelAfter(bound);
-        await Task.WhenAll(rounds.Values.Select(round => round.Sending));
-        rounds.Clear();
+        await Deadline.TryAsync(bound, time, token => tasks.WaitAsync().WaitAsync(token), CancellationToken.None);
+        await tasks.DisposeAsync();
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await stopping.CancelAsync();
-        await FinishAsync(TimeSpan.Zero);
-        stopping.Dispose();
-    }
+    public ValueTask DisposeAsync() => tasks.DisposeAsync();
 
     // Sites come and go for years, each under a new name.
     private void EndIdle()
     {
-        foreach (var (key, round) in rounds.Count < FewRounds ? [] : rounds.Where(pair => pair.Value.Sending.IsCompleted || time.GetElapsedTime(pair.Value.Since) > Idle).ToList())
+        if (queues.Count < FewQueues)
         {
-            round.Letters.TryComplete();
-            rounds.Remove(key);
+            return;
+        }
+
+        foreach (var (key, queue) in queues)
+        {
+            if (time.GetElapsedTime(queue.LastUsed) > Idle)
+            {
+                queue.Writer.TryComplete();
+                queues.Remove(key);
+            }
         }
     }
 
-    private async Task SendAsync(IChannel channel, WorkerId to, ChannelReader<Letter> letters)
+    private async Task SendAllAsync(IChannel channel, WorkerId to, ChannelReader<Outgoing> messages, CancellationToken stopping)
     {
+        await foreach (var outgoing in messages.ReadAllAsync(stopping))
+        {
+            stopping.ThrowIfCancellationRequested();
+
+            // The group logs a failure, and the next message is still sent.
+            await tasks.Start(token => SendAsync(channel, to, outgoing, token));
+        }
+    }
+
+    private async Task SendAsync(IChannel channel, WorkerId to, Outgoing outgoing, CancellationToken stopping)
+    {
+        var retry = Retry.While<ChannelException>(_ => time.GetElapsedTime(outgoing.Since) <= outgoing.Patience, Pause, time);
         try
         {
-            await foreach (var letter in letters.ReadAllAsync(stopping.Token))
-            {
-                await SendAsync(channel, to, letter);
-            }
+            await retry.ExecuteAsync(token => new ValueTask(channel.SendAsync(to, outgoing.Message, token)), stopping);
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        catch (ChannelException error)
         {
-            // The worker takes its leave.
-        }
-    }
-
-    private async Task SendAsync(IChannel channel, WorkerId to, Letter letter)
-    {
-        while (true)
-        {
-            try
-            {
-                await channel.SendAsync(to, letter.Message, stopping.Token);
-                return;
-            }
-            catch (ChannelException error)
-            {
-                if (time.GetElapsedTime(letter.Since) > letter.Patience)
-                {
-                    LogDropped(logger, letter.Message.Kind, to, error.Message);
-                    return;
-                }
-
-                await Task.Delay(Pause, time, stopping.Token);
-            }
+            LogDropped(logger, outgoing.Message.Kind, to, error.Message);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "a {Kind} for {Worker} was not delivered: {Cause}")]
     private static partial void LogDropped(ILogger logger, MessageKind kind, WorkerId worker, string cause);
 
-    private readonly record struct Letter(Message Message, long Since, TimeSpan Patience);
+    private sealed record Outgoing(Message Message, long Since, TimeSpan Patience);
 }

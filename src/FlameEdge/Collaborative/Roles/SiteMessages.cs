@@ -6,6 +6,7 @@ using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Roles;
 
@@ -13,6 +14,8 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class SiteMessages : IAsyncDisposable
 {
     private const int MostTaken = 64;
+    private static readonly TimeSpan LongestLastSend = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LongestLeave = TimeSpan.FromSeconds(10);
     private readonly RoleContext context;
     private readonly ISite site;
     private readonly SiteEvents story;
@@ -181,13 +184,22 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>Believes a model no longer, and tells those to whom something of it may have gone.</summary>
     public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) => revocations.RevokeAsync(source, by, Batch, cancellationToken);
 
-    /// <summary>Hands over what is still to be sent, and leaves all channels.</summary>
+    /// <summary>Sends what still waits and leaves the channels. It returns after ten seconds also if the broker is gone.</summary>
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        await outbox.FinishAsync(TimeSpan.FromSeconds(5));
-        foreach (var channel in Channels)
+        using var deadline = new Deadline(LongestLeave, context.Time, cancellationToken);
+        try
         {
-            await channel.LeaveAsync(cancellationToken);
+            await outbox.FinishAsync(LongestLastSend);
+            foreach (var channel in Channels)
+            {
+                await channel.LeaveAsync(deadline.Token);
+            }
+        }
+        catch (Exception error) when (error is ChannelException or OperationCanceledException)
+        {
+            // Without a broker no worker can be informed.
+            cancellationToken.ThrowIfCancellationRequested();
         }
     }
 

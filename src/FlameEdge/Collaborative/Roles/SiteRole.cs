@@ -17,13 +17,12 @@ namespace FlameEdge.Collaborative.Roles;
 public sealed class SiteRole(RoleContext context, Func<RoleContext, CancellationToken, Task<IBatchSource>>? rows = null) : IRole
 {
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
     private readonly CanoeSpec terms = context.Job.Canoe;
     private IBatchSource? source;
     private ISiteModel? model;
     private ISite? site;
-    private SiteEvents? story;
-    private SiteMessages? mail;
+    private SiteEvents? events;
+    private SiteMessages? messages;
     private readonly SiteMemory memory = new(context.State, context.Worker.Id);
     private SiteStep? step;
     private long kept;
@@ -44,16 +43,19 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
-        >> Loop.Until(() => IsStreamOver || mail!.IsOver || (IsFollower && Batch >= 0), new Tasklet("meet", MeetAsync) >> new Tasklet("learn", LearnAsync) >> new Tasklet("keep", RememberAsync) >> new Tasklet("tell", TellAsync))
+        >> Loop.Until(
+            () => IsStreamOver || messages!.IsOver || (IsFollower && Batch >= 0),
+            new Tasklet("meet", MeetAsync) >> new Tasklet("learn", LearnAsync)
+            >> new Tasklet("keep", RememberAsync) >> new Tasklet("tell", TellAsync))
         >> new Tasklet("serve", ServeAsync)
-        >> new Tasklet("leave", LeaveAsync);
+        >> new Tasklet("leave", token => messages!.LeaveAsync(token));
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (mail is not null)
+        if (messages is not null)
         {
-            await mail.DisposeAsync();
+            await messages.DisposeAsync();
         }
 
         model?.Dispose();
@@ -65,22 +67,25 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         var setup = SiteFactory.SetupOf(context, source);
         model = SiteFactory.ModelOf(context, source);
         site = SiteFactory.SiteOf(context, source, model);
-        story = new SiteEvents(context, source.Classes);
-        mail = new SiteMessages(context, site, setup, story, SiteFactory.OffersOf(context, source), ComeToAsync, KeepAsync) { WarmUp = source.WarmUp };
-        if (await memory.RecallAsync(site, mail.Own, cancellationToken))
+        events = new SiteEvents(context, source.Classes);
+        messages = new SiteMessages(context, site, setup, events, SiteFactory.OffersOf(context, source), ComeToAsync, KeepAsync)
         {
-            story.Restored(Batch, site.Specialists.Select(held => SiteSetup.LabelId(source.Classes[held.Label])));
+            WarmUp = source.WarmUp,
+        };
+        if (await memory.RecallAsync(site, messages.Own, cancellationToken))
+        {
+            events.Restored(Batch, site.Specialists.Select(held => SiteSetup.LabelId(source.Classes[held.Label])));
         }
 
         foreach (var hash in terms.Revoked)
         {
-            await mail.RevokeAsync(hash, "the job", cancellationToken);
+            await messages.RevokeAsync(hash, "the job", cancellationToken);
         }
 
-        await mail.JoinAsync(source.Length, cancellationToken);
+        await messages.JoinAsync(source.Length, cancellationToken);
         if (terms.Lockstep is not null)
         {
-            await mail.MeetAllAsync(cancellationToken);
+            await messages.MeetAllAsync(cancellationToken);
         }
     }
 
@@ -97,15 +102,15 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
             started = context.Time.GetTimestamp();
             if (Batch == 0) // A restart in the middle begins nothing.
             {
-                story!.Warm(); // Open since the first step.
+                events!.Warm(); // Open since the first step.
             }
         }
 
         var pace = terms.BatchesPerSecond > 0 ? TimeSpan.FromSeconds(1 / terms.BatchesPerSecond) : TimeSpan.Zero;
-        await mail!.TakeUntilAsync(() => pace - context.Time.GetElapsedTime(started), cancellationToken);
+        await messages!.TakeUntilAsync(() => pace - context.Time.GetElapsedTime(started), cancellationToken);
         started = context.Time.GetTimestamp();
-        await mail.AwaitTurnAsync(Batch, cancellationToken);
-        await mail.DeliverAsync(Batch, cancellationToken);
+        await messages.AwaitTurnAsync(Batch, cancellationToken);
+        await messages.DeliverAsync(Batch, cancellationToken);
     }
 
     private async Task LearnAsync(CancellationToken cancellationToken)
@@ -129,21 +134,21 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
 
     private async Task KeepAsync(CancellationToken cancellationToken)
     {
-        await memory.KeepAsync(site!, mail!.Own, cancellationToken);
+        await memory.KeepAsync(site!, messages!.Own, cancellationToken);
         kept = Index;
     }
 
     private async Task TellAsync(CancellationToken cancellationToken)
     {
-        mail!.Tell(step!, Batch - 1); // Learned just now.
+        messages!.Tell(step!, Batch - 1); // Learned just now.
         if (terms.ScoreEvery > 0 && Index % terms.ScoreEvery == 0 && source!.Test(Index - 1) is { } test)
         {
-            story!.Score(Batch - 1, site!.Score(test));
+            events!.Score(Batch - 1, site!.Score(test));
         }
 
         if (Batch > 0)
         {
-            await mail.PassTurnAsync(Batch - 1, cancellationToken);
+            await messages.PassTurnAsync(Batch - 1, cancellationToken);
         }
     }
 
@@ -159,25 +164,10 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
         await KeepAsync(cancellationToken);
-        mail!.Done(Batch);
-        while (!mail.IsOver)
+        messages!.Done(Batch);
+        while (!messages.IsOver)
         {
-            await mail.TakeAsync(Look, cancellationToken);
-        }
-    }
-
-    // The job is over; a broker that is over too must not keep its workers.
-    private async Task LeaveAsync(CancellationToken cancellationToken)
-    {
-        using var patience = new CancellationTokenSource(Farewell, context.Time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        try
-        {
-            await mail!.LeaveAsync(both.Token);
-        }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            // Nobody is left to be told.
+            await messages.TakeAsync(Look, cancellationToken);
         }
     }
 }
