@@ -1,4 +1,5 @@
 using FlameEdge.Mqtt.Identity;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
@@ -10,29 +11,34 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
 
     private (DateTimeOffset From, DateTimeOffset Until)? life;
     private DateTimeOffset nextWarning;
+    private string? seen;
 
-    /// <summary>Watches until cancelled.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    /// <summary>Watches until the group stops.</summary>
+    public void Start(TaskGroup tasks) => tasks.Start(stopping => RunAsync(tasks, stopping));
+
+    private async Task RunAsync(TaskGroup tasks, CancellationToken stopping)
     {
-        var seen = credentials.Stamp();
+        seen = credentials.Stamp();
         life = credentials.Life();
-        try
+        while (true)
         {
-            while (true)
-            {
-                WarnOfEnd();
-                await Task.Delay(options.CredentialsCheck, time, cancellationToken);
-                if (credentials.Stamp() is var found && found != seen && AreUsable())
-                {
-                    (seen, life, nextWarning) = (found, credentials.Life(), default);
-                    LogRenewing(options.Host, options.Port);
-                    await renew(cancellationToken);
-                }
-            }
+            WarnOfEnd();
+            await Task.Delay(options.CredentialsCheck, time, stopping);
+
+            // The group reports a failure, and the loop continues.
+            await tasks.Start(RenewIfChangedAsync);
         }
-        catch (OperationCanceledException)
+    }
+
+    private async Task RenewIfChangedAsync(CancellationToken stopping)
+    {
+        if (credentials.Stamp() is var found && found != seen && AreUsable())
         {
-            // The session ends.
+            seen = found;
+            life = credentials.Life();
+            nextWarning = default;
+            LogRenewing(options.Host, options.Port);
+            await renew(stopping);
         }
     }
 

@@ -63,7 +63,8 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         }
 
         string[] filter = [session.Topics.Notice(topic)];
-        await using var look = new RetainedRecheck(token => session.Control.RenewAsync(filter, token), () => topic.IsRetained && watcher.Looks++ < Looks, time);
+        await using var look = new RetainedRecheck(
+            token => session.Control.RenewAsync(filter, token), () => topic.IsRetained && watcher.Looks++ < Looks, time, session.Logger);
         try
         {
             await session.Control.SubscribeAsync(filter, cancellationToken);

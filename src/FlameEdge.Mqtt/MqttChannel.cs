@@ -7,6 +7,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Mqtt.Direct;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
@@ -24,7 +25,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private readonly MqttSession session;
     private readonly Exchange exchange;
     private readonly PresenceTable presence;
-    private readonly SemaphoreSlim membership = new(1, 1);
+    private readonly AsyncLock membership = new();
     private readonly string hereTopic;
     private readonly string[] dataFilters;
     private readonly PlacementDictionary placement;
@@ -47,7 +48,11 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
         dataFilters = session.Topics.DataFilters(endpoint);
         presenceFilters = PresenceFilters(session.Topics, endpoint, ExactBelow(session.Options.Profile));
-        look = new RetainedRecheck(token => session.Control.RenewAsync(MissingFilters(), token), () => exchange.Peers.Count < placement.Count, session.Time);
+        look = new RetainedRecheck(
+            token => session.Control.RenewAsync(MissingFilters(), token),
+            () => exchange.Peers.Count < placement.Count,
+            session.Time,
+            session.Logger);
         look.Start();
     }
 
@@ -88,70 +93,54 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
 
     public async Task JoinAsync(PeerCard card, CancellationToken cancellationToken)
     {
-        await membership.WaitAsync(cancellationToken);
-        try
+        using var held = await membership.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(isDisposed != 0, this);
+        if (!isJoined)
         {
-            ObjectDisposedException.ThrowIf(isDisposed != 0, this);
-            if (!isJoined)
-            {
-                // Listen first, announce last: nobody sends to a worker that cannot hear.
-                session.Listen(this);
-                isJoined = true;
-                await session.Bulk.SubscribeAsync(dataFilters, cancellationToken);
-                await session.Control.SubscribeAsync(presenceFilters, cancellationToken);
-            }
+            // Subscribe before announcing, so that no packet is sent to a worker that cannot receive it.
+            session.Listen(this);
+            isJoined = true;
+            await session.Bulk.SubscribeAsync(dataFilters, cancellationToken);
+            await session.Control.SubscribeAsync(presenceFilters, cancellationToken);
+        }
 
-            var note = new HereNote(session.SessionId, Endpoint.Incarnation, card.Samples) { Peer = IsDirect ? await session.Direct.ListenAsync(cancellationToken) : null, Replica = card.Replica, Data = card.Data };
-            await session.RetainAsync(hereTopic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote), cancellationToken);
-        }
-        finally
+        var note = new HereNote(session.SessionId, Endpoint.Incarnation, card.Samples)
         {
-            membership.Release();
-        }
+            Peer = IsDirect ? await session.Direct.ListenAsync(cancellationToken) : null,
+            Replica = card.Replica,
+            Data = card.Data,
+        };
+        await session.RetainAsync(hereTopic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote), cancellationToken);
     }
 
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        await membership.WaitAsync(cancellationToken);
-        try
+        using var held = await membership.EnterAsync(cancellationToken);
+        if (!isJoined)
         {
-            if (!isJoined)
-            {
-                return;
-            }
+            return;
+        }
 
-            isJoined = false;
-            session.Unlisten(this);
-            presence.Clear();
-            exchange.Leave();
-            await session.ClearAsync(hereTopic, cancellationToken);
-            await session.Control.UnsubscribeAsync(presenceFilters, cancellationToken);
-            await session.Bulk.UnsubscribeAsync(dataFilters, cancellationToken);
-        }
-        finally
-        {
-            membership.Release();
-        }
+        isJoined = false;
+        session.Unlisten(this);
+        presence.Clear();
+        exchange.Leave();
+        await session.ClearAsync(hereTopic, cancellationToken);
+        await session.Control.UnsubscribeAsync(presenceFilters, cancellationToken);
+        await session.Bulk.UnsubscribeAsync(dataFilters, cancellationToken);
     }
 
     public async Task PlaceAsync(IReadOnlyDictionary<WorkerId, AgentId> placement, CancellationToken cancellationToken)
     {
-        await membership.WaitAsync(cancellationToken);
-        try
+        using var held = await membership.EnterAsync(cancellationToken);
+        presence.Moved(this.placement.Replace(placement));
+        var former = presenceFilters;
+        presenceFilters = PresenceFilters(session.Topics, Endpoint, ExactBelow(session.Options.Profile));
+        if (isJoined)
         {
-            presence.Moved(this.placement.Replace(placement));
-            var former = presenceFilters;
-            presenceFilters = PresenceFilters(session.Topics, Endpoint, ExactBelow(session.Options.Profile));
-            if (isJoined)
-            {
-                // All of them: what stands retained is told again, and a newcomer's note may have been read and ignored before it had a place.
-                await session.Control.SubscribeAsync(presenceFilters, cancellationToken);
-                await session.Control.UnsubscribeAsync(former, cancellationToken);
-            }
-        }
-        finally
-        {
-            membership.Release();
+            // All filters, so that retained notes come again: a new worker's note is ignored while it has no place.
+            await session.Control.SubscribeAsync(presenceFilters, cancellationToken);
+            await session.Control.UnsubscribeAsync(former, cancellationToken);
         }
     }
 
@@ -181,7 +170,6 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         await look.DisposeAsync();
         presence.Dispose();
         await exchange.DisposeAsync();
-        membership.Dispose();
     }
 
     async ValueTask IPacketPort.SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Waiting;
 using MQTTnet;
 using MQTTnet.Exceptions;
 using MQTTnet.Formatter;
@@ -29,8 +30,8 @@ internal sealed class MqttConnection : IAsyncDisposable
     private readonly TimeProvider time;
     private readonly RefusedTopics refused;
     private readonly LineSpeed speed;
+    private readonly TaskGroup tasks;
     private SemaphoreSlim underWay = new(1);
-    private Task watching = Task.CompletedTask;
     private ConnectionEnd? end;
     private long? refusedAt;
 
@@ -50,6 +51,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         this.time = time ?? TimeProvider.System;
         this.refused = refused ?? new RefusedTopics(this.time);
         this.speed = speed ?? new LineSpeed(this.time);
+        tasks = new TaskGroup(OnWatchFailed, Lost);
         Opened = this.time.GetTimestamp();
         watch = new ConnectionWatch(heard, this.time);
         wire = new WireAdapterFactory(message =>
@@ -135,7 +137,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             watch.KeepAlive = wanted;
         }
 
-        watching = WatchAsync();
+        StartWatching();
     }
 
     /// <summary>Subscribes; retained messages come again even where the filter was subscribed before.</summary>
@@ -246,7 +248,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     {
         client.Dispose();
         await lost.CancelAsync();
-        await watching;
+        await tasks.DisposeAsync();
     }
 
     // Of these a broker says itself that they pass. 3 is what one of MQTT 3.1.1 says when it is unavailable.
@@ -273,39 +275,39 @@ internal sealed class MqttConnection : IAsyncDisposable
         return lost.CancelAsync();
     }
 
+    private void StartWatching() => tasks.Start(WatchAsync);
+
+    // Without its watch, a connection could stall unnoticed. So it ends, and its owner logs the reason and connects again.
+    private void OnWatchFailed(Exception error)
+    {
+        Interlocked.CompareExchange(ref end, ConnectionEnd.Of(error), null);
+        lost.Cancel();
+    }
+
     /// <summary>Looks after the connection until it is lost: the client library knows neither the broker's keep-alive nor other signs of life than its own.</summary>
-    private async Task WatchAsync()
+    private async Task WatchAsync(CancellationToken stopping)
     {
         using var looks = new PeriodicTimer(watch.LookEvery, time);
         var asking = Task.CompletedTask;
-        try
+        while (await looks.WaitForNextTickAsync(stopping))
         {
-            while (await looks.WaitForNextTickAsync(Lost))
+            if (watch.Look(out var mustAsk) is { } fault)
             {
-                if (watch.Look(out var mustAsk) is { } fault)
-                {
-                    await EndAsync(new(LossKind.Line, fault));
-                }
-                else if (mustAsk && asking.IsCompleted)
-                {
-                    // Not awaited here: on a stalled line it waits behind what cannot be written either.
-                    asking = AskAsync();
-                }
+                await EndAsync(new(LossKind.Line, fault));
+            }
+            else if (mustAsk && asking.IsCompleted)
+            {
+                // Not awaited here: on a stalled line the ping waits behind other packets.
+                asking = tasks.Start(AskAsync);
             }
         }
-        catch (OperationCanceledException)
-        {
-            // Lost.
-        }
-
-        await asking;
     }
 
-    private async Task AskAsync()
+    private async Task AskAsync(CancellationToken stopping)
     {
         try
         {
-            await wire.SendAsync(MqttPingReqPacket.Instance, Lost);
+            await wire.SendAsync(MqttPingReqPacket.Instance, stopping);
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {

@@ -1,6 +1,7 @@
-using FlameEdge.Diagnostics;
 using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
@@ -8,8 +9,9 @@ namespace FlameEdge.Mqtt;
 /// <summary>The channels of several agents in one process, for runs on one machine. Each agent connects when its first channel opens.</summary>
 public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFactory loggers) : IChannelBackend, IIncarnationMemory
 {
-    private readonly SemaphoreSlim gate = new(1, 1);
+    private readonly AsyncLock gate = new();
     private readonly Dictionary<AgentId, AgentEnd> agents = [];
+    private bool isDisposed;
 
     /// <inheritdoc/>
     public string Name => "mqtt";
@@ -43,26 +45,20 @@ public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFac
         }
 
         agents.Clear();
-        gate.Dispose();
+        isDisposed = true;
     }
 
     private async Task<AgentEnd> ConnectAsync(AgentId agent, CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();
-        await gate.WaitAsync(cancellationToken);
-        try
+        using var held = await gate.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(isDisposed, this);
+        if (!agents.TryGetValue(agent, out var known))
         {
-            if (!agents.TryGetValue(agent, out var known))
-            {
-                agents[agent] = known = new AgentEnd(await MqttSession.ConnectAsync(options, agent, time, loggers, cancellationToken));
-            }
+            agents[agent] = known = new AgentEnd(await MqttSession.ConnectAsync(options, agent, time, loggers, cancellationToken));
+        }
 
-            return known;
-        }
-        finally
-        {
-            gate.Release();
-        }
+        return known;
     }
 
     private sealed class AgentEnd(MqttSession session)

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using MQTTnet;
 using MQTTnet.Formatter;
@@ -34,7 +35,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private readonly MqttTrafficCounter traffic = new();
     private readonly Lock gate = new();
     private readonly HashSet<string> skipped = [];
-    private readonly CancellationTokenSource stopping = new();
+    private readonly TaskGroup tasks;
     private long lastWord;
     private int hasToldOfRefusal;
 
@@ -69,10 +70,11 @@ internal sealed partial class MqttLink : IAsyncDisposable
         this.logger = logger;
         lastWord = time.GetTimestamp();
         Speed = new LineSpeed(time);
-        subscriptions = new Subscriptions(clientId, current, time, logger);
+        tasks = new TaskGroup(FailureLog.Of(logger, $"The broker connection {clientId}"));
+        subscriptions = new Subscriptions(clientId, current, time, logger, tasks);
         var refusedTopics = new RefusedTopics(time);
         var connector = new Connector(clientId, options, configure, number => new MqttConnection(number, received, Heard, traffic, time, Skipped, refusedTopics, Speed), PrepareAsync, logger);
-        keeper = new ConnectionKeeper(clientId, options, name, connector, current, refusedTopics, time, logger, stopping.Token);
+        keeper = new ConnectionKeeper(clientId, options, name, connector, current, refusedTopics, time, logger, tasks);
     }
 
     /// <summary>The last time a connection was lost; null for never.</summary>
@@ -172,8 +174,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
             // Whoever waits for an answer will hear from its own timeout.
             TellOfRefusal(exception);
         }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
+        catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
+            cancellationToken.ThrowIfCancellationRequested();
             await LetGoAsync(connection, exception);
         }
     }
@@ -201,12 +204,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         await current.WaitAsync(cancellationToken);
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await stopping.CancelAsync();
-        await subscriptions.DisposeAsync();
-        await keeper.Running;
-    }
+    public ValueTask DisposeAsync() => tasks.DisposeAsync();
 
     private void Heard() => Interlocked.Exchange(ref lastWord, time.GetTimestamp());
 
@@ -222,7 +220,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
 
     private async Task UntilDoneAsync(Func<MqttConnection, Task> action, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, stopping.Token);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, tasks.Stopping);
         for (var attempt = 1; ; attempt++)
         {
             var connection = await current.WaitAsync(either.Token);

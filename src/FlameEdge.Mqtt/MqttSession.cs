@@ -7,6 +7,7 @@ using FlameEdge.Mqtt.Direct;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Mqtt.Signing;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using MQTTnet;
@@ -27,7 +28,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     private readonly FormerRuns former;
     private readonly MessageRouter router;
     private readonly Lock gate = new();
-    private readonly CancellationTokenSource stopping = new();
+    private readonly TaskGroup tasks;
     private readonly string aliveTopic;
     private readonly NameClaim name;
     private readonly StateWill? stateWill;
@@ -36,7 +37,6 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     private readonly MqttLiveBoard live;
     private readonly NoticeSigner signer;
     private PeerNode? direct;
-    private Task watching = Task.CompletedTask;
     private ulong messageCount;
     private int isDisposed;
 
@@ -47,13 +47,16 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         var logger = loggers.CreateLogger<MqttSession>();
         Agent = agent;
         Loggers = loggers;
+        Logger = logger;
+        tasks = new TaskGroup(FailureLog.Of(logger, $"The broker session of {agent}"));
         Topics = new TopicScheme(options.Prefix);
         aliveTopic = Topics.Alive(agent);
         SessionId = Guid.NewGuid().ToString("N")[..12];
         var connects = new ClientOptionsBuilder(options, agent, time);
         name = new NameClaim(time);
         var runs = new RunSigns(options.Run);
-        poster = new RetainedPoster(book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time, logger);
+        poster = new RetainedPoster(
+            book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time, logger, tasks);
         presence = new OwnPresence(aliveTopic, SessionId, options, name, runs, book, poster, logger);
 
         // Brokers that bind client ids to users take the user's name and what follows an underscore.
@@ -71,7 +74,9 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             time,
             logger);
         var stateTopic = Topics.Notice(BulletinTopic.OfFleet(agent, BulletinKind.State));
-        stateWill = options.PostsState ? new StateWill(agent, token => book.Find(stateTopic) is { } state ? poster.PostAsync(stateTopic, state, token) : Task.CompletedTask, time) : null;
+        Task PostStateAsync(CancellationToken token) =>
+            book.Find(stateTopic) is { } state ? poster.PostAsync(stateTopic, state, token) : Task.CompletedTask;
+        stateWill = options.PostsState ? new StateWill(agent, PostStateAsync, time, tasks) : null;
         Bulk = new MqttLink(
             bulkId,
             options,
@@ -169,6 +174,8 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     internal ILoggerFactory Loggers { get; }
 
+    internal ILogger Logger { get; }
+
     /// <summary>Connects an agent.</summary>
     /// <param name="options">Which broker, and how patiently.</param>
     /// <param name="agent">Who.</param>
@@ -194,7 +201,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             await session.Control.StartAsync(cancellationToken);
             await session.Bulk.StartAsync(cancellationToken);
             session.poster.Start();
-            session.watching = session.watch.RunAsync(session.stopping.Token);
+            session.watch.Start(session.tasks);
             await session.Control.SubscribeAsync([session.aliveTopic], cancellationToken);
             return session;
         }
@@ -223,10 +230,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         }
 
         await presence.SayGoodByeAsync(Control, time);
-        await stopping.CancelAsync();
-        await poster.DisposeAsync();
-        await (stateWill?.DisposeAsync() ?? ValueTask.CompletedTask);
-        await watching;
+        await tasks.DisposeAsync();
         Board.Close();
         await Bulk.DisposeAsync();
         await Control.DisposeAsync();

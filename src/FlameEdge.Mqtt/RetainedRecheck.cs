@@ -1,4 +1,6 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
 
@@ -7,73 +9,50 @@ namespace FlameEdge.Mqtt;
 /// <param name="ask">Subscribes once more, so that everything retained is told again.</param>
 /// <param name="isMissing">Whether anything is missing.</param>
 /// <param name="time">The clock.</param>
-internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bool> isMissing, TimeProvider time) : IAsyncDisposable
+/// <param name="logger">Where unexpected errors are logged.</param>
+internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bool> isMissing, TimeProvider time, ILogger logger)
+    : IAsyncDisposable
 {
     // Who is not there at all must not cost a subscription a second.
     private static readonly TimeSpan Soonest = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Seldom = TimeSpan.FromMinutes(1);
 
-    private readonly CancellationTokenSource stopping = new();
-    private readonly SemaphoreSlim hurry = new(0, 1);
-    private Task looking = Task.CompletedTask;
+    private readonly TaskGroup tasks = new(FailureLog.Of(logger, "Asking for retained messages"));
+    private readonly Wakeup hurry = new();
 
     /// <summary>Begins; once.</summary>
-    public void Start() => looking = LookAsync();
+    public void Start() => tasks.Start(RunAsync);
 
     /// <summary>There is proof that something is missing: look within a second.</summary>
-    public void Hurry()
-    {
-        try
-        {
-            hurry.Release();
-        }
-        catch (SemaphoreFullException)
-        {
-            // It is on its way.
-        }
-    }
+    public void Hurry() => hurry.Send();
 
-    public async ValueTask DisposeAsync()
-    {
-        await stopping.CancelAsync();
-        await looking;
-        hurry.Dispose();
-        stopping.Dispose();
-    }
+    public ValueTask DisposeAsync() => tasks.DisposeAsync();
 
-    private async Task LookAsync()
+    private async Task RunAsync(CancellationToken stopping)
     {
-        try
+        var pause = Soonest;
+        while (true)
         {
-            for (var pause = Soonest; ;)
+            await Task.Delay(Soonest, time, stopping);
+            var isProven = await hurry.WaitAsync(pause - Soonest, time, stopping);
+            pause = isProven ? Soonest : pause < Seldom ? pause * 2 : Seldom;
+            if (isProven || isMissing())
             {
-                await Task.Delay(Soonest, time, stopping.Token);
-                var isProven = await WaitAsync(pause - Soonest);
-                pause = isProven ? Soonest : pause < Seldom ? pause * 2 : Seldom;
-                if (isProven || isMissing())
-                {
-                    await ask(stopping.Token);
-                }
+                // The group logs a failure, and the loop continues.
+                await tasks.Start(AskAsync);
             }
+        }
+    }
+
+    private async Task AskAsync(CancellationToken stopping)
+    {
+        try
+        {
+            await ask(stopping);
         }
         catch (Exception exception) when (exception is OperationCanceledException or ChannelException)
         {
-            // Over, or not allowed to subscribe, which whoever subscribed first has been told.
-        }
-    }
-
-    private async Task<bool> WaitAsync(TimeSpan wait)
-    {
-        using var over = new CancellationTokenSource(wait, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(over.Token, stopping.Token);
-        try
-        {
-            await hurry.WaitAsync(either.Token);
-            return true;
-        }
-        catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
-        {
-            return false;
+            // The session has ended, or the broker refuses the subscription, which the link logs.
         }
     }
 }

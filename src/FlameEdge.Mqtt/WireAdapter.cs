@@ -4,6 +4,7 @@ using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Waiting;
 using MQTTnet;
 using MQTTnet.Adapter;
 using MQTTnet.Channel;
@@ -27,12 +28,13 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
 
     private const int PublishType = 3;
 
-    private readonly SemaphoreSlim writing = new(1, 1);
+    private readonly AsyncLock writing = new();
     private readonly byte[] small = new byte[SmallBytes];
     private readonly ArrayBufferWriter<byte> acknowledgements = new(256);
     private byte[] leading = new byte[512];
     private int start;
     private int end;
+    private volatile bool isDisposed;
 
     public long BytesReceived { get; private set; }
 
@@ -56,8 +58,8 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
 
     public void Dispose()
     {
+        isDisposed = true;
         channel.Dispose();
-        writing.Dispose();
     }
 
     /// <summary>The next packet that is not a message; null where the broker has closed the connection.</summary>
@@ -130,19 +132,13 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
         }
 
         var identifier = packet is MqttPublishPacket or MqttSubscribePacket or MqttUnsubscribePacket ? ((MqttPacketWithIdentifier)packet).PacketIdentifier : (ushort)0;
-        await writing.WaitAsync(cancellationToken);
-        try
-        {
-            var encoded = formatter.Encode(packet);
-            watch.Writes(identifier);
-            await WriteAsync(encoded, cancellationToken);
-            watch.Wrote(identifier);
-            formatter.Cleanup();
-        }
-        finally
-        {
-            writing.Release();
-        }
+        using var held = await writing.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(isDisposed, this);
+        var encoded = formatter.Encode(packet);
+        watch.Writes(identifier);
+        await WriteAsync(encoded, cancellationToken);
+        watch.Wrote(identifier);
+        formatter.Cleanup();
     }
 
     /// <summary>Handles a message here, and gives any other packet to the library.</summary>
@@ -208,17 +204,11 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
             return;
         }
 
-        await writing.WaitAsync(cancellationToken);
-        try
-        {
-            BytesSent += acknowledgements.WrittenCount;
-            await channel.WriteAsync(new ReadOnlySequence<byte>(acknowledgements.WrittenMemory), true, cancellationToken);
-            acknowledgements.ResetWrittenCount();
-        }
-        finally
-        {
-            writing.Release();
-        }
+        using var held = await writing.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(isDisposed, this);
+        BytesSent += acknowledgements.WrittenCount;
+        await channel.WriteAsync(new ReadOnlySequence<byte>(acknowledgements.WrittenMemory), true, cancellationToken);
+        acknowledgements.ResetWrittenCount();
     }
 
     /// <summary>Reads past a message that is too large to accept, and acknowledges it: refused, a retained one would come again on every connection.</summary>

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Metering;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using Polly;
 using Polly.Retry;
@@ -16,9 +17,17 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <param name="refusedTopics">Forgotten after a loss: the rights may be others.</param>
 /// <param name="time">The clock of retries.</param>
 /// <param name="logger">Where losses and returns are logged.</param>
-/// <param name="stopping">Closes the connection for good.</param>
+/// <param name="tasks">Owns the reconnecting. Stopping it closes the connection for good.</param>
 internal sealed partial class ConnectionKeeper(
-    string clientId, MqttOptions options, NameClaim name, Connector connector, CurrentConnection current, RefusedTopics refusedTopics, TimeProvider time, ILogger logger, CancellationToken stopping)
+    string clientId,
+    MqttOptions options,
+    NameClaim name,
+    Connector connector,
+    CurrentConnection current,
+    RefusedTopics refusedTopics,
+    TimeProvider time,
+    ILogger logger,
+    TaskGroup tasks)
 {
     private readonly ReconnectPolicy policy = options.NewReconnectPolicy();
     private bool hasToldOfName;
@@ -26,20 +35,17 @@ internal sealed partial class ConnectionKeeper(
     /// <summary>The last time a connection was lost; null for never.</summary>
     public ConnectionLoss? LastLoss { get; private set; }
 
-    /// <summary>Completes when the last connection is closed.</summary>
-    public Task Running { get; private set; } = Task.CompletedTask;
-
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached within the start's bound, or refuses this client.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        using var bound = new CancellationTokenSource(options.StartTimeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(bound.Token, cancellationToken, stopping);
+        using var deadline = new Deadline(options.StartTimeout, time, cancellationToken);
         Exception? last = null;
         try
         {
-            var connection = await Retries(policy.AtStart).ExecuteAsync(async token => await ConnectOrRefuseAsync(exception => last = MoreTelling(last, exception), token), either.Token);
-            Running = RunAsync(connection);
+            var connection = await Retries(policy.AtStart, ConnectionTrouble.Is).ExecuteAsync(
+                async token => await ConnectOrRefuseAsync(exception => last = MoreTelling(last, exception), token), deadline.Token);
+            KeepConnected(connection);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
         {
@@ -47,11 +53,13 @@ internal sealed partial class ConnectionKeeper(
         }
     }
 
-    private ResiliencePipeline Retries(Func<TimeSpan> pause) =>
+    private void KeepConnected(MqttConnection first) => tasks.Start(stopping => RunAsync(first, stopping));
+
+    private ResiliencePipeline Retries(Func<TimeSpan> pause, Func<Exception, bool> isRetried) =>
         new ResiliencePipelineBuilder { TimeProvider = time, Name = $"reconnect {clientId}" }
             .AddRetry(new RetryStrategyOptions
             {
-                ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && ConnectionTrouble.Is(exception)),
+                ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && isRetried(exception)),
                 MaxRetryAttempts = int.MaxValue,
                 DelayGenerator = _ => ValueTask.FromResult<TimeSpan?>(pause()),
             })
@@ -74,13 +82,14 @@ internal sealed partial class ConnectionKeeper(
         }
     }
 
-    private async Task RunAsync(MqttConnection connection)
+    private async Task RunAsync(MqttConnection connection, CancellationToken stopping)
     {
-        var retries = Retries(policy.AfterFailure);
+        // No error ends the attempts: without a connection, the agent cannot be reached or repaired.
+        var retries = Retries(policy.AfterFailure, static _ => true);
         long? lostBefore = null;
         while (true)
         {
-            await UntilLostAsync(connection);
+            await UntilLostAsync(connection, stopping);
             current.Forget(connection);
             if (stopping.IsCancellationRequested)
             {
@@ -90,26 +99,38 @@ internal sealed partial class ConnectionKeeper(
             }
 
             await connection.DisposeAsync();
-            try
+            if (!connection.IsClosed)
             {
-                if (!connection.IsClosed)
-                {
-                    var pause = Lose(connection, lostBefore);
-                    lostBefore = time.GetTimestamp();
-                    await Task.Delay(pause, time, stopping);
-                }
+                var pause = Lose(connection, lostBefore);
+                lostBefore = time.GetTimestamp();
+                await Task.Delay(pause, time, stopping);
+            }
 
-                connection = await retries.ExecuteAsync(async token => await connector.ConnectAsync(static _ => { }, token), stopping);
-                LogBack(clientId, connection.Number);
-            }
-            catch (OperationCanceledException)
-            {
-                return;
-            }
+            connection = await retries.ExecuteAsync(async token => await ReconnectAsync(token), stopping);
+            LogBack(clientId, connection.Number);
         }
     }
 
-    private async Task UntilLostAsync(MqttConnection connection)
+    private async Task<MqttConnection> ReconnectAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await connector.ConnectAsync(static _ => { }, cancellationToken);
+        }
+        catch (Exception exception)
+        {
+            if (!ConnectionTrouble.Is(exception))
+            {
+                FailureLog.Of(logger, $"Connecting {clientId} again")(exception);
+            }
+
+            // The group takes only a cancellation for a normal end.
+            tasks.Stopping.ThrowIfCancellationRequested();
+            throw;
+        }
+    }
+
+    private static async Task UntilLostAsync(MqttConnection connection, CancellationToken stopping)
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var lost = connection.Lost.Register(() => ended.TrySetResult());

@@ -1,4 +1,4 @@
-using System.Threading.Channels;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Connecting;
 
@@ -7,12 +7,13 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <param name="atMost">The longest pause.</param>
 /// <param name="attempt">Tries one topic; true where it need not be tried again.</param>
 /// <param name="time">The clock.</param>
-internal sealed class RetryLater(TimeSpan first, TimeSpan atMost, Func<string, CancellationToken, Task<bool>> attempt, TimeProvider time) : IAsyncDisposable
+/// <param name="tasks">Owns the attempts, and gets their failures.</param>
+internal sealed class RetryLater(
+    TimeSpan first, TimeSpan atMost, Func<string, CancellationToken, Task<bool>> attempt, TimeProvider time, TaskGroup tasks)
 {
     private readonly Lock gate = new();
     private readonly HashSet<string> refused = [];
-    private readonly Channel<bool> wake = Channel.CreateBounded<bool>(1);
-    private readonly CancellationTokenSource stopping = new();
+    private readonly Wakeup added = new();
     private Task? trying;
 
     /// <summary>Adds a topic; false where it waits already.</summary>
@@ -20,44 +21,33 @@ internal sealed class RetryLater(TimeSpan first, TimeSpan atMost, Func<string, C
     {
         lock (gate)
         {
-            trying ??= TryAsync();
-            wake.Writer.TryWrite(true);
+            trying ??= tasks.Start(RunAsync);
+            added.Send();
             return refused.Add(topic);
         }
     }
 
-    public async ValueTask DisposeAsync()
+    private async Task RunAsync(CancellationToken stopping)
     {
-        await stopping.CancelAsync();
-        await (trying ?? Task.CompletedTask);
-        stopping.Dispose();
-    }
-
-    private async Task TryAsync()
-    {
-        try
+        while (true)
         {
-            while (await wake.Reader.ReadAsync(stopping.Token))
+            await added.WaitAsync(stopping);
+            for (var pause = first; Waiting() is { Length: > 0 } topics; pause = pause * 2 < atMost ? pause * 2 : atMost)
             {
-                for (var pause = first; Waiting() is { Length: > 0 } topics; pause = pause * 2 < atMost ? pause * 2 : atMost)
+                await Task.Delay(pause, time, stopping);
+                foreach (var topic in topics)
                 {
-                    await Task.Delay(pause, time, stopping.Token);
-                    foreach (var topic in topics)
-                    {
-                        await TryAsync(topic);
-                    }
+                    // The group reports a failure, and the topic is tried again.
+                    await tasks.Start(token => TryAsync(topic, token));
                 }
             }
         }
-        catch (OperationCanceledException)
-        {
-            // Disposed.
-        }
     }
 
-    private async Task TryAsync(string topic)
+    private async Task TryAsync(string topic, CancellationToken stopping)
     {
-        if (await attempt(topic, stopping.Token))
+        stopping.ThrowIfCancellationRequested();
+        if (await attempt(topic, stopping))
         {
             lock (gate)
             {

@@ -1,7 +1,7 @@
 using System.Text;
-using System.Threading.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Connecting;
 
@@ -9,13 +9,13 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <param name="agent">The agent.</param>
 /// <param name="postAgain">Posts the agent's own state, where it has one.</param>
 /// <param name="time">The clock.</param>
-internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> postAgain, TimeProvider time) : IAsyncDisposable
+/// <param name="tasks">Owns the posting, and gets its failures.</param>
+internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> postAgain, TimeProvider time, TaskGroup tasks)
 {
     // A broker may notice the end of the former connection only after it has accepted the new one, and post the will then.
     private static readonly TimeSpan OnceMore = TimeSpan.FromSeconds(5);
 
-    private readonly Channel<bool> connected = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-    private readonly CancellationTokenSource stopping = new();
+    private readonly Wakeup connected = new();
     private Task? posting;
 
     /// <summary>The message. Readers take the incarnation 0 for older than any state that the agent posts itself.</summary>
@@ -24,31 +24,32 @@ internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> pos
     /// <summary>The connection may be used again.</summary>
     public void Connected()
     {
-        posting ??= PostAsync();
-        connected.Writer.TryWrite(true);
+        posting ??= tasks.Start(RunAsync);
+        connected.Send();
     }
 
-    public async ValueTask DisposeAsync()
+    private async Task RunAsync(CancellationToken stopping)
     {
-        await stopping.CancelAsync();
-        await (posting ?? Task.CompletedTask);
-        stopping.Dispose();
+        while (true)
+        {
+            await connected.WaitAsync(stopping);
+
+            // The group reports a failure, and the loop continues.
+            await tasks.Start(PostTwiceAsync);
+        }
     }
 
-    private async Task PostAsync()
+    private async Task PostTwiceAsync(CancellationToken stopping)
     {
         try
         {
-            while (await connected.Reader.ReadAsync(stopping.Token))
-            {
-                await postAgain(stopping.Token);
-                await Task.Delay(OnceMore, time, stopping.Token);
-                await postAgain(stopping.Token);
-            }
+            await postAgain(stopping);
+            await Task.Delay(OnceMore, time, stopping);
+            await postAgain(stopping);
         }
-        catch (Exception exception) when (exception is OperationCanceledException or ChannelException)
+        catch (ChannelException)
         {
-            // Disposed, or not allowed to post its state, which is logged.
+            // The broker refuses the state, which the link logs. The next connection tries again.
         }
     }
 }

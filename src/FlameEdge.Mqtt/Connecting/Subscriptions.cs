@@ -1,9 +1,10 @@
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>The subscriptions of one client, renewed on every new connection. What the broker refuses then is tried again later.</summary>
-internal sealed partial class Subscriptions : IAsyncDisposable
+internal sealed partial class Subscriptions
 {
     // A filter that is refused needs a person who changes rights.
     private static readonly TimeSpan FilterAgain = TimeSpan.FromMinutes(5);
@@ -19,12 +20,13 @@ internal sealed partial class Subscriptions : IAsyncDisposable
     /// <param name="current">The connection in use.</param>
     /// <param name="time">The clock of retries.</param>
     /// <param name="logger">Where refusals are logged.</param>
-    public Subscriptions(string clientId, CurrentConnection current, TimeProvider time, ILogger logger)
+    /// <param name="tasks">Owns the retries.</param>
+    public Subscriptions(string clientId, CurrentConnection current, TimeProvider time, ILogger logger, TaskGroup tasks)
     {
         this.clientId = clientId;
         this.current = current;
         this.logger = logger;
-        refused = new RetryLater(FilterAgain, FilterAgain, SubscribeRefusedAsync, time);
+        refused = new RetryLater(FilterAgain, FilterAgain, SubscribeRefusedAsync, time, tasks);
     }
 
     /// <summary>One more holds each of these.</summary>
@@ -91,8 +93,6 @@ internal sealed partial class Subscriptions : IAsyncDisposable
         }
     }
 
-    public ValueTask DisposeAsync() => refused.DisposeAsync();
-
     /// <summary>A filter that is refused keeps neither the connection nor the other filters away.</summary>
     private async Task SubscribeAsync(MqttConnection connection, string[] held, CancellationToken cancellationToken)
     {
@@ -117,7 +117,7 @@ internal sealed partial class Subscriptions : IAsyncDisposable
             // While disconnected there is nothing to do: the next connection tries it too.
             return current.Live is { } connection && await connection.TrySubscribeAsync([filter], cancellationToken) is [];
         }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
+        catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
             return false;
         }

@@ -7,6 +7,7 @@ using FlameEdge.Channels.Presence;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Direct;
 
@@ -28,13 +29,13 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            using (var bound = Bound(options.ConnectTimeout, cancellationToken))
+            using (var connecting = new Deadline(options.ConnectTimeout, time, cancellationToken))
             {
-                await socket.ConnectAsync(address.Host, address.Port, bound.Token);
+                await socket.ConnectAsync(address.Host, address.Port, connecting.Token);
             }
 
             string? fault = null;
-            using var patience = Bound(options.HandshakeTimeout, cancellationToken);
+            using var deadline = new Deadline(options.HandshakeTimeout, time, cancellationToken);
             var stream = new SslStream(new NetworkStream(socket, ownsSocket: true), leaveInnerStreamOpen: false);
             try
             {
@@ -48,7 +49,7 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
                         EnabledSslProtocols = SslProtocols.None, // The system knows what is still safe.
                         RemoteCertificateValidationCallback = (_, shown, _, _) => (fault = trust.Fault(shown as X509Certificate2, agent, address.Fingerprint)) is null,
                     },
-                    patience.Token);
+                    deadline.Token);
             }
             catch (AuthenticationException exception) when (fault is not null)
             {
@@ -56,8 +57,8 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
             }
 
             var connection = new PeerConnection(socket, stream, agent, note.Session, isDialed: true, time);
-            await connection.WriteAsync(aliveTopic, Greeting, patience.Token);
-            var greeted = await GreetingAsync(connection, patience.Token);
+            await connection.WriteAsync(aliveTopic, Greeting, deadline.Token);
+            var greeted = await GreetingAsync(connection, deadline.Token);
             return greeted == (agent, note.Session) ? connection : throw new ChannelException($"{greeted.Agent}, or another run of it, answers there");
         }
         catch
@@ -76,7 +77,7 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
         try
         {
             socket.NoDelay = true;
-            using var patience = Bound(options.HandshakeTimeout, cancellationToken);
+            using var deadline = new Deadline(options.HandshakeTimeout, time, cancellationToken);
             var stream = new SslStream(new NetworkStream(socket, ownsSocket: true), leaveInnerStreamOpen: false);
             await stream.AuthenticateAsServerAsync(
                 new SslServerAuthenticationOptions
@@ -89,17 +90,17 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
                     EnabledSslProtocols = SslProtocols.None, // The system knows what is still safe.
                     RemoteCertificateValidationCallback = (_, shown, _, _) => trust.MayBeOfFleet(shown as X509Certificate2),
                 },
-                patience.Token);
+                deadline.Token);
             var stranger = new PeerConnection(socket, stream, self, string.Empty, isDialed: false, time);
-            var (agent, run) = await GreetingAsync(stranger, patience.Token);
+            var (agent, run) = await GreetingAsync(stranger, deadline.Token);
             var shown = (X509Certificate2)stream.RemoteCertificate!; // Without one the validation has failed.
-            if (await judge(agent, run, shown, patience.Token) is { } fault)
+            if (await judge(agent, run, shown, deadline.Token) is { } fault)
             {
                 throw new ChannelException(fault);
             }
 
             var connection = new PeerConnection(socket, stream, agent, run, isDialed: false, time);
-            await connection.WriteAsync(aliveTopic, Greeting, patience.Token);
+            await connection.WriteAsync(aliveTopic, Greeting, deadline.Token);
             return connection;
         }
         catch
@@ -117,12 +118,5 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
             (topic, packet) => greeted = topics.Read(topic) is AliveTopic alive && PresenceJson.ReadAlive(packet.Span) is { } note ? (alive.Agent, note.Session) : null,
             cancellationToken);
         return greeted ?? throw new ChannelException(hasCome ? "it does not answer like an agent of this fleet" : "it closed the connection: it does not accept this agent, or not yet");
-    }
-
-    private static CancellationTokenSource Bound(TimeSpan atMost, CancellationToken cancellationToken)
-    {
-        var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        bound.CancelAfter(atMost);
-        return bound;
     }
 }

@@ -1,5 +1,6 @@
 using FlameEdge.Channels.Presence;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using Polly;
 using Polly.Retry;
@@ -27,10 +28,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private readonly ResiliencePipeline redial;
     private readonly Lock gate = new();
     private readonly PacketQueue queue;
-    private readonly SemaphoreSlim waiting = new(0);
-    private readonly CancellationTokenSource stopping = new();
-    private readonly List<(PeerConnection Connection, Task Reading)> open = [];
-    private readonly Task writing;
+    private readonly Wakeup work = new();
+    private readonly TaskGroup tasks;
+    private readonly List<PeerConnection> open = [];
     private PeerConnection? best;
     private HereNote? note;
     private Task dialing = Task.CompletedTask;
@@ -72,7 +72,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
                 MaxDelay = options.RetryAtMost,
             })
             .Build();
-        writing = WriteAsync();
+        tasks = new TaskGroup(FailureLog.Of(logger, $"The direct connection with {agent}"));
+        tasks.StartAndRestart(options.RetryAfter, time, WriteAllAsync);
     }
 
     /// <summary>The agent at the other end.</summary>
@@ -98,7 +99,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             }
         }
 
-        waiting.Release();
+        work.Send();
         return true;
     }
 
@@ -115,9 +116,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
                 return;
             }
 
-            open.Add((connection, ReadAsync(connection)));
+            open.Add(connection);
+            tasks.Start(stopping => ReadAsync(connection, stopping));
             Choose();
-            surplus = open.Count > MaximumConnections ? open.First(entry => entry.Connection != best).Connection : null;
+            surplus = open.Count > MaximumConnections ? open.First(other => other != best) : null;
             (isNews, isUnreachable) = (isUnreachable, false);
             reached.TrySetResult();
         }
@@ -134,7 +136,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     {
         lock (gate)
         {
-            foreach (var (connection, _) in open.Where(entry => entry.Connection.IsStuck(options.SilentAfter)).ToList())
+            foreach (var connection in open.Where(one => one.IsStuck(options.SilentAfter)).ToList())
             {
                 connection.Dispose();
             }
@@ -147,68 +149,54 @@ internal sealed partial class PeerLink : IAsyncDisposable
             isBeatDue = true;
         }
 
-        waiting.Release();
+        work.Send();
     }
 
     public async ValueTask DisposeAsync()
     {
-        Task[] readings;
         lock (gate)
         {
             isClosed = true;
-            readings = [.. open.Select(entry => entry.Reading)];
-            foreach (var (connection, _) in open)
+            foreach (var connection in open)
             {
                 connection.Dispose();
             }
         }
 
-        await stopping.CancelAsync();
-        await writing;
-        await dialing;
-        await Task.WhenAll(readings);
+        await tasks.DisposeAsync();
         while (queue.Take() is { } packet)
         {
             packet.Packet.Release();
         }
-
-        waiting.Dispose();
-        stopping.Dispose();
     }
 
-    private async Task WriteAsync()
+    private async Task WriteAllAsync(CancellationToken stopping)
     {
-        try
+        while (!stopping.IsCancellationRequested)
         {
-            while (true)
+            bool mustBeat;
+            QueuedPacket? packet;
+            lock (gate)
             {
-                await waiting.WaitAsync(stopping.Token);
-                QueuedPacket? packet;
-                lock (gate)
-                {
-                    packet = isBeatDue ? null : queue.Take();
-                    isBeatDue = false;
-                }
-
-                if (packet is null)
-                {
-                    await WriteAsync(best, handshake.GreetingTopic, handshake.Greeting);
-                    continue;
-                }
-
-                try
-                {
-                    await CarryAsync(packet);
-                }
-                finally
-                {
-                    packet.Packet.Release();
-                }
+                mustBeat = isBeatDue;
+                isBeatDue = false;
+                packet = mustBeat ? null : queue.Take();
             }
-        }
-        catch (OperationCanceledException)
-        {
-            // Disposed.
+
+            if (packet is null)
+            {
+                await (mustBeat ? WriteAsync(best, handshake.GreetingTopic, handshake.Greeting) : work.WaitAsync(stopping));
+                continue;
+            }
+
+            try
+            {
+                await CarryAsync(packet);
+            }
+            finally
+            {
+                packet.Packet.Release();
+            }
         }
     }
 
@@ -221,7 +209,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             {
                 foreach (var topic in packet.Relays)
                 {
-                    await relay(topic, packet, stopping.Token);
+                    await relay(topic, packet, tasks.Stopping);
                 }
 
                 return;
@@ -244,11 +232,12 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
         try
         {
-            await connection.WriteAsync(topic, packet, stopping.Token);
+            await connection.WriteAsync(topic, packet, tasks.Stopping);
             return true;
         }
-        catch (Exception exception) when (PeerTrouble.Is(exception) && !stopping.IsCancellationRequested)
+        catch (Exception exception) when (PeerTrouble.Is(exception))
         {
+            tasks.Stopping.ThrowIfCancellationRequested();
             Remove(connection, PeerTrouble.Of(exception));
             return false;
         }
@@ -269,7 +258,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             attempt = reached.Task;
         }
 
-        await attempt.WaitAsync(stopping.Token);
+        await attempt.WaitAsync(tasks.Stopping);
         return best;
     }
 
@@ -278,20 +267,20 @@ internal sealed partial class PeerLink : IAsyncDisposable
         if (dialing.IsCompleted && !isClosed)
         {
             reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            dialing = DialAsync();
+            dialing = tasks.Start(DialAsync);
         }
     }
 
-    private async Task DialAsync()
+    private async Task DialAsync(CancellationToken stopping)
     {
         await Task.Yield(); // Begun under the lock.
         try
         {
-            await redial.ExecuteAsync(async token => await AttemptAsync(token), stopping.Token);
+            await redial.ExecuteAsync(async token => await AttemptAsync(token), stopping);
         }
         catch (Exception exception) when (PeerTrouble.Is(exception))
         {
-            // Often enough for now, or disposed.
+            // The link is disposed, or Fail has logged the cause. The next packet starts new attempts.
         }
     }
 
@@ -312,8 +301,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
         {
             Add(await handshake.DialAsync(agent, present, cancellationToken));
         }
-        catch (Exception exception) when (PeerTrouble.Is(exception) && !stopping.IsCancellationRequested)
+        catch (Exception exception) when (!tasks.Stopping.IsCancellationRequested)
         {
+            // Also after an unexpected error: the writer waits for the result of this attempt.
             Fail(present, exception);
             throw;
         }
@@ -335,21 +325,26 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
     }
 
-    private async Task ReadAsync(PeerConnection connection)
+    private async Task ReadAsync(PeerConnection connection, CancellationToken stopping)
     {
         await Task.Yield(); // Begun under the lock.
+        var why = "an unexpected error";
         try
         {
-            while (await connection.ReadAsync(PeerFrame.LongestPacket, (topic, packet) => received(this, topic, packet), stopping.Token))
+            while (await connection.ReadAsync(PeerFrame.LongestPacket, (topic, packet) => received(this, topic, packet), stopping))
             {
                 // Until it ends.
             }
 
-            Remove(connection, "closed by the other side");
+            why = "closed by the other side";
         }
         catch (Exception exception) when (PeerTrouble.Is(exception))
         {
-            Remove(connection, PeerTrouble.Of(exception));
+            why = PeerTrouble.Of(exception);
+        }
+        finally
+        {
+            Remove(connection, why);
         }
     }
 
@@ -358,7 +353,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         bool isNews;
         lock (gate)
         {
-            isNews = open.RemoveAll(entry => entry.Connection == connection) > 0 && !isClosed;
+            isNews = open.Remove(connection) && !isClosed;
             Choose();
         }
 
@@ -373,7 +368,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private void Choose()
     {
         var doesDial = string.CompareOrdinal(self.Value, agent.Value) < 0;
-        var ofRun = open.Select(entry => entry.Connection).Where(connection => connection.Session == open[^1].Connection.Session).ToList();
+        var ofRun = open.FindAll(connection => connection.Session == open[^1].Session);
         best = ofRun.LastOrDefault(connection => connection.IsDialed == doesDial) ?? ofRun.LastOrDefault();
     }
 

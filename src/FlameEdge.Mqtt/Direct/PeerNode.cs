@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Mqtt.Metering;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Direct;
@@ -13,7 +14,8 @@ internal sealed partial class PeerNode : IAsyncDisposable
 {
     // What is told of those who are turned away; more is only noise.
     private const int Complaints = 64;
-    private static readonly TimeSpan AcceptPause = TimeSpan.FromSeconds(1);
+    private const string UnknownAddress = "an unknown address";
+    private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(1);
 
     private readonly MqttSession session;
     private readonly DirectOptions options;
@@ -21,16 +23,13 @@ internal sealed partial class PeerNode : IAsyncDisposable
     private readonly PeerHandshake handshake;
     private readonly ILogger logger;
     private readonly Lock gate = new();
-    private readonly SemaphoreSlim listening = new(1, 1);
+    private readonly AsyncLock listening = new();
     private readonly SemaphoreSlim handshakes;
-    private readonly CancellationTokenSource stopping = new();
+    private readonly TaskGroup tasks;
     private readonly Dictionary<AgentId, PeerLink> links = [];
-    private readonly List<Task> welcomes = [];
     private readonly HashSet<string> complaints = [];
-    private readonly Task beating;
+    private readonly Signal presence = new();
     private PeerListener? listener;
-    private Task accepting = Task.CompletedTask;
-    private TaskCompletionSource presence = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long queuedBytes;
     private long sent;
     private long received;
@@ -43,7 +42,8 @@ internal sealed partial class PeerNode : IAsyncDisposable
         trust = new PeerTrust(session.Options, session.Agent, session.Time);
         handshake = new PeerHandshake(session.Agent, session.SessionId, session.Topics, trust, options, session.Time);
         handshakes = new SemaphoreSlim(options.MaximumHandshakes);
-        beating = BeatAsync();
+        tasks = new TaskGroup(FailureLog.Of(logger, "Keeping the direct connections"));
+        tasks.StartAndRestart(RestartPause, session.Time, BeatAsync);
     }
 
     /// <summary>Bytes of packets so far; those that went over the broker not included.</summary>
@@ -52,22 +52,19 @@ internal sealed partial class PeerNode : IAsyncDisposable
     /// <summary>Begins to listen, where it does not yet; what to announce, or null where it cannot: then it may still reach others.</summary>
     public async Task<PeerAddress?> ListenAsync(CancellationToken cancellationToken)
     {
-        await listening.WaitAsync(cancellationToken);
+        using var held = await listening.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(tasks.Stopping.IsCancellationRequested, this);
         try
         {
             if (listener is null)
             {
                 listener = await PeerListener.StartAsync(options, session.Options.Host, trust.Fingerprint, cancellationToken);
-                accepting = AcceptAsync(listener);
+                tasks.StartAndRestart(RestartPause, session.Time, stopping => AcceptAsync(listener, stopping));
             }
         }
         catch (SocketException exception)
         {
             LogDeaf(exception.Message);
-        }
-        finally
-        {
-            listening.Release();
         }
 
         return listener?.Address;
@@ -89,36 +86,29 @@ internal sealed partial class PeerNode : IAsyncDisposable
     public bool TrySend(AgentId agent, HereNote note, QueuedPacket packet) => LinkTo(agent) is { } link && link.TrySend(note, packet);
 
     /// <summary>Somebody's presence has changed: who waited to be known may be.</summary>
-    public void PresenceChanged() => Interlocked.Exchange(ref presence, new(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
+    public void PresenceChanged() => presence.Send();
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
+        await tasks.DisposeAsync();
         listener?.Dispose();
-        await accepting;
-        await beating;
-        Task[] guests;
         PeerLink[] all;
         lock (gate)
         {
-            guests = [.. welcomes];
             all = [.. links.Values];
             links.Clear();
         }
 
-        await Task.WhenAll(guests);
         await Task.WhenAll(all.Select(link => link.DisposeAsync().AsTask()));
         trust.Dispose();
-        listening.Dispose();
         handshakes.Dispose();
-        stopping.Dispose();
     }
 
     private PeerLink? LinkTo(AgentId agent)
     {
         lock (gate)
         {
-            if (stopping.IsCancellationRequested)
+            if (tasks.Stopping.IsCancellationRequested)
             {
                 return null;
             }
@@ -132,44 +122,41 @@ internal sealed partial class PeerNode : IAsyncDisposable
         }
     }
 
-    private async Task AcceptAsync(PeerListener at)
+    private async Task AcceptAsync(PeerListener at, CancellationToken stopping)
     {
-        while (!stopping.IsCancellationRequested)
+        try
         {
-            try
+            while (true)
             {
-                var socket = await at.AcceptAsync(stopping.Token);
-                if (!handshakes.Wait(0))
-                {
-                    socket.Dispose();
-                    continue;
-                }
-
-                lock (gate)
-                {
-                    welcomes.RemoveAll(static welcome => welcome.IsCompleted);
-                    welcomes.Add(WelcomeAsync(socket));
-                }
+                Admit(await at.AcceptAsync(stopping));
             }
-            catch (Exception exception) when (exception is OperationCanceledException or ObjectDisposedException || stopping.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (SocketException)
-            {
-                // Out of files, or gone before it was welcomed: not so often that it matters.
-                await Task.Delay(AcceptPause, session.Time, stopping.Token).ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
-            }
+        }
+        catch (SocketException exception)
+        {
+            // The peer has gone, or the process is out of files. The group starts this loop again.
+            Complain(UnknownAddress, exception.Message);
         }
     }
 
-    private async Task WelcomeAsync(Socket socket)
+    private void Admit(Socket socket)
     {
-        await Task.Yield(); // Begun under the lock.
-        var from = socket.RemoteEndPoint;
+        if (!handshakes.Wait(0))
+        {
+            socket.Dispose();
+            return;
+        }
+
+        tasks.Start(stopping => WelcomeAsync(socket, stopping));
+    }
+
+    private async Task WelcomeAsync(Socket socket, CancellationToken stopping)
+    {
+        await Task.Yield(); // The handshake must not delay the next connection.
+        string? from = null;
         try
         {
-            var connection = await handshake.AcceptAsync(socket, JudgeAsync, stopping.Token);
+            from = socket.RemoteEndPoint?.ToString();
+            var connection = await handshake.AcceptAsync(socket, JudgeAsync, stopping);
             if (LinkTo(connection.Agent) is { } link)
             {
                 link.Add(connection);
@@ -181,7 +168,8 @@ internal sealed partial class PeerNode : IAsyncDisposable
         }
         catch (Exception exception) when (PeerTrouble.Is(exception))
         {
-            Complain(from?.ToString() ?? "somebody", PeerTrouble.Of(exception));
+            socket.Dispose();
+            Complain(from ?? UnknownAddress, PeerTrouble.Of(exception));
         }
         finally
         {
@@ -195,7 +183,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
     {
         while (true)
         {
-            var change = Volatile.Read(ref presence).Task;
+            var change = presence.Next;
             var channels = session.DirectChannels.Where(channel => channel.Places(agent)).ToList();
             if (channels.Count == 0)
             {
@@ -236,38 +224,31 @@ internal sealed partial class PeerNode : IAsyncDisposable
     private async ValueTask RelayAsync(string topic, QueuedPacket packet, CancellationToken cancellationToken) =>
         await session.LinkFor(packet.IsBulk).PublishOnceAsync(topic, new ReadOnlySequence<byte>(packet.Packet.Bytes), cancellationToken);
 
-    private async Task BeatAsync()
+    private async Task BeatAsync(CancellationToken stopping)
     {
         using var timer = new PeriodicTimer(options.HeartbeatEvery, session.Time);
-        try
+        while (await timer.WaitForNextTickAsync(stopping))
         {
-            while (await timer.WaitForNextTickAsync(stopping.Token))
+            PeerLink[] left, kept;
+            lock (gate)
             {
-                PeerLink[] left, kept;
-                lock (gate)
-                {
-                    left = [.. links.Values.Where(link => !session.DirectChannels.Any(channel => channel.NotesOf(link.Agent).Count > 0))];
-                    kept = [.. links.Values.Except(left)];
-                    foreach (var link in left)
-                    {
-                        links.Remove(link.Agent);
-                    }
-                }
-
-                foreach (var link in kept)
-                {
-                    link.Beat();
-                }
-
+                left = [.. links.Values.Where(link => !session.DirectChannels.Any(channel => channel.NotesOf(link.Agent).Count > 0))];
+                kept = [.. links.Values.Except(left)];
                 foreach (var link in left)
                 {
-                    await link.DisposeAsync();
+                    links.Remove(link.Agent);
                 }
             }
-        }
-        catch (OperationCanceledException)
-        {
-            // Disposed.
+
+            foreach (var link in kept)
+            {
+                link.Beat();
+            }
+
+            foreach (var link in left)
+            {
+                await link.DisposeAsync();
+            }
         }
     }
 

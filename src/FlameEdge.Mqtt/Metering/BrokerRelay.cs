@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.ExceptionServices;
 using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Metering;
 
@@ -9,20 +11,23 @@ namespace FlameEdge.Mqtt.Metering;
 public sealed class BrokerRelay : IAsyncDisposable
 {
     private const int PieceBytes = 16 * 1024;
+    private static readonly TimeSpan AcceptPause = TimeSpan.FromSeconds(1);
     private readonly TcpListener listener = new(IPAddress.Loopback, 0);
-    private readonly CancellationTokenSource ending = new();
     private readonly Dictionary<WireKind, long> bytes = [];
-    private readonly List<Task> connections = [];
     private readonly Lock gate = new();
     private readonly TopicScheme topics;
     private readonly Uri broker;
-    private readonly Task accepting;
+    private readonly TaskGroup tasks;
+    private ExceptionDispatchInfo? failure;
 
     private BrokerRelay(Uri broker, string prefix)
     {
         (this.broker, topics) = (broker, new TopicScheme(prefix));
         listener.Start();
-        accepting = AcceptAsync();
+
+        // The relay has no log. A failure closes its connection at once, and DisposeAsync throws it.
+        tasks = new TaskGroup(onFailure: error => failure ??= ExceptionDispatchInfo.Capture(error));
+        tasks.StartAndRestart(AcceptPause, TimeProvider.System, AcceptAsync);
     }
 
     /// <summary>Where clients find it.</summary>
@@ -50,61 +55,44 @@ public sealed class BrokerRelay : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await ending.CancelAsync();
+        await tasks.DisposeAsync();
         listener.Dispose();
-        await accepting;
-        Task[] open;
-        lock (gate)
-        {
-            open = [.. connections];
-        }
-
-        await Task.WhenAll(open);
-        ending.Dispose();
+        failure?.Throw();
     }
 
-    private async Task AcceptAsync()
+    private async Task AcceptAsync(CancellationToken stopping)
     {
-        while (!ending.IsCancellationRequested)
+        try
         {
-            try
+            while (true)
             {
-                var client = await listener.AcceptTcpClientAsync(ending.Token);
-                lock (gate)
-                {
-                    connections.RemoveAll(static connection => connection.IsCompleted);
-                    connections.Add(CarryAsync(client));
-                }
+                StartCarrying(await listener.AcceptTcpClientAsync(stopping));
             }
-            catch (Exception error) when (error is OperationCanceledException or SocketException or InvalidOperationException)
-            {
-                return; // The relay ends.
-            }
+        }
+        catch (SocketException)
+        {
+            // The client has gone, or the process is out of files. The group starts this loop again.
         }
     }
 
-    private async Task CarryAsync(TcpClient client)
+    private void StartCarrying(TcpClient client) => tasks.Start(stopping => CarryAsync(client, stopping));
+
+    private async Task CarryAsync(TcpClient accepted, CancellationToken stopping)
     {
-        using (client)
-        using (var server = new TcpClient { NoDelay = true })
-        using (var closing = CancellationTokenSource.CreateLinkedTokenSource(ending.Token))
+        using var client = accepted;
+        using var server = new TcpClient { NoDelay = true };
+        try
         {
             client.NoDelay = true;
-            try
-            {
-                await server.ConnectAsync(broker.Host, broker.Port, closing.Token);
-                var up = PumpAsync(client.GetStream(), server.GetStream(), closing.Token);
-                var down = PumpAsync(server.GetStream(), client.GetStream(), closing.Token);
-
-                // A side that has closed has nothing more to hear.
-                await Task.WhenAny(up, down);
-                await closing.CancelAsync();
-                await Task.WhenAll(up, down);
-            }
-            catch (Exception error) when (error is OperationCanceledException or IOException or SocketException)
-            {
-                // The client sees a closed connection and does what it does then.
-            }
+            await server.ConnectAsync(broker.Host, broker.Port, stopping);
+            var clientStream = client.GetStream();
+            var serverStream = server.GetStream();
+            await TaskGroup.RunAsync(
+                stopping, token => PumpAsync(clientStream, serverStream, token), token => PumpAsync(serverStream, clientStream, token));
+        }
+        catch (Exception error) when (error is IOException or SocketException)
+        {
+            // The client sees a closed connection, as it would at the broker.
         }
     }
 

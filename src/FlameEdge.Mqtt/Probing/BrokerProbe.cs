@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Topology.Reading;
+using FlameEdge.Waiting;
 using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Probing;
@@ -37,11 +38,10 @@ public sealed class BrokerProbe
             throw new ChannelException($"'{user}' cannot be a topic level: name the probe with --name, 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
         }
 
-        using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        bound.CancelAfter(Bound);
+        using var deadline = new Deadline(Bound, TimeProvider.System, cancellationToken);
         try
         {
-            return await new BrokerProbe(options, user).MeasureAsync(bound.Token);
+            return await new BrokerProbe(options, user).MeasureAsync(deadline.Token);
         }
         catch (Exception exception) when (exception is MqttRefusedException or CredentialsException)
         {

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using MQTTnet;
 using MQTTnet.Formatter;
 
@@ -10,7 +11,7 @@ namespace FlameEdge.Mqtt.Probing;
 internal sealed class ProbeClient : IAsyncDisposable
 {
     private readonly ConcurrentQueue<(string Topic, long Bytes)> received = [];
-    private readonly SemaphoreSlim arrivals = new(0);
+    private readonly Wakeup arrivals = new();
 
     private ProbeClient() => Connection = new MqttConnection(1, Take, static () => { }, new MqttTrafficCounter());
 
@@ -67,7 +68,7 @@ internal sealed class ProbeClient : IAsyncDisposable
         while (CountOf(topic) < count)
         {
             var left = bound - TimeProvider.System.GetElapsedTime(start);
-            if (left <= TimeSpan.Zero || !await arrivals.WaitAsync(left, cancellationToken))
+            if (left <= TimeSpan.Zero || !await arrivals.WaitAsync(left, TimeProvider.System, cancellationToken))
             {
                 return false;
             }
@@ -81,6 +82,6 @@ internal sealed class ProbeClient : IAsyncDisposable
     private void Take(MqttApplicationMessage message)
     {
         received.Enqueue((message.Topic, message.Payload.Length));
-        arrivals.Release();
+        arrivals.Send();
     }
 }

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>Posts retained messages, and posts them again: after every reconnect, after a refusal that passes, and where another value has taken the place of ours.</summary>
-internal sealed partial class RetainedPoster : IAsyncDisposable
+internal sealed partial class RetainedPoster
 {
     // Repeats are idempotent; when this many wait, the newest is as good as the oldest.
     private const int RepeatCapacity = 256;
@@ -24,24 +24,30 @@ internal sealed partial class RetainedPoster : IAsyncDisposable
     private readonly ILogger logger;
     private readonly Channel<string> repeats = Queues.DropNewest<string>(RepeatCapacity, "notices");
     private readonly RetryLater refused;
-    private readonly CancellationTokenSource stopping = new();
-    private Task repeating = Task.CompletedTask;
+    private readonly TaskGroup tasks;
 
     /// <param name="book">What should stand at the broker.</param>
     /// <param name="publish">Publishes a retained message; false where the broker refuses it for now.</param>
     /// <param name="time">The clock.</param>
     /// <param name="logger">Where refusals and repeats are logged.</param>
-    public RetainedPoster(RetainedOriginals book, Func<string, byte[], CancellationToken, Task<bool>> publish, TimeProvider time, ILogger logger)
+    /// <param name="tasks">Owns the repeats, and gets their failures.</param>
+    public RetainedPoster(
+        RetainedOriginals book,
+        Func<string, byte[], CancellationToken, Task<bool>> publish,
+        TimeProvider time,
+        ILogger logger,
+        TaskGroup tasks)
     {
         this.book = book;
         this.publish = publish;
         this.time = time;
         this.logger = logger;
-        refused = new RetryLater(RefusedAgain, RefusedAtMost, PostAgainAsync, time);
+        this.tasks = tasks;
+        refused = new RetryLater(RefusedAgain, RefusedAtMost, PostAgainAsync, time, tasks);
     }
 
     /// <summary>Begins to repeat; once.</summary>
-    public void Start() => repeating = RepeatAsync();
+    public void Start() => tasks.Start(RepeatAllAsync);
 
     /// <summary>Posts a message and keeps it, to be repeated.</summary>
     public async Task PostAsync(string topic, byte[] payload, CancellationToken cancellationToken)
@@ -91,13 +97,6 @@ internal sealed partial class RetainedPoster : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await stopping.CancelAsync();
-        await repeating;
-        await refused.DisposeAsync();
-    }
-
     private void PostLater(string topic)
     {
         if (refused.Add(topic))
@@ -119,25 +118,34 @@ internal sealed partial class RetainedPoster : IAsyncDisposable
         }
     }
 
-    private async Task RepeatAsync()
+    private async Task RepeatAllAsync(CancellationToken stopping)
     {
-        try
+        await foreach (var topic in repeats.Reader.ReadAllAsync(stopping))
         {
-            await foreach (var topic in repeats.Reader.ReadAllAsync(stopping.Token))
+            if (book.Find(topic) is { } ours)
             {
-                if (book.Find(topic) is { } ours)
-                {
-                    LogRepeat(topic);
-                    await PostAsync(topic, ours, stopping.Token);
+                // The group reports a failure, and the loop continues.
+                await tasks.Start(token => RepeatAsync(topic, ours, token));
 
-                    // Two who correct each other must not fill the network.
-                    await Task.Delay(RepeatPause, time, stopping.Token);
-                }
+                // Two programs that correct each other must not fill the network.
+                await Task.Delay(RepeatPause, time, stopping);
             }
         }
-        catch (Exception exception) when (exception is OperationCanceledException or ChannelException)
+    }
+
+    private async Task RepeatAsync(string topic, byte[] ours, CancellationToken stopping)
+    {
+        LogRepeat(topic);
+        try
         {
-            // Disposed, or not allowed to post at all, which whoever posted first has been told.
+            await PostAsync(topic, ours, stopping);
+        }
+        catch (ChannelException exception)
+        {
+            if (exception.InnerException is not MqttRefusedException { IsKnown: true })
+            {
+                LogNotAnnounced(topic, exception.Message);
+            }
         }
     }
 
