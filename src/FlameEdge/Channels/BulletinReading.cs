@@ -1,3 +1,5 @@
+using FlameEdge.Waiting;
+
 namespace FlameEdge.Channels;
 
 /// <summary>What every bulletin board does the same way.</summary>
@@ -8,11 +10,10 @@ public static class BulletinReading
         this IBulletin bulletin, BulletinTopic topic, TimeSpan bound, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(bulletin);
-        using var timeout = new CancellationTokenSource(bound, timeProvider);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var deadline = new Deadline(bound, timeProvider, cancellationToken);
         try
         {
-            await foreach (var notice in bulletin.WatchAsync(topic, either.Token))
+            await foreach (var notice in bulletin.WatchAsync(topic, deadline.Token))
             {
                 if (!notice.Json.IsEmpty)
                 {
@@ -22,7 +23,7 @@ public static class BulletinReading
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // The bound passed: nobody had anything to say.
+            // No notice came in time.
         }
 
         return null;

@@ -190,7 +190,8 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         }
     }
 
-    // Senders that wait for this worker are woken on threads of their own: this runs under locks.
+    // This runs under locks, so waiting senders continue on other threads.
+    // The task is not awaited: its callbacks only cancel waits, which cannot fail.
     private void EndPresence() => _ = joined.CancelAsync();
 
     private static long SizeOf(Message message) => message.Head.Length + message.Body.Length;

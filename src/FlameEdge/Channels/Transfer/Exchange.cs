@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Channels.Transfer;
@@ -52,7 +53,8 @@ public sealed partial class Exchange : IAsyncDisposable
         mailbox = new Mailbox(options.MailboxCapacity, OnTaken);
         outbox = new Outbox(endpoint, options, time, Post, Wake);
         inbox = new Inbox(endpoint, port, options, time, mailbox, worker => peers.TryGetValue(worker, out var peer) ? peer.Incarnation : null, Answer);
-        pump = new PacketPump(port, gate, outbox.TakeChunk, options.BulkConcurrency, bytes => Interlocked.Add(ref sent, bytes));
+        var onFailure = FailureLog.Of(logger, $"Sending a packet of {endpoint.Self} on {endpoint.Channel}");
+        pump = new PacketPump(port, gate, outbox.TakeChunk, options.BulkConcurrency, bytes => Interlocked.Add(ref sent, bytes), onFailure);
         timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 

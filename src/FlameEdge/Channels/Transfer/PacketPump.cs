@@ -16,22 +16,30 @@ internal sealed class PacketPump : IAsyncDisposable
     private readonly Action<long> count;
     private readonly Channel<Outbound> small = Bounded();
     private readonly Channel<Outbound> bulk = Bounded();
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Task[] loops;
-    private TaskCompletionSource bulkReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Signal bulkReady = new();
+    private readonly Action<Exception> onFailure;
+    private readonly TaskGroup loops;
+    private Type? lastFailure;
 
     /// <param name="port">Where packets go.</param>
     /// <param name="gate">The exchange's lock; guards <paramref name="takeBulk"/> and <see cref="Outbound.Sent"/>.</param>
     /// <param name="takeBulk">Gives the next chunk that may go, or null.</param>
     /// <param name="bulkConcurrency">Chunks under way at once.</param>
     /// <param name="count">Told the bytes of every packet that goes.</param>
-    public PacketPump(IPacketPort port, Lock gate, Func<Outbound?> takeBulk, int bulkConcurrency, Action<long> count)
+    /// <param name="onFailure">Gets an unexpected error, but not the same kind twice in a row.</param>
+    public PacketPump(
+        IPacketPort port, Lock gate, Func<Outbound?> takeBulk, int bulkConcurrency, Action<long> count, Action<Exception> onFailure)
     {
         this.port = port;
         this.gate = gate;
         this.takeBulk = takeBulk;
         this.count = count;
-        loops = [.. Enumerable.Range(0, SmallConcurrency).Select(_ => PumpSmallAsync()), .. Enumerable.Range(0, bulkConcurrency).Select(_ => PumpBulkAsync())];
+        this.onFailure = onFailure;
+        loops = new TaskGroup(onFailure);
+        for (var loop = 0; loop < SmallConcurrency + bulkConcurrency; loop++)
+        {
+            loops.Start(loop < SmallConcurrency ? PumpSmallAsync : PumpBulkAsync);
+        }
     }
 
     /// <summary>Queues a packet; never waits.</summary>
@@ -45,75 +53,57 @@ internal sealed class PacketPump : IAsyncDisposable
     }
 
     /// <summary>There may be chunks to take. Called under the lock.</summary>
-    public void Wake()
-    {
-        bulkReady.TrySetResult();
-        bulkReady = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-    }
+    public void Wake() => bulkReady.Send();
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
         small.Writer.TryComplete();
-        await Task.WhenAll(loops);
-        stopping.Dispose();
+        return loops.DisposeAsync();
     }
 
-    private static Channel<Outbound> Bounded() =>
-        Queues.DropOldest<Outbound>(QueueCapacity, "packets");
+    private static Channel<Outbound> Bounded() => Queues.DropOldest<Outbound>(QueueCapacity, "packets");
 
-    private async Task PumpSmallAsync()
+    private async Task PumpSmallAsync(CancellationToken stopping)
     {
-        try
+        await foreach (var packet in small.Reader.ReadAllAsync(stopping))
         {
-            await foreach (var packet in small.Reader.ReadAllAsync(stopping.Token))
-            {
-                await SendAsync(packet);
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // Disposed: what was queued is void.
+            await SendAsync(packet, stopping);
         }
     }
 
-    private async Task PumpBulkAsync()
+    private async Task PumpBulkAsync(CancellationToken stopping)
     {
-        try
+        while (!stopping.IsCancellationRequested)
         {
-            while (!stopping.IsCancellationRequested)
+            Outbound? packet;
+            Task ready;
+            lock (gate)
             {
-                Outbound? packet;
-                Task ready;
-                lock (gate)
-                {
-                    ready = bulkReady.Task;
-                    packet = bulk.Reader.TryRead(out var queued) ? queued : takeBulk();
-                }
-
-                if (packet is null)
-                {
-                    await ready.WaitAsync(stopping.Token);
-                    continue;
-                }
-
-                await SendAsync(packet);
+                ready = bulkReady.Next;
+                packet = bulk.Reader.TryRead(out var queued) ? queued : takeBulk();
             }
-        }
-        catch (OperationCanceledException)
-        {
-            // Disposed: what was queued is void.
+
+            await (packet is null ? ready.WaitAsync(stopping) : SendAsync(packet, stopping));
         }
     }
 
-    private async Task SendAsync(Outbound packet)
+    // It catches its own errors, because a task of the group for each packet would allocate.
+    private async Task SendAsync(Outbound packet, CancellationToken stopping)
     {
         try
         {
             // The checksum is made here, where nobody waits for the lock. Counted as it goes: the receiver may have it before the broker's confirmation is here.
             var bytes = packet.Header.ToPacket(packet.Payload);
             count(bytes.Length);
-            await port.SendAsync(packet.To, bytes, packet.IsBulk, stopping.Token);
+            await port.SendAsync(packet.To, bytes, packet.IsBulk, stopping);
+        }
+        catch (Exception error) when (!stopping.IsCancellationRequested)
+        {
+            // The packet is lost and the protocol repeats it, so a lasting error would fill the log.
+            if (Interlocked.Exchange(ref lastFailure, error.GetType()) != error.GetType())
+            {
+                onFailure(error);
+            }
         }
         finally
         {
