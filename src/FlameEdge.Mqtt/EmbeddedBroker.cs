@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Identity;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using MQTTnet.Protocol;
@@ -208,6 +209,8 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
 
     private Task OnOverwrittenAsync(QueueMessageOverwrittenEventArgs overwritten)
     {
+        Queues.CountDrop("embedded broker");
+
         // The first is an error an operator should see; thousands more would only hide it.
         if (Interlocked.Increment(ref dropped) == 1)
         {

@@ -92,7 +92,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         signer = new NoticeSigner(connects.Credentials, time, logger);
         Board = new MqttBulletin(this, signer, time);
         feed = new MqttTopicFeed(Bulk);
-        Own = new MqttTopicFeed(Bulk);
+        Own = new MqttTopicFeed(Bulk, "notices");
         live = new MqttLiveBoard(this);
         former = new FormerRuns(Control, Topics, aliveTopic, book, options, time);
         router = new MessageRouter(agent, Topics, channels, presence, runs, former, Board, live, Own, feed);

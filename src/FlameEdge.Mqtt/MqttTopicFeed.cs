@@ -9,7 +9,9 @@ using MQTTnet;
 namespace FlameEdge.Mqtt;
 
 /// <summary>Sensors' messages, over the bulk connection: it starts clean, so that no broker hoards telemetry for an agent that is away, and control never waits behind it.</summary>
-internal sealed class MqttTopicFeed(MqttLink bulk) : ITopicFeed
+/// <param name="bulk">The connection.</param>
+/// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
+internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : ITopicFeed
 {
     // A second of a thousand messages; who is further behind works on the newest.
     private const int Capacity = 1024;
@@ -20,7 +22,14 @@ internal sealed class MqttTopicFeed(MqttLink bulk) : ITopicFeed
     public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var lost = 0L;
-        var messages = Queues.DropOldest<TopicMessage>(Capacity, onDropped: _ => Interlocked.Increment(ref lost));
+        var messages = Queues.DropOldest<TopicMessage>(Capacity, onDropped: _ =>
+        {
+            Interlocked.Increment(ref lost);
+            if (queueName is not null)
+            {
+                Queues.CountDrop(queueName);
+            }
+        });
         var reader = (filters, messages.Writer);
         lock (gate)
         {

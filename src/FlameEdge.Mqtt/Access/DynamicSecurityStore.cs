@@ -5,6 +5,7 @@ using System.Threading.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using MQTTnet;
 using MQTTnet.Formatter;
 using MQTTnet.Protocol;
@@ -19,7 +20,7 @@ internal sealed class DynamicSecurityStore : IAccessStore
 
     private const int RolesPerAnswer = 50;
 
-    private readonly Channel<byte[]> answers = Channel.CreateBounded<byte[]>(1);
+    private readonly Channel<byte[]> answers = Queues.DropNewest<byte[]>(1, "broker answers");
     private readonly MqttConnection connection;
     private readonly MqttOptions options;
     private readonly string administrator;

@@ -1,3 +1,5 @@
+using FlameEdge.Waiting;
+
 namespace FlameEdge.Mqtt.Direct;
 
 /// <summary>Packets for one agent: answers before bulk, and never more than fits. Its link's lock guards it.</summary>
@@ -18,6 +20,7 @@ internal sealed class PacketQueue(long bulkBytes)
         var length = packet.Packet.Bytes.Length;
         if (waiting + length > (packet.IsBulk ? bulkBytes : SmallBytes))
         {
+            Queues.CountDrop("direct packets");
             return false;
         }
 

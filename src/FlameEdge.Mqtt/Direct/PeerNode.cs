@@ -76,6 +76,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
         if (Interlocked.Add(ref queuedBytes, packet.Length) > options.TotalQueueBytes && isBulk)
         {
             Interlocked.Add(ref queuedBytes, -packet.Length);
+            Queues.CountDrop("direct packets");
             return null;
         }
 
@@ -142,6 +143,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
     {
         if (!handshakes.Wait(0))
         {
+            Queues.CountDrop("handshakes");
             socket.Dispose();
             return;
         }

@@ -1,5 +1,6 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative;
 
@@ -17,6 +18,7 @@ internal sealed class RefreshIntake(SiteSetup setup, CanoeSettings settings, Ens
         if (waiting.Count > MostWaiting)
         {
             waiting.Dequeue();
+            Queues.CountDrop("Canoe packets");
         }
     }
 

@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Channels.Transfer;
 
@@ -358,10 +359,18 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
 
     private void Queue(Waiting entry)
     {
-        if (waiting.Count < WaitingCapacity && !waiting.Any(known => known.From == entry.From && known.Offer.MessageId == entry.Offer.MessageId))
+        if (waiting.Any(known => known.From == entry.From && known.Offer.MessageId == entry.Offer.MessageId))
         {
-            waiting.AddLast(entry);
+            return;
         }
+
+        if (waiting.Count >= WaitingCapacity)
+        {
+            Queues.CountDrop("offers");
+            return;
+        }
+
+        waiting.AddLast(entry);
     }
 
     private void Admit()

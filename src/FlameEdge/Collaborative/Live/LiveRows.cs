@@ -3,6 +3,7 @@ using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Live;
 
@@ -302,7 +303,12 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
 
         waiting.Enqueue((row, label, time.GetTimestamp()));
         enqueued++;
-        _ = waiting.Count > MostWaiting ? waiting.Dequeue() : default;
+        if (waiting.Count > MostWaiting)
+        {
+            waiting.Dequeue();
+            Queues.CountDrop("labelled rows");
+        }
+
         return true;
     }
 }

@@ -4,6 +4,7 @@ using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Regression;
 
@@ -35,7 +36,11 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
 
         var kept = bytes.ToArray();
         waiting.AddRange(packet.Classes.Select(knowledge => ArrivalOf(packet, knowledge, kept, helper)));
-        waiting.RemoveRange(0, Math.Max(0, waiting.Count - MostWaiting));
+        while (waiting.Count > MostWaiting)
+        {
+            waiting.RemoveAt(0);
+            Queues.CountDrop("Canoe packets");
+        }
     }
 
     /// <summary>Counts what each specialist saved or cost in a batch; those that cost too much of late are gone.</summary>

@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Roles;
 
@@ -37,6 +38,7 @@ internal sealed class PendingRequests(TimeProvider time)
         if (open.Count >= MostOpen)
         {
             open.RemoveAt(0);
+            Queues.CountDrop("Canoe requests");
         }
 
         var numbered = request with { Number = ++last };
