@@ -74,6 +74,14 @@ public sealed class Ensemble
         }
     }
 
+    /// <summary>The combined logits [rows, classes] of samples [rows, features].</summary>
+    internal float[] Combined(ReadOnlyMemory<float> samples)
+    {
+        var combined = new float[samples.Length / Model.FeatureCount * Model.ClassCount];
+        Combine(samples, new float[combined.Length], combined);
+        return combined;
+    }
+
     /// <summary>Log-likelihood gained by <paramref name="stage"/> on the rows last combined, each probability held at 0.01 or above (§5.3).</summary>
     /// <param name="stage">The stage.</param>
     /// <param name="own">Logits of the network alone, [rows, classes].</param>

@@ -1,0 +1,67 @@
+using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Drift;
+using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Packets;
+
+namespace FlameEdge.Collaborative;
+
+/// <summary>Tests helpers' whole models on the last batches, and loads one that passes in place of the site's own.</summary>
+/// <param name="setup">The site.</param>
+/// <param name="ensemble">Its model and specialists.</param>
+/// <param name="recent">The rows for the test.</param>
+/// <param name="isRevoked">True for the hash of a model that must not be used.</param>
+/// <param name="hasTwin">True if an <see cref="UnaidedLearner"/> keeps what the site has learned alone.</param>
+internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatches recent, Func<ulong, bool> isRevoked, bool hasTwin)
+{
+    // In nats a row.
+    private const float LeastGain = 0.05f;
+
+    private readonly ISiteModel _model = ensemble.Model;
+    private readonly List<ModelPacket> _waiting = [];
+
+    /// <summary>Takes a model; it is tested in the next batch.</summary>
+    public void Deliver(ModelPacket packet) => _waiting.Add(packet);
+
+    /// <summary>Tests what has arrived.</summary>
+    public void Install()
+    {
+        foreach (var packet in _waiting)
+        {
+            if (Fits(packet))
+            {
+                LoadIfGood(packet);
+            }
+        }
+
+        _waiting.Clear();
+    }
+
+    private bool Fits(ModelPacket packet) =>
+        !isRevoked(packet.ModelHash)
+        && packet.InputContract == setup.InputContract
+        && packet.LabelIds.SequenceEqual(setup.LabelIds)
+        && packet.Layers.Select(layer => (layer.Inputs, layer.Units))
+            .SequenceEqual(_model.Layers.Select(layer => (layer.Inputs, layer.Outputs)));
+
+    // With a twin nothing is lost, so the model only has to beat a guess. Without one it must beat the site's own model.
+    private void LoadIfGood(ModelPacket packet)
+    {
+        var (samples, labels) = recent.Rows();
+        var before = _model.Parameters.ToArray();
+        var mostLoss = hasTwin ? Math.Log(_model.ClassCount) : MeanLoss(samples, labels) - LeastGain;
+        _model.Load(packet.Restore());
+        var isGood = MeanLoss(samples, labels) <= mostLoss; // False for NaN.
+        if (!isGood)
+        {
+            _model.Load(before);
+        }
+    }
+
+    private double MeanLoss(float[] samples, int[] labels)
+    {
+        var logits = ensemble.Combined(samples);
+        var classes = _model.ClassCount;
+        double Likelihood(int row) => Logits.LogLikelihood(logits.AsSpan(row * classes, classes), labels[row]);
+        return labels.Length == 0 ? 0 : -Enumerable.Range(0, labels.Length).Average(Likelihood);
+    }
+}

@@ -1,0 +1,110 @@
+using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Drift;
+
+namespace FlameEdge.Collaborative;
+
+/// <summary>Writes a site's requests for help, and closes or repeats them after each verdict. Not thread-safe.</summary>
+internal sealed class SiteRequests(
+    SiteSetup setup,
+    CanoeSettings settings,
+    Ensemble ensemble,
+    ExampleStore replay,
+    RecentBatches recent,
+    DemandBook demand,
+    Intake intake,
+    RefreshIntake refreshes,
+    Lineage lineage)
+{
+    private readonly ulong[] _labelIds = setup.LabelIds;
+
+    /// <summary>The requests after a batch with labels: for missing classes, for refreshes, and for a whole model.</summary>
+    /// <param name="isBroad">True if errors have risen in the known classes.</param>
+    /// <param name="recalled">Gets the classes that need no request, because their specialist came back from the cold store.</param>
+    public List<KnowledgeRequest> Ask(bool isBroad, List<int> recalled)
+    {
+        List<KnowledgeRequest> requests = [];
+        var missing = demand.Ask(recent, ensemble.Serves);
+        recalled.AddRange(missing.Where(intake.Recall));
+
+        // Classes that exclude the same helpers share a request.
+        var groups = missing.Except(recalled).GroupBy(label => string.Join('|', demand.Tried(label).Order(StringComparer.Ordinal)));
+        foreach (var group in groups)
+        {
+            var classes = group.Select(label => new ClassDemand(_labelIds[label], Math.Max(1, recent.Seen(label))));
+            requests.Add(For([.. classes], [.. demand.Tried(group.First())]));
+        }
+
+        foreach (var label in demand.AskRefresh(recent, ensemble.Serves))
+        {
+            requests.Add(For([DemandOf(label) with { Held = refreshes.Held(label) }], []));
+        }
+
+        if (demand.AskModel(isBroad))
+        {
+            var present = Enumerable.Range(0, _labelIds.Length).Where(label => recent.Seen(label) > 0);
+            requests.Add(For([.. present.Select(DemandOf)], []) with { WantsModel = true });
+        }
+
+        return requests;
+    }
+
+    /// <summary>The request after an alarm without labels: for the classes of which the site has almost no rows.</summary>
+    public IReadOnlyList<KnowledgeRequest> AskUnseen()
+    {
+        var unseen = demand.AskUnseen(replay.Seen);
+        return unseen.Count == 0 ? [] : [For([.. unseen.Select(label => new ClassDemand(_labelIds[label], 1))], [])];
+    }
+
+    /// <summary>A request of this site for classes.</summary>
+    public KnowledgeRequest For(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) => new()
+    {
+        Target = setup.Name,
+        Classes = classes,
+        Counts = replay.Classes.ToDictionary(label => _labelIds[label], label => (double)replay.Seen(label)),
+        InputContract = setup.InputContract,
+        Lineage = lineage.Id,
+        AveragingFactor = settings.AveragingFactor,
+        BudgetBytes = settings.Extraction.BudgetBytes,
+        Excluded = excluded,
+    };
+
+    /// <summary>Closes the demand for classes that have got help, and repeats the demand for the others.</summary>
+    public void Follow(List<Verdict> verdicts)
+    {
+        foreach (var verdict in verdicts)
+        {
+            if (Array.IndexOf(_labelIds, verdict.LabelId) is var label and >= 0)
+            {
+                Follow(verdict, label);
+            }
+        }
+
+        foreach (var label in intake.Waiting)
+        {
+            demand.Close(label);
+        }
+    }
+
+    private void Follow(Verdict verdict, int label)
+    {
+        if (verdict.IsAccepted || verdict.Refusal is Refusal.Untested || intake.IsHandedOver(label))
+        {
+            demand.Close(label);
+        }
+        else if (settings.IsLive && verdict.Refusal is Refusal.Expired)
+        {
+            // The packet has waited for a label, which is not its helper's fault.
+            if (replay.Seen(label) > 0)
+            {
+                demand.Repeat(label);
+            }
+        }
+        else
+        {
+            demand.Retry(label, verdict.Helper);
+        }
+    }
+
+    private ClassDemand DemandOf(int label) => new(_labelIds[label], recent.Seen(label));
+}

@@ -1,0 +1,59 @@
+using FlameEdge.Collaborative.Boosting;
+using FlameEdge.Collaborative.Drift;
+using FlameEdge.Models;
+
+namespace FlameEdge.Collaborative;
+
+/// <summary>Trains a site's model on new and stored rows, and chooses the learning rate. Not thread-safe.</summary>
+/// <remarks>
+/// A site learns slowly while it expects help or has young specialists, because a quick network would leave them behind.
+/// Otherwise, after a change of its data, it learns at its best rate and makes up for the slow steps.
+/// </remarks>
+internal sealed class SiteTraining(CanoeSettings settings, Ensemble ensemble, ExampleStore replay, DemandBook demand, ulong seed)
+{
+    private const int YoungBatches = 10;
+    private const int CatchUpSteps = 2;
+
+    /// <summary>Draws the stored rows.</summary>
+    public PortableRandom Random { get; } = new(seed, 1);
+
+    /// <summary>The sum of the learning rate that slow steps have left unused.</summary>
+    public float HeldBack { get; set; }
+
+    /// <summary>Learns a batch together with stored rows.</summary>
+    /// <param name="samples">[rows, features].</param>
+    /// <param name="labels">One for each row.</param>
+    /// <param name="mayAsk">True if the site asks others for help.</param>
+    public void Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, bool mayAsk)
+    {
+        var isHurried = mayAsk && demand.IsHurried;
+        var isWaiting = demand.IsHopeful || ensemble.Stages.Any(stage => stage.Batches < YoungBatches);
+        ensemble.Model.LearningRate = isHurried && !isWaiting ? settings.AloneRate : settings.LearningRate;
+        HeldBack = !isHurried ? 0 : isWaiting ? HeldBack + settings.AloneRate - settings.LearningRate : HeldBack;
+
+        var width = ensemble.Model.FeatureCount;
+        var allLabels = new int[labels.Length + settings.ReplayedRows];
+        var allRows = new float[allLabels.Length * width];
+        samples.CopyTo(allRows);
+        labels.CopyTo(allLabels);
+        replay.Draw(settings.ReplayedRows, Random, allRows.AsSpan(labels.Length * width), allLabels.AsSpan(labels.Length));
+        ensemble.Learn(allRows, allLabels, demand.Frozen);
+        for (var step = 0; step < CatchUpSteps && !isWaiting && HeldBack > settings.AloneRate / 2; step++)
+        {
+            replay.Draw(allLabels.Length, Random, allRows, allLabels);
+            ensemble.Learn(allRows, allLabels, demand.Frozen);
+            HeldBack -= settings.AloneRate;
+        }
+    }
+
+    /// <summary>Learns stored rows alone, for so many steps.</summary>
+    public void Repeat(int steps)
+    {
+        var labels = new int[2 * settings.ReplayedRows];
+        var rows = new float[labels.Length * ensemble.Model.FeatureCount];
+        for (var step = 0; step < steps && replay.Draw(labels.Length, Random, rows, labels) > 0; step++)
+        {
+            ensemble.Learn(rows, labels, demand.Frozen);
+        }
+    }
+}
