@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Waiting;
+using MQTTnet.Exceptions;
 
 namespace FlameEdge.Mqtt.Metering;
 
@@ -66,7 +67,8 @@ public sealed class BrokerRelay : IAsyncDisposable
         {
             while (true)
             {
-                StartCarrying(await listener.AcceptTcpClientAsync(stopping));
+                var client = await listener.AcceptTcpClientAsync(stopping);
+                tasks.Add(token => CarryAsync(client, token));
             }
         }
         catch (SocketException)
@@ -74,8 +76,6 @@ public sealed class BrokerRelay : IAsyncDisposable
             // The client has gone, or the process is out of files. The group starts this loop again.
         }
     }
-
-    private void StartCarrying(TcpClient client) => tasks.Start(stopping => CarryAsync(client, stopping));
 
     private async Task CarryAsync(TcpClient accepted, CancellationToken stopping)
     {
@@ -90,7 +90,7 @@ public sealed class BrokerRelay : IAsyncDisposable
             await TaskGroup.RunAsync(
                 stopping, token => PumpAsync(clientStream, serverStream, token), token => PumpAsync(serverStream, clientStream, token));
         }
-        catch (Exception error) when (error is IOException or SocketException)
+        catch (Exception error) when (error is IOException or SocketException or MqttProtocolViolationException)
         {
             // The client sees a closed connection, as it would at the broker.
         }
