@@ -66,7 +66,8 @@ public sealed partial class LiteDbStateStore : IStateStore
     {
         using var held = await writer.EnterAsync(cancellationToken);
         ObjectDisposedException.ThrowIf(isDisposed, this);
-        return [.. Opened().Database.GetCollection(collection).FindAll().Select(row => KeyValuePair.Create(DocumentRow.Key(row), DocumentRow.Json(row)))];
+        var rows = Opened().Database.GetCollection(collection).FindAll();
+        return [.. rows.Select(row => KeyValuePair.Create(DocumentRow.Key(row), DocumentRow.Json(row)))];
     }
 
     /// <inheritdoc/>

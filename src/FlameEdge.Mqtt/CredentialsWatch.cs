@@ -14,7 +14,7 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
     private string? seen;
 
     /// <summary>Watches until the group stops.</summary>
-    public void Start(TaskGroup tasks) => tasks.Start(stopping => RunAsync(tasks, stopping));
+    public void Start(TaskGroup tasks) => tasks.Add(stopping => RunAsync(tasks, stopping));
 
     private async Task RunAsync(TaskGroup tasks, CancellationToken stopping)
     {

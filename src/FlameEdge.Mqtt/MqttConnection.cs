@@ -137,7 +137,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             watch.KeepAlive = wanted;
         }
 
-        StartWatching();
+        tasks.Add(WatchAsync);
     }
 
     /// <summary>Subscribes; retained messages come again even where the filter was subscribed before.</summary>
@@ -274,8 +274,6 @@ internal sealed class MqttConnection : IAsyncDisposable
         Interlocked.CompareExchange(ref end, why, null);
         return lost.CancelAsync();
     }
-
-    private void StartWatching() => tasks.Start(WatchAsync);
 
     // Without its watch, a connection could stall unnoticed. So it ends, and its owner logs the reason and connects again.
     private void OnWatchFailed(Exception error)

@@ -21,7 +21,7 @@ internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bo
     private readonly Wakeup hurry = new();
 
     /// <summary>Begins; once.</summary>
-    public void Start() => tasks.Start(RunAsync);
+    public void Start() => tasks.Add(RunAsync);
 
     /// <summary>There is proof that something is missing: look within a second.</summary>
     public void Hurry() => hurry.Send();

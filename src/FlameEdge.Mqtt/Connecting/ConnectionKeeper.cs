@@ -45,15 +45,13 @@ internal sealed partial class ConnectionKeeper(
         {
             var connection = await Retries(policy.AtStart, ConnectionTrouble.Is).ExecuteAsync(
                 async token => await ConnectOrRefuseAsync(exception => last = MoreTelling(last, exception), token), deadline.Token);
-            KeepConnected(connection);
+            tasks.Add(stopping => RunAsync(connection, stopping));
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
         {
             throw ConnectFault.Unreachable(last ?? exception, options);
         }
     }
-
-    private void KeepConnected(MqttConnection first) => tasks.Start(stopping => RunAsync(first, stopping));
 
     private ResiliencePipeline Retries(Func<TimeSpan> pause, Func<Exception, bool> isRetried) =>
         new ResiliencePipelineBuilder { TimeProvider = time, Name = $"reconnect {clientId}" }

@@ -117,7 +117,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             }
 
             open.Add(connection);
-            tasks.Start(stopping => ReadAsync(connection, stopping));
+            tasks.Add(stopping => ReadAsync(connection, stopping));
             Choose();
             surplus = open.Count > MaximumConnections ? open.First(other => other != best) : null;
             (isNews, isUnreachable) = (isUnreachable, false);

@@ -148,7 +148,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
             return;
         }
 
-        tasks.Start(stopping => WelcomeAsync(socket, stopping));
+        tasks.Add(stopping => WelcomeAsync(socket, stopping));
     }
 
     private async Task WelcomeAsync(Socket socket, CancellationToken stopping)

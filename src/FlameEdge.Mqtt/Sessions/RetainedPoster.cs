@@ -47,7 +47,7 @@ internal sealed partial class RetainedPoster
     }
 
     /// <summary>Begins to repeat; once.</summary>
-    public void Start() => tasks.Start(RepeatAllAsync);
+    public void Start() => tasks.Add(RepeatAllAsync);
 
     /// <summary>Posts a message and keeps it, to be repeated.</summary>
     public async Task PostAsync(string topic, byte[] payload, CancellationToken cancellationToken)

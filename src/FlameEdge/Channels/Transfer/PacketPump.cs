@@ -38,7 +38,7 @@ internal sealed class PacketPump : IAsyncDisposable
         loops = new TaskGroup(onFailure);
         for (var loop = 0; loop < SmallConcurrency + bulkConcurrency; loop++)
         {
-            loops.Start(loop < SmallConcurrency ? PumpSmallAsync : PumpBulkAsync);
+            loops.Add(loop < SmallConcurrency ? PumpSmallAsync : PumpBulkAsync);
         }
     }
 

@@ -20,7 +20,7 @@ internal sealed class Inbox : IAsyncDisposable
         pumps = new TaskGroup(onFailure: error => queue.Writer.TryComplete(error));
         foreach (var channel in channels)
         {
-            pumps.Start(stopping => PumpAsync(channel, stopping));
+            pumps.Add(stopping => PumpAsync(channel, stopping));
         }
     }
 

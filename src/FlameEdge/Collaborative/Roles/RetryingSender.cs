@@ -24,7 +24,7 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
         {
             var messages = Queues.DropOldest<Outgoing>(MostWaiting, "Canoe");
             queue.Writer = messages.Writer;
-            tasks.Start(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
+            tasks.Add(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
             EndIdle();
         }
 
