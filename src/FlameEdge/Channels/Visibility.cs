@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 // The parts of the transfer protocol are tested one by one.
 [assembly: InternalsVisibleTo("FlameEdge.Tests")]
 [assembly: InternalsVisibleTo("FlameEdge.Mqtt")]
+[assembly: InternalsVisibleTo("FlameEdge.Mqtt.Tests")]
 
 // They open files that jobs and remote configuration name, by the same rules.
 [assembly: InternalsVisibleTo("FlameEdge.Onnx")]
