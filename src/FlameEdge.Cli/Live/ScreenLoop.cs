@@ -28,7 +28,11 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
     public async Task RunAsync(LiveScreen screen, ChannelReader<ConsoleKeyInfo> keys, Action show, CancellationToken cancellationToken)
     {
         await using var pumps = new TaskGroup(error => events.Writer.TryComplete(error), cancellationToken);
-        StartPumps(pumps, keys);
+        pumps.Add(token => PumpAsync(feed.WatchAsync(token), static changed => new() { Changed = changed }, token));
+        pumps.Add(token => PumpAsync(keys.ReadAllAsync(token), static key => new() { Key = key }, token));
+        pumps.Add(token => PumpAsync(sender.SentAsync(token), static line => new() { Notice = line }, token));
+        pumps.Add(PumpRefusalsAsync);
+        pumps.Add(TickAsync);
         try
         {
             while (!screen.IsOver && await events.Reader.WaitToReadAsync(cancellationToken))
@@ -45,15 +49,6 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
         {
             // Seen enough.
         }
-    }
-
-    private void StartPumps(TaskGroup pumps, ChannelReader<ConsoleKeyInfo> keys)
-    {
-        pumps.Start(token => PumpAsync(feed.WatchAsync(token), static changed => new() { Changed = changed }, token));
-        pumps.Start(token => PumpAsync(keys.ReadAllAsync(token), static key => new() { Key = key }, token));
-        pumps.Start(token => PumpAsync(sender.SentAsync(token), static line => new() { Notice = line }, token));
-        pumps.Start(PumpRefusalsAsync);
-        pumps.Start(TickAsync);
     }
 
     private void Take(LiveScreen screen, ScreenEvent next)

@@ -79,15 +79,15 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             .ToList();
         foreach (var topic in open.Count > 0 ? [.. topics, BulletinTopic.OfFleet(controller, BulletinKind.Event)] : topics)
         {
-            tasks.Start(token => Task.Run(() => PumpAsync(topic, token), token));
+            tasks.AddOnPool(token => PumpAsync(topic, token));
         }
 
         for (var reader = 0; open.Count > 0 && reader < ReadAtOnce; reader++)
         {
-            tasks.Start(ReadAsync);
+            tasks.Add(ReadAsync);
         }
 
-        tasks.Start(token => AskAsync(open.Count > 0, heard, token));
+        tasks.Add(token => AskAsync(open.Count > 0, heard, token));
         return open;
     }
 

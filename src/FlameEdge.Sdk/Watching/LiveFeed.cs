@@ -32,7 +32,8 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     public async IAsyncEnumerable<IReadOnlyCollection<DeviceReading>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var pumps = new TaskGroup(error => news.Writer.TryComplete(error), cancellationToken);
-        StartPumps(pumps);
+        pumps.Add(token => PumpAsync(MessagesAsync(token), token));
+        pumps.Add(token => PumpAsync(SignsAsync(token), token));
         await GatherAsync(cancellationToken);
         yield return [.. picture.Devices];
         await foreach (var item in news.Reader.ReadAllAsync(cancellationToken))
@@ -42,12 +43,6 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
                 yield return changed;
             }
         }
-    }
-
-    private void StartPumps(TaskGroup pumps)
-    {
-        pumps.Start(token => PumpAsync(MessagesAsync(token), token));
-        pumps.Start(token => PumpAsync(SignsAsync(token), token));
     }
 
     private async Task GatherAsync(CancellationToken cancellationToken)

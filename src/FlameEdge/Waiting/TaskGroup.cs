@@ -35,6 +35,12 @@ internal sealed class TaskGroup : IAsyncDisposable
     }
 
     /// <summary>Starts work. It runs on the caller's thread until its first wait.</summary>
+    public void Add(Func<CancellationToken, Task> work) => _ = Start(work);
+
+    /// <summary>Starts work on another thread.</summary>
+    public void AddOnPool(Func<CancellationToken, Task> work) => Add(stopping => Task.Run(() => work(stopping), stopping));
+
+    /// <summary>Starts work like <see cref="Add"/>, for a caller who wants to know its end.</summary>
     /// <returns>A task that completes when the work has ended in any way. It never fails.</returns>
     public Task Start(Func<CancellationToken, Task> work)
     {
@@ -55,7 +61,7 @@ internal sealed class TaskGroup : IAsyncDisposable
 
     /// <summary>Starts work on another thread, and starts it again a pause after each end.</summary>
     public void StartAndRestart(TimeSpan pause, TimeProvider time, Func<CancellationToken, Task> work) =>
-        Start(stopping => Task.Run(() => RepeatAsync(pause, time, work), stopping));
+        AddOnPool(_ => RepeatAsync(pause, time, work));
 
     /// <summary>Waits until all work has ended, also work that starts meanwhile. It cancels nothing.</summary>
     public async Task WaitAsync()

@@ -48,7 +48,7 @@ public sealed class ContentExchange : IAsyncDisposable
         this.told = told ?? ((_, _) => { });
         this.joined = joined ?? (_ => { });
         tasks = new(error => failure = error);
-        tasks.Start(token => Task.Run(() => PumpAsync(token), token));
+        tasks.AddOnPool(PumpAsync);
     }
 
     /// <summary>Makes the difference of content, by its name, from other content that the reader has, by its name; null where the whole is sent.</summary>
@@ -211,7 +211,7 @@ public sealed class ContentExchange : IAsyncDisposable
         {
             case Ask:
                 var known = arrived.Message.Body.Length == HashLength ? Encoding.ASCII.GetString(arrived.Message.Body) : null;
-                tasks.Start(token => AnswerAsync(arrived.Worker, hash, known, token));
+                tasks.Add(token => AnswerAsync(arrived.Worker, hash, known, token));
                 break;
             case Content when arrived.Message.Body.ToArray() is var body && asked.TryGetValue((arrived.Worker, hash), out var wanted) && HashOf(body) == hash:
                 wanted.TrySetResult((Content, body));

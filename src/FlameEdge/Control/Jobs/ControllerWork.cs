@@ -9,7 +9,7 @@ internal sealed class ControllerWork(ControllerParts parts, CancellationToken ca
     private readonly Dictionary<string, Task> _named = new(StringComparer.Ordinal);
 
     /// <summary>Starts work whose failure ends the controller.</summary>
-    public void StartVital(Func<CancellationToken, Task> work) => _tasks.Start(work);
+    public void StartVital(Func<CancellationToken, Task> work) => _tasks.Add(work);
 
     /// <summary>Starts work whose failure is logged with its name.</summary>
     public void Start(string name, Func<CancellationToken, Task> work) => _named[name] = _tasks.Start(async token =>
