@@ -1,0 +1,209 @@
+# shellcheck shell=bash
+# How well and how fast jobs learn. Most rows need the reference data: FLAMEEDGE_DATA, else ../shared.
+# shellcheck source=tests/long/common.sh
+. tests/long/common.sh
+
+# measure MODE [ARGUMENT…]: builds the benchmarks and runs one. Its output is shown and kept in $work/table. Sets $code.
+measure() {
+  build tests/FlameEdge.Benchmarks
+  load_before=$(load_average)
+  run_benchmark "$@" | tee "$work/table"
+  code=${PIPESTATUS[0]}
+}
+
+# ./test long algorithm-figures [optimizers|modes|robust|selectors|samplers|privacy|mnist|wisdm-har …]
+# Runs jobs over the broker, and writes docs/reports/algorithms.md and its pictures. Takes half an hour on two cores.
+# With names of families and datasets, it prints only their tables.
+algorithm_figures() {
+  measure algorithms "$shared/data" docs/reports "$@"
+  if [ $# = 0 ] && [ "$code" = 0 ]; then
+    write_report algorithms
+  fi
+  return "$code"
+}
+
+# ./test long attack-figures
+# Runs jobs over the broker, and writes docs/reports/attacks.md.
+attack_figures() {
+  build tests/FlameEdge.Scenarios
+  FLAMEEDGE_ATTACK_REPORT=$work/table run_explicit Scenarios -trait figures=attacks || exit 1
+  [ -s "$work/table" ] || fail "There is no reference data: set FLAMEEDGE_DATA."
+  write_report attacks
+}
+
+# ./test long codec-curves
+# Learns MNIST and air quality, and writes docs/reports/codecs.md and its pictures.
+codec_curves() {
+  measure codecs "$shared/data" docs/reports
+  write_report codecs
+  return "$code"
+}
+
+# ./test long engine-figures [REPEATS] [SECONDS OF PROCESSOR TIME PER RUN] [STEPS OF THE GROWTH RUN]
+# Each engine has one thread, and their processes take turns. Writes docs/reports/engines.md.
+engine_figures() {
+  measure engines "$@"
+  write_report engines arguments="$*"
+  return "$code"
+}
+
+# ./test long kernel-figures [TURNS]
+# Measures STREAM's triad in the same run, and writes docs/reports/kernels.md.
+kernel_figures() {
+  local turns=${1:-25}
+  measure kernels "$turns"
+  write_report kernels turns="$turns" load="$load_before"
+  return "$code"
+}
+
+# ./test long number-figures
+# Compares with models of all data, of single stations, and simple answers. Writes docs/reports/numbers.md. Takes ten minutes.
+number_figures() {
+  local data
+  data=$(realpath "$shared") || exit 1
+  measure numbers "$data/data/beijing-air"
+  write_report numbers
+  return "$code"
+}
+
+# ./test long runtime-curves
+# The long form of RuntimeTests. Writes docs/reports/runtimes.md.
+runtime_curves() {
+  build FlameEdge.sln
+  FLAMEEDGE_LONG=1 run_tests Scenarios -showLiveOutput -class FlameEdge.Scenarios.Learning.RuntimeTests | tee "$work/log"
+  code=${PIPESTATUS[0]}
+  grep -E "largest difference|^ *(\[.*\] )?(onnx|torch): |0\.[0-9]{4} 0\.|Total:" "$work/log" |
+    sed -E 's/^ *//; s/FlameEdge.Scenarios.Learning.RuntimeTests.//; s/ *\[OUTPUT\]/:/' >"$work/table"
+  [ -s "$work/table" ] || fail "The tests printed no results."
+  write_report runtimes
+  return "$code"
+}
+
+# ./test long uneven-figures [REPEATS]
+# Writes docs/reports/uneven.md. Takes ten minutes.
+uneven_figures() {
+  local repeats=${1:-3}
+  measure uneven "$shared/data" "$repeats"
+  [ "$code" = 0 ] || return "$code"
+  write_report uneven repeats="$repeats"
+}
+
+# ./test long canoe-bands [DATASET…]
+# Runs every stored stream of golden/canoe with every method, and writes docs/reports/canoe-bands.md.
+# All datasets take half an hour on two free cores, most of it for MNIST.
+canoe_bands() {
+  measure canoe "$shared/golden/canoe" "$shared/data" "$@"
+  write_report canoe-bands arguments="$*"
+  return "$code"
+}
+
+# ./test long canoe-mixed [DATASET]
+# Runs W1 of a stored dataset, digits by default, and writes docs/reports/canoe-mixed.md.
+canoe_mixed() {
+  local dataset=${1:-digits}
+  measure canoe-mixed "$shared/golden/canoe" "$shared/data" "$dataset"
+  write_report canoe-mixed arguments="$*" dataset="$dataset"
+  return "$code"
+}
+
+# ./test long canoe-regression [DATASET]
+# Runs W1 of beijing-air-bands by default, with PM2.5 itself in place of its bands. Writes docs/reports/canoe-regression.md.
+canoe_regression() {
+  local dataset=${1:-beijing-air-bands}
+  measure canoe-regression "$shared/golden/canoe" "$shared/data" "$dataset"
+  write_report canoe-regression arguments="$*" dataset="$dataset"
+  return "$code"
+}
+
+# ./test long canoe-machines CASES.json
+# CASES.json is a list of { "set": NAME, "target": MACHINE, "helpers": [MACHINE, ...] }. The first helper is used.
+# A MACHINE has five lists of rows: usual, healthy, labelled, fault and other. A row is a list of numbers; NaN is a missing value.
+# Prints a table, which docs/reports/canoe-machines.md explains. 73 cases take half a minute on two cores.
+canoe_machines() {
+  local cases
+  [ $# = 1 ] || usage
+  cases=$(realpath "$1") || exit 1
+  build tests/FlameEdge.Benchmarks >&2
+  run_benchmark canoe-real "$cases"
+}
+
+# ./test long canoe-figures [--more] [DATASET…]
+# Runs every workload with every method on ten fresh streams, and writes docs/reports/canoe.md with its parts and pictures.
+# --more runs forty streams (of mnist thirty) with Canoe alone, also with helpers of another architecture. These get their own parts.
+# SEEDS=N sets the number of streams. NO_BUILD=1 skips the build, and TOOL names another flame-edge.dll.
+# MNIST takes a quarter of an hour on a free core, and all others together the same. --more takes three times as long.
+canoe_figures() {
+  set -e
+  local dataset suffix=''
+  [ -n "${NO_BUILD:-}" ] || build src/FlameEdge.Cli
+  if [ "${1:-}" = --more ]; then
+    suffix=-more
+    shift
+  fi
+  [ $# -gt 0 ] || set -- digits sensors beijing-air-bands wisdm-har beijing-air mnist
+  for dataset in "$@"; do
+    write_canoe_part "$dataset" "$suffix"
+  done
+  collect_canoe_parts
+  write_report canoe
+}
+
+# write_canoe_part DATASET SUFFIX
+write_canoe_part() {
+  local dataset=$1 suffix=$2 out=$work/bench seeds=10 broker_seeds=0 methods=() kept_pictures=none
+  # Digits also run over a broker, with a process for each site.
+  [ "$dataset$suffix" != digits ] || broker_seeds=2
+  if [ -n "$suffix" ]; then
+    seeds=40
+    [ "$dataset" != mnist ] || seeds=30
+    methods=(--methods canoe canoe_other_architecture)
+  fi
+  mkdir -p "$out" docs/reports/canoe
+  nice -n 10 dotnet "${TOOL:-$tool_dll}" canoe bench all --data "$shared/data" --dataset "$dataset" --seeds "${SEEDS:-$seeds}" \
+    "${methods[@]}" --broker-seeds "$broker_seeds" --out "$out"
+
+  # Only the pictures that show most are kept. The tables have the rest.
+  if [ -z "$suffix" ]; then
+    kept_pictures='-W1-\|-W2-accuracy'
+    cp "$out/canoe/$dataset"-W1-*.png "$out/canoe/$dataset-W2-accuracy.png" docs/reports/canoe/
+  fi
+  {
+    printf '# Canoe bench: %s\n\nWritten by %s.\n\n' "$dataset" "$(report_origin "${suffix:+--more }$dataset")"
+    sed -e 1,2d -e "/^!\[/{/$kept_pictures/!d;s/(canoe\//(/}" "$out/canoe.md"
+  } >"docs/reports/canoe/$dataset$suffix.md"
+  rm -rf "$out"
+}
+
+# Collects the claims of all parts and the links to them.
+collect_canoe_parts() {
+  local dataset suffix part written
+  touch "$work/claims" "$work/claims-more" "$work/links"
+  for dataset in digits sensors mnist wisdm-har beijing-air-bands beijing-air; do
+    for suffix in '' -more; do
+      part=docs/reports/canoe/$dataset$suffix.md
+      [ -f "$part" ] || continue
+      awk -v start="| $dataset " '/^## / { inside = /^## Against/ } inside && index($0, start) == 1' "$part" >>"$work/claims$suffix"
+      written=$(sed -n 's/^Written by .* on \(.*\)\.$/\1/p' "$part")
+      echo "- [$dataset${suffix:+, more seeds}](canoe/$dataset$suffix.md): $written" >>"$work/links"
+    done
+  done
+}
+
+# ./test long live-learning [--data FILE]
+# FILE has a row on each line, oldest first: numbers, and the class as the last column. It has no header and may be a .gz file.
+# The default is the file in data/insects of the reference data. Writes docs/reports/live-learning.md.
+# Needs two cores. Takes ten minutes with 24 000 rows of 33 features. Each of its two parts ends after an hour at the latest.
+live_learning() {
+  local data='' defaults=("$shared"/data/insects/*.csv*)
+  read_options --data '' "$@"
+  data=${data:-${defaults[0]}}
+  [ -f "$data" ] || fail "There are no rows to play: name their file with --data."
+  data=$(realpath -s "$data")
+  build tests/FlameEdge.Benchmarks
+  timeout 3600 dotnet "$benchmarks_dll" canoe-live "$data" >"$work/late" || exit 1
+  timeout 3600 dotnet "$benchmarks_dll" canoe-machines >"$work/machines" || exit 1
+  # The figures of this section come from live-year.
+  sed -n '/^## A simulated year/,$p' docs/reports/live-learning.md >"$work/year"
+  write_report live-learning data="$(basename "$(dirname "$data")")/$(basename "$data")"
+  show_report
+}

@@ -1,0 +1,350 @@
+# shellcheck shell=bash
+# Live monitors, and the pages that show them. All rows need mosquitto and its clients.
+# shellcheck source=tests/long/common.sh
+. tests/long/common.sh
+
+# ./test long live-figures [--data FOLDER] [--program PATH]
+# FOLDER has the benchmarks SKAB (skab/) and NAB (nab/) as they are published. The default is data in the reference data.
+# PATH is a native agent; without it one is published. Only root can limit the agent's memory; the report says if it was limited.
+# Writes docs/reports/live.md. Takes half an hour on two cores, and needs a quiet machine for the first half.
+live_figures() {
+  local data=$shared/data program='' agent answers load memory limited='' spoiled exchanges
+  read_options '--data --program' '' "$@"
+  [ -d "$data/skab" ] || [ -d "$data/nab" ] || fail "There are no recordings in $data: name their folder with --data."
+  require mosquitto mosquitto_pub
+  build tests/FlameEdge.Benchmarks
+  make_memory_group
+  use_native src/FlameEdge.Agent flame-edge-agent
+  learn_two_classes
+  start_broker "$(random_port)" 'max_queued_messages 0'
+  serve_in_memory_group >"$work/agent.log" 2>&1 &
+  agent=$!
+  sleep 3
+
+  configure_monitors 4
+  answers=$(run_benchmark live-answers "$url" 200) || fail "$(cat "$work/agent.log")"
+  configure_monitors 20
+  if [ -n "$group" ] && echo $((65 * 1024 * 1024)) >"$group_limit"; then
+    limited=yes
+  fi
+  load=$(run_benchmark live-load "$url" "$agent" 12000 30) || fail "$(cat "$work/agent.log")"
+  memory=$(awk '/^RssAnon/ { print $2 / 1024 }' "/proc/$agent/status")
+  kill "$agent"
+
+  # From here on the machine may be busy.
+  run_benchmark live-detector "$data" >"$work/detector" || exit 1
+  spoiled=$(run_benchmark live-spoiled) || exit 1
+  exchanges=$(run_benchmark live-exchanges 1000) || exit 1
+  write_live_report
+  show_report
+}
+
+# Sets $group to a control group whose memory the kernel can limit, cached files included. It stays empty without the right to make one.
+make_memory_group() {
+  local folder
+  for folder in /sys/fs/cgroup/memory /sys/fs/cgroup; do
+    group=$folder/flame-edge-$$
+    mkdir "$group" 2>/dev/null || continue
+    for group_limit in "$group/memory.limit_in_bytes" "$group/memory.max"; do
+      if [ -e "$group_limit" ]; then
+        trap 'clean_up; rmdir "$group"' EXIT
+        return
+      fi
+    done
+    rmdir "$group"
+  done
+  group=''
+}
+
+learn_two_classes() {
+  awk 'BEGIN {
+    srand(1)
+    print "x mean,x std,x rms,x peakToPeak,x kurtosis,label"
+    for (row = 0; row < 400; row++) {
+      mean = row % 2 * 100 + rand() * 6
+      std = rand() * 3
+      printf "%.2f,%.2f,%.2f,%.2f,%.2f,%s\n", mean, std, mean, std * 3, rand() * 3, row % 2 ? "high" : "low"
+    } }' >"$work/rows.csv"
+  cat >"$work/job.json" <<'JOB'
+{"job":"live","topology":{"roles":[{"name":"trainer","isDataConsumer":true},{"name":"aggregator"}],
+"channels":[{"name":"param","pair":["trainer","aggregator"]}]},
+"datasets":[{"name":"rows","path":"rows.csv","label":"label"}],"model":{"kind":"mlp","hidden":[64,32]},"rounds":{"count":20}}
+JOB
+  dotnet "$tool_dll" run "$work/job.json" --out "$work/learned" >"$work/job.log" || fail "$(cat "$work/job.log")"
+  mkdir -p "$work/data"
+  cp "$work/learned/predictor.onnx" "$work/data/"
+}
+
+# The kernel charges a cached file to the group that read it first, so the group makes its own copy of the program.
+serve_in_memory_group() {
+  [ -z "$group" ] || echo "$BASHPID" >"$group/cgroup.procs"
+  cp -r "$(dirname "$program")" "$work/program"
+  exec taskset -c 0 "$work/program/$(basename "$program")" serve --name line --state "$work/state" --data "$work/data" --broker "$url"
+}
+
+# configure_monitors SAMPLES: the size of the first dataset's windows.
+configure_monitors() {
+  local telemetry monitors='{"dataset":"first","model":"predictor.onnx"},{"dataset":"second","model":"predictor.onnx"}'
+  telemetry=$(telemetry_dataset first "$1"),$(telemetry_dataset second 20)
+  mosquitto_pub -V 5 -p "$port" -r -t flameedge/fleet/line/config -m "{\"telemetry\":[$telemetry],\"monitors\":[$monitors]}"
+  sleep 15
+}
+
+# telemetry_dataset NAME SAMPLES
+telemetry_dataset() {
+  printf '{"name":"%s","filter":"%s/+/data","deviceLevel":1,"fields":["x"],"window":{"samples":%d},"maximumRate":10000}' "$1" "$1" "$2"
+}
+
+write_live_report() {
+  local sent received seconds usual slow spoiled_used sound_used exchanged kills answered lost growth note=''
+  read -r sent received seconds _ <<<"$load"
+  read -r usual slow _ <<<"$answers"
+  read -r spoiled_used sound_used _ <<<"$spoiled"
+  read -r exchanged kills answered lost growth _ <<<"$exchanges"
+  [ -n "$limited" ] || note=' (not limited: only root can)'
+  write_report live rate="$(calculate %.0f "$received / $seconds")" sent="$sent" note="$note" \
+    share="$(calculate %.1f "$received * 100 / $sent")" memory="$(calculate %.1f "$memory")" \
+    usual="$(calculate %.1f "$usual")" slow="$(calculate %.1f "$slow")" spoiled="$spoiled_used" sound="$sound_used" \
+    answered="$answered" exchanged="$exchanged" kills="$kills" lost="$lost" growth="$(calculate %.2f "$growth / 1e6")"
+}
+
+# calculate FORMAT EXPRESSION
+calculate() {
+  awk "BEGIN { printf \"$1\", $2 }"
+}
+
+# ./test long dashboard [BUILT]
+# Each query of the dashboard and of the alerts must find something in Prometheus, which runs on loopback.
+# The fleet has a lost agent, a failed job, a job that learns, a silent press and a hot gateway.
+# BUILT is a built checkout, this one by default. PORT is the first of four ports. Needs prometheus, curl and jq. Takes two to four minutes.
+dashboard() {
+  set -e
+  local built tool metrics_port web_port
+  local -A pids
+  built=$(realpath "${1:-.}")
+  tool=$built/$tool_dll
+  start_broker "${PORT:-21895}"
+  metrics_port=$((port + 1))
+  web_port=$((port + 2))
+  dotnet "$tool" controller --broker "$url" --state "$work/controller" --metrics-port "$metrics_port" >"$work/controller.log" 2>&1 &
+  start_prometheus
+  start_presses
+  wait_for 60 fleet agents_are_ready "$tool" 4
+
+  # press-3 falls silent.
+  send_force press-1 100000 &
+  send_force press-2 100000 &
+  send_force press-3 10
+  simulate_hot_gateway
+  submit_job diverging 1e30 1
+  wait_for 120 'failed job' job_has_failed diverging
+  submit_job learning 0.1 1000000
+  stop KILL "${pids[press-2]}"
+  wait_for 60 'lost agent' query_finds 'flameedge_agent_up == 0'
+  wait_for 60 alarm query_finds 'flameedge_agent_alarm_count > 0'
+  check_queries
+}
+
+# wait_for SECONDS WHAT COMMAND…
+wait_for() {
+  for _ in $(seq "$1"); do
+    if "${@:3}" >/dev/null 2>&1; then
+      return
+    fi
+    sleep 1
+  done
+  fail "There is no $2 after $1 s."
+}
+
+# It has the sample's settings, except for the ports and the interval. The second target is a controller that is down.
+start_prometheus() {
+  sed -e "s/localhost:9464\"/127.0.0.1:$metrics_port\", \"127.0.0.1:$((web_port + 1))\"/" -e 's/scrape_interval: .*/scrape_interval: 1s/' \
+    samples/monitoring/prometheus.yaml >"$work/prometheus.yaml"
+  cp samples/monitoring/rules.yaml "$work/"
+  prometheus --config.file="$work/prometheus.yaml" --storage.tsdb.path="$work/series" --web.listen-address="127.0.0.1:$web_port" \
+    --log.level=error 2>"$work/prometheus.log" &
+}
+
+start_presses() {
+  local name
+  awk 'BEGIN {
+    srand(1)
+    print "x,y,label"
+    for (row = 0; row < 60; row++) printf "%.3f,%.3f,%d\n", rand() + row % 2, rand(), row % 2 }' >"$work/rows.csv"
+  for name in hub press-1 press-2 press-3; do
+    mkdir -p "$work/$name/data"
+    cp "$work/rows.csv" "$work/$name/data/"
+    cat >"$work/$name.json" <<JSON
+{
+  "name": "$name", "state": "$work/$name",
+  "datasets": [{ "name": "rows-$name", "path": "rows.csv", "label": "label" }],
+  "telemetry": [{ "name": "presses", "filter": "plant/$name/data", "fields": ["force"], "window": { "samples": 2 }, "features": ["mean"] }],
+  "monitors": [{ "dataset": "presses", "silentAfter": "5s" }]
+}
+JSON
+    dotnet "$built/$agent_dll" serve --config "$work/$name.json" --broker "$url" >"$work/$name.log" 2>&1 &
+    pids[$name]=$!
+  done
+}
+
+# send_force PRESS COUNT
+send_force() {
+  local value
+  for value in $(seq "$2"); do
+    mosquitto_pub -p "$port" -t "plant/$1/data" -m "{\"force\": $value}"
+    sleep 0.5
+  done
+}
+
+# A machine for tests may have no thermometer, so this agent consists only of its messages.
+simulate_hot_gateway() {
+  local topic=flameedge/fleet/gateway sender='"agent": "gateway", "incarnation": 1'
+  local hardware='"hardware": { "architecture": "arm64", "cores": 4, "memoryBytes": 1000000000, "freeStorageBytes": 1000000000 }'
+  local rest='"limits": {}, "runtimes": {}, "programs": [], "datasets": [], "datasetCount": 0'
+  mosquitto_pub -p "$port" -r -t "$topic/alive" -m '{ "session": "s", "connection": 1, "state": "online" }'
+  mosquitto_pub -p "$port" -r -t "$topic/birth" -m "{ $sender, \"version\": \"1\", $hardware, $rest }"
+  while true; do
+    mosquitto_pub -p "$port" -t "$topic/metrics" -m "{ $sender, \"bytesToday\": 1, \"temperatureCelsius\": 85, \"workers\": {} }"
+    sleep 5
+  done &
+  # The controller cannot read this message, and counts it as dropped.
+  mosquitto_pub -p "$port" -t "$topic/state" -m none
+}
+
+# submit_job NAME LEARNING_RATE ROUNDS
+submit_job() {
+  cat >"$work/$1.yaml" <<JOB
+job: $1
+topology:
+  roles:
+    - { name: trainer, isDataConsumer: true }
+    - { name: aggregator }
+  channels:
+    - { name: param, pair: [trainer, aggregator] }
+datasets:
+  - { name: rows, onBoard: "rows-*", holdOut: 20% }
+model: { kind: softmax, input: [2], classes: 2 }
+training: { learningRate: $2 }
+rounds: { count: $3 }
+JOB
+  dotnet "$tool" job submit "$work/$1.yaml" --broker "$url"
+}
+
+job_has_failed() {
+  dotnet "$tool" job list --broker "$url" --format json | jq -e --arg job "$1" '.[] | select(.job == $job and .state == "failed")'
+}
+
+query_finds() {
+  curl -sf "http://127.0.0.1:$web_port/api/v1/query" --data-urlencode "query=$1" | jq -e '.data.result | length > 0'
+}
+
+check_queries() {
+  local query tried=0 missing=0
+  while IFS= read -r query; do
+    tried=$((tried + 1))
+    if ! query_finds "$query" >/dev/null; then
+      missing=$((missing + 1))
+      echo "finds nothing: $query" >&2
+    fi
+  done < <(
+    jq -r '.panels[].targets[].expr' samples/monitoring/dashboard.json | sed 's/[$]__rate_interval/1m/g'
+    curl -sf "http://127.0.0.1:$web_port/api/v1/rules" | jq -r '.data.groups[].rules[].query'
+  )
+  curl -sf "http://127.0.0.1:$metrics_port/metrics" | promtool check metrics >"$work/check" 2>&1 || true
+  if grep -v 'should not have "_count" suffix' "$work/check" >&2; then
+    missing=$((missing + 1))
+  fi
+  echo "$tried queries, $missing without an answer"
+  [ "$missing" = 0 ] && [ "$tried" -gt 20 ]
+}
+
+# ./test long view-pictures
+# Writes view.png, view-device.png and view-job.png in docs/pictures. The job is real, and the devices are simulated.
+# Needs chromium. Takes two minutes.
+view_pictures() {
+  set -e
+  local programs press
+  programs=$(dirname "$tool_dll")
+  build FlameEdge.sln
+  start_broker "$(random_port)"
+  simulate_pumps
+  simulate_coolers
+  mkfifo "$work/commands"
+  answer_history <"$work/commands" &
+  mosquitto_sub -p "$port" -t flameedge/live/roof/coolers/cooler-3/command >"$work/commands" &
+
+  "$programs/flame-edge" controller --broker "$url" --state "$work/controller" >"$work/controller.log" 2>&1 &
+  for press in press-1 press-2 press-3; do
+    mkdir -p "$work/$press"
+    cp "samples/three-machines/$press.csv" "$work/$press"
+    "$programs/flame-edge-agent" serve --name "$press" --broker "$url" --state "$work/$press-state" --data "$work/$press" \
+      >"$work/$press.log" 2>&1 &
+  done
+  "$programs/flame-edge" view --broker "$url" >"$work/view" 2>&1 &
+  until grep -q '^http' "$work/view"; do
+    sleep 0.5
+  done
+  "$programs/flame-edge" job submit samples/three-machines --set rounds.count=500 --broker "$url"
+  FLAMEEDGE_PAGE=$(grep '^http' "$work/view") run_explicit View.Tests -class FlameEdge.View.Tests.Browsing.PagePictures
+}
+
+# retain TOPIC PART…: publishes a retained JSON object with these parts.
+retain() {
+  local IFS=,
+  mosquitto_pub -p "$port" -r -q 1 -t "flameedge/$1" -m "{${*:2}}"
+}
+
+# minutes_ago MINUTES: as a JSON string.
+minutes_ago() {
+  date -u -d "-$1 min" '+"%Y-%m-%dT%H:%M:%SZ"'
+}
+
+# retain_state AGENT/DATASET DEVICE MINUTES REST: what a device has shown for so long.
+retain_state() {
+  retain "live/$1/$2/state" "\"device\":\"$2\"" "\"since\":$(minutes_ago "$3")" "\"time\":$(minutes_ago 0)" "$4"
+}
+
+simulate_pumps() {
+  local number
+  retain fleet/hall-2/alive '"session":"a","connection":1,"state":"online"'
+  for number in 1 2 3 5 6 8; do
+    retain_state hall-2/pumps "pump-$number" $((number * 190)) \
+      "\"class\":\"healthy\",\"confidence\":0.9$number,\"unusual\":0.$((number + 1))"
+  done
+  retain_state hall-2/pumps pump-4 6 '"unusual":0.7'
+  retain live/hall-2/pumps/pump-4/question '"id":"w81"' "\"time\":$(minutes_ago 6)" '"guess":"cavitation","confidence":0.55' \
+    '"classes":["healthy","cavitation","worn bearing"],"because":[]'
+  retain_state hall-2/pumps pump-7 48 '"silent":true,"alarm":true,"text":"silent for 48 min"'
+  retain live/hall-2/pumps/pump-7/alarm '"text":"pump-7: silent for 48 min","severity":"major"' "\"time\":$(minutes_ago 47)" \
+    '"kind":"silent","because":[]'
+}
+
+simulate_coolers() {
+  local number
+  retain fleet/roof/alive '"session":"a","connection":1,"state":"online"'
+  for number in 1 2 4; do
+    retain_state roof/coolers "cooler-$number" $((number * 300)) "\"unusual\":0.$((number + 2))"
+  done
+  retain_state roof/coolers cooler-3 21 '"unusual":1.62,"alarm":true,"text":"unusual for 21 min: temperature"'
+  retain live/roof/coolers/cooler-3/alarm '"text":"cooler-3: unusual for 21 min: temperature","severity":"warning"' \
+    "\"time\":$(minutes_ago 20)" '"kind":"unusual","because":[{"value":"temperature mean","is":9.1,"usual":[5,7],"alarmAbove":8.2}]'
+}
+
+# The history of cooler-3 has eight hours. The temperature leaves its usual range in the last half hour.
+answer_history() {
+  local command id rows states columns='"values":["temperature mean","pressure mean"],"usual":[[5,7],[2.1,2.6]]'
+  while read -r command _ id; do
+    [ "$command" = history ] || continue
+    rows=$(awk -v now="$(date +%s)" 'BEGIN {
+      srand(3)
+      for (row = 240; row >= 1; row--) {
+        time = now - row * 120
+        temperature = 6 + 0.6 * sin(time / 2400) + rand() * 0.3 + (row < 16 ? (16 - row) * 0.19 : 0)
+        pressure = 2.3 + 0.1 * sin(time / 1700) + rand() * 0.08
+        printf "%s[\"%s\",%.2f,%.2f]", row == 240 ? "" : ",", strftime("%Y-%m-%dT%H:%M:%SZ", time, 1), temperature, pressure
+      } }')
+    states="{\"time\":$(minutes_ago 480)},{\"time\":$(minutes_ago 20),\"kind\":\"unusual\",\"text\":\"unusual: temperature\"}"
+    mosquitto_pub -p "$port" -t flameedge/live/roof/coolers/cooler-3/history -s \
+      <<<"{\"id\":\"$id\",\"part\":1,\"parts\":1,$columns,\"rows\":[$rows],\"states\":[$states]}"
+  done
+}

@@ -1,0 +1,139 @@
+# shellcheck shell=bash
+# Rows that use a released version. BASE is a built checkout of it.
+# shellcheck source=tests/long/common.sh
+. tests/long/common.sh
+
+# ./test long canoe-released [BASE]
+# After the first part the released agent is updated and goes on. Needs mosquitto. Takes three minutes.
+# BASE is a built checkout of 59fe7813. Without it, that commit is built in a temporary folder.
+canoe_released() {
+  local base=$work/release
+  if [ -n "${1:-}" ]; then
+    base=$(realpath "$1") || exit 1
+  else
+    build_release 59fe7813 src/FlameEdge.Agent
+  fi
+  build tests/FlameEdge.Scenarios
+  FLAMEEDGE_RELEASED_AGENT=$base/$agent_dll run_explicit Scenarios -trait long=canoe-released
+}
+
+# ./test long released-surface COMMIT [BASE]
+# Writes a list for each assembly into tests/FlameEdge.Reference.Tests/Released/COMMIT. Commit them once, and never edit them.
+# BASE is a checkout of COMMIT in which all of src is built. Without it, that commit is built in a temporary folder.
+released_surface() {
+  local base=$work/release
+  [[ $# -le 2 && ${1:-} =~ ^[0-9a-f]{7,40}$ ]] || usage
+  if [ -n "${2:-}" ]; then
+    base=$(realpath "$2") || exit 1
+  else
+    build_release "$1" FlameEdge.sln
+  fi
+  build tests/FlameEdge.Reference.Tests
+  FLAMEEDGE_RELEASE=$1 FLAMEEDGE_RELEASED_BUILD=$base run_explicit Reference.Tests -trait long=released-surface
+}
+
+# ./test long released-state BASE [JOB]
+# Kills each job of tests/FlameEdge.Cli.Tests/Released in its third round, and keeps its state beside it. JOB names one folder.
+# model.parameters is what the same version ends with when it resumes, and runtime.txt names what it trained on.
+# BASE is a built checkout of the released version. Needs mosquitto_pub.
+released_state() {
+  set -e
+  local tool job
+  [[ $# = 1 || $# = 2 ]] || usage
+  tool=$(realpath "$1")/$tool_dll
+  cd tests/FlameEdge.Cli.Tests/Released
+  for job in ${2:-*/}; do
+    keep_killed_run "${job%/}"
+  done
+}
+
+keep_killed_run() {
+  local job=$1 telemetry=()
+  if [ -f "$job/telemetry.json" ]; then
+    # A stop writes the rows collected so far, which a kill may lose.
+    telemetry=(--telemetry "$job/telemetry.json")
+    run_until_round 1 TERM "${telemetry[@]}"
+    telemetry+=(--resume)
+  fi
+  run_until_round 3 KILL "${telemetry[@]}"
+  [ ! -f "$work/$job/result.json" ] || fail "$job was over before it could be killed."
+  tar -czf "$job/state.tar.gz" -C "$work/$job" state
+  dotnet "$tool" run "$job/job.yaml" --out "$work/$job" --resume "${telemetry[@]}" >/dev/null
+  cp "$work/$job/model.parameters" "$job/"
+  sed -nE 's/^  "runtime": "(.*)",?$/\1/p' "$work/$job/result.json" >"$job/runtime.txt"
+}
+
+# run_until_round ROUND SIGNAL [OPTION…]: runs $job until its progress shows the round.
+run_until_round() {
+  local round=$1 signal=$2 pid line
+  mkfifo "$work/progress"
+  dotnet "$tool" run "$job/job.yaml" --out "$work/$job" "${@:3}" >"$work/progress" &
+  pid=$!
+  while read -r -t 60 line; do
+    case $line in
+      "broker "*) [ "$signal" = KILL ] || publish_press "$(sed -E 's/.*-p ([0-9]+).*/\1/' <<<"$line")" & ;;
+      *"round $round/"*) break ;;
+    esac
+  done <"$work/progress"
+  stop "$signal" "$pid"
+  rm "$work/progress"
+}
+
+# publish_press PORT: the messages of a press, for some seconds.
+publish_press() {
+  local message
+  awk 'BEGIN {
+    state = 9
+    for (message = 0; message < 1000; message++) {
+      state = (state * 16807) % 2147483647
+      worn = int(message / 16) % 2
+      printf "{\"temperature\":%.2f,\"vibration\":%.3f}\n", 20 + 5 * worn + state % 300 / 100, 1.2 * worn + state % 700 / 1000
+    } }' |
+    while read -r message && echo "$message"; do
+      sleep 0.005
+    done | timeout 10 mosquitto_pub -V 5 -p "$1" -t plant/press -l
+}
+
+# ./test long released-telemetry BASE
+# Writes into tests/FlameEdge.LiteDb.Tests/Released: before.tar.gz after 60 readings of each sensor, and after.tar.gz after 60 more.
+# later.txt has these later messages, each behind its topic.
+# BASE is a built checkout of the released version. PORT sets the broker's port. Needs mosquitto and mosquitto_pub.
+released_telemetry() {
+  set -e
+  local agent
+  [ $# = 1 ] || usage
+  agent=$(realpath "$1")/$agent_dll
+  cd tests/FlameEdge.LiteDb.Tests/Released
+  start_broker "${PORT:-21889}"
+  printf '{ "name": "edge", "telemetry": %s }' "$(cat telemetry.json)" >"$work/agent.json"
+  sensor_messages 1 60 >"$work/first.txt"
+  sensor_messages 61 120 >later.txt
+  collect_store before.tar.gz <"$work/first.txt"
+  collect_store after.tar.gz <later.txt
+}
+
+# sensor_messages FROM TO: the values are quarters, so that sums are exact on every processor.
+sensor_messages() {
+  awk -v from="$1" -v to="$2" 'BEGIN { for (i = from; i <= to; i++) {
+    if (i % 10 == 1) {
+      printf "plant/a/label %s\nplant/b/label %s\n", int(i / 10) % 2 ? "load" : "idle", int(i / 20) % 2 ? "load" : "idle"
+    }
+    time = 1000000 + 200 * i + (i % 25 == 0 ? 5000 : 0)
+    printf "plant/a/data {\"t\":%d,\"current\":[%.2f,%.2f],\"speed\":{\"x\":[%d,%d]}}\n", time, i / 4, i / 2, i % 7, i % 5
+    printf "plant/b/data {\"t\":%d,\"current\":%.2f,\"speed\":{\"x\":%d}}\n", 1000000 + 100 * i, 100 + i / 4, i % 3
+    printf "plant/pump/log %d,text,%.2f\n", i, (i * i % 53) / 4 } }'
+}
+
+# collect_store ARCHIVE: packs what the agent has kept after the messages on standard input.
+collect_store() {
+  local pid topic message
+  dotnet "$agent" serve --config "$work/agent.json" --broker "$url" --state "$work/state" >"$work/agent.log" 2>&1 &
+  pid=$!
+  sleep 5
+  while read -r topic message; do
+    mosquitto_pub -p "$port" -t "$topic" -m "$message"
+  done
+  sleep 2
+  stop TERM "$pid"
+  tar -czf "$1" -C "$work/state" agent
+}

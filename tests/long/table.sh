@@ -1,0 +1,120 @@
+#!/usr/bin/env bash
+# The long tests: `./test long NAME [ARGUMENT…]` starts one, and `./test long` lists them.
+# A row has a name, a file of this folder, and a description. That file has a function of the same name, with _ for -.
+# The comment above the function is its help. Rows that only start a test program have their function below the table.
+set -u
+cd "$(dirname "$0")/../.." || exit 1
+
+rows='
+agent-figures       fleet      Size, start time and memory of the native agent
+algorithm-figures   learning   Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy
+attack-figures      learning   Hostile trainers against every robust rule
+canoe-bands         learning   Canoe on the stored streams, compared with the bands of the reference
+canoe-figures       learning   Canoe and other methods on fresh streams of each dataset
+canoe-kills         kills      Kills the sites, the directory and the broker of a Canoe job
+canoe-machines      learning   How well a live site names a fault that only a neighbour knows, on real recordings
+canoe-mixed         learning   Canoe with helper and target on different engines
+canoe-regression    learning   Canoe for a number in place of classes
+canoe-released      released   A released agent and a current one help each other in one live Canoe job
+codec-curves        learning   Accuracy against uploaded bytes for each codec
+dashboard           live       Tries every query of samples/monitoring with Prometheus
+docs                table      Runs the slow commands of the README, the docs and the samples
+engine-figures      learning   Speed and memory of both engines, side by side
+fleet-figures       fleet      An idle agent, ten agents at once, and 500 under one controller
+fleet-kills         kills      Kills the agents, the controller and the broker of a fleet
+fleet-month         table      A simulated month of ten devices that are away, replaced, renamed and retired
+fleet-storm         kills      An hour of broker restarts, dropped lines and kills
+kernel-figures      learning   The parameter kernels, compared with the speed of the memory
+kill-cycles         kills      Kills trainers, aggregators and the broker, and compares the bits of each round
+line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
+live-figures        live       Speed, memory, faults found and false alarms of live monitors
+live-learning       learning   How well live sites learn when labels come late
+live-weeks          table      False alarms in five simulated weeks of fifty monitored machines
+live-year           table      A simulated year of live Canoe sites
+mode-kills          kills      Kills workers in every topology and algorithm
+number-figures      learning   Errors of learned numbers, now and ahead in time
+packages            table      Builds each package into each template of the SDK, and updates projects of 0.1.0
+publish-profiles    profiles   Publishes, installs and removes every firmware profile
+released-state      released   Makes the killed runs of a released version, which ReleasedStateTests resumes
+released-surface    released   Lists the public members of a release, which ReleasedSurfaceTests checks
+released-telemetry  released   Makes the telemetry stores of a released version, which ReleasedTelemetryTests opens
+round-figures       transport  Time, bytes and memory of rounds without training
+round-floor         transport  The time that the clients of mosquitto need for the bytes of one round
+runtime-curves      learning   Both runtimes in one job, and LeNet on all of MNIST
+same-bits           same-bits  Checks that jobs give the same bits as with another version, also after a kill
+status-traffic      fleet      The bytes that a long job costs the device of the aggregator
+uneven-figures      learning   Time to 90 % accuracy with slow lines, a slow aggregator and stragglers
+view-figures        table      What the page of flame-edge view costs a browser with 1 000 devices
+view-pictures       live       Takes the pictures of docs/view.md
+'
+
+# ./test long docs
+# Compares what the commands write with what the pages show. ./test all runs the fast ones. Needs mosquitto and its clients.
+docs() {
+  build FlameEdge.sln
+  run_explicit Cli.Tests -trait docs=slow
+}
+
+# ./test long fleet-month
+# Real agents and a real controller run on a virtual clock. ./test has the same events within three days. Takes about ten minutes.
+# Fails if a round lacks its quorum, if the job's state does not show an absence within a minute, or if the job does not complete.
+fleet_month() {
+  build tests/FlameEdge.Tests
+  run_explicit Tests -trait long=month
+}
+
+# ./test long live-weeks
+# The weeks have shifts, weekends, a replaced sensor, a planned stop and a fault.
+live_weeks() {
+  build tests/FlameEdge.Tests
+  run_explicit Tests -trait live=weeks -showLiveOutput
+}
+
+# ./test long live-year [SITES]
+# Sites restart, come and go, sensors are replaced, and people answer late. ./test has five sites and 60 days.
+# The default is thirty sites. With ten, each of the five seeds takes about ten minutes on a busy core.
+# Prints what a site needs in each month, and how much better it is than without neighbours.
+# Fails if a month needs 5 % more than the first, or if a site is worse than alone by more than 0.01.
+live_year() {
+  build tests/FlameEdge.Tests
+  LIVE_YEAR_SITES=${1:-30} run_explicit Tests -trait long=live-year -showLiveOutput
+}
+
+# ./test long packages
+# Needs the whole history of the repository.
+packages() {
+  [ $# = 0 ] || usage
+  build tests/FlameEdge.Packages.Tests
+  run_explicit Packages.Tests
+}
+
+# ./test long view-figures
+# Also measures how soon the page shows what is lost. Needs mosquitto, chromium and a quiet machine. Takes a minute and a half.
+view_figures() {
+  build tests/FlameEdge.View.Tests
+  run_explicit View.Tests -class FlameEdge.View.Tests.Browsing.PageFigures -showLiveOutput | sed -n 's/.*\[OUTPUT\] //p; /FAIL/p'
+}
+
+list_rows() {
+  sed -nE 's/^([^ ]+ +)[^ ]+ +/\1/p' <<<"$rows"
+}
+
+if [ $# = 0 ]; then
+  list_rows
+  exit
+fi
+
+file=$(awk -v name="$1" 'NF && $1 == name { print $2 }' <<<"$rows")
+if [ -z "$file" ]; then
+  echo "No long test is called '$1'. These exist:" >&2
+  list_rows >&2
+  exit 2
+fi
+
+# shellcheck source=tests/long/common.sh
+. tests/long/common.sh
+if [ "$file" != table ]; then
+  # shellcheck source=/dev/null
+  . "tests/long/$file.sh"
+fi
+run_row "$@"
