@@ -10,7 +10,7 @@ namespace FlameEdge.Agent.Tests;
 public sealed class FederatedTests : IDisposable
 {
     // A guard against growth: 23 to 25 MB were measured, with small and with large caches, for which the collector lets more garbage pile up.
-    // Tests of the published program bound the size of its files, and tests/agent-figures.sh measures all that is resident.
+    // Tests of the published program bound the size of its files, and ./test long agent-figures measures all that is resident.
     private const long LargestPrivate = 32 << 20;
     private static readonly string[] Trainers = [.. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })];
     private static readonly string Sample = Path.Combine(AppContext.BaseDirectory, "my-own-role.dll");

@@ -17,30 +17,30 @@ using FlameEdge.Collaborative.Bench;
 using FlameEdge.LiteDb;
 using Microsoft.Extensions.Logging.Abstractions;
 
-// Each mode has a script beside the tests folders that says what it measures; without one these are BenchmarkDotNet's own arguments.
-//   algorithms DATA FOLDER [FAMILY…]             accuracy by round of every optimizer, mode, rule, selector (algorithm-figures.sh)
-//   canoe STREAMS DATA [DATASET…]                stored streams against their bands (canoe-bands.sh)
+// A name in brackets is a long test: ./test long NAME runs the mode. Without a mode these are BenchmarkDotNet's own arguments.
+//   algorithms DATA FOLDER [FAMILY…]             accuracy by round of every optimizer, mode, rule, selector (algorithm-figures)
+//   canoe STREAMS DATA [DATASET…]                stored streams against their bands (canoe-bands)
 //   canoe-difficulty NOISE…                      what the isolated learner converges to on generated sensors (docs/canoe.md)
-//   canoe-live FILE                              sites whose labels come late, alone and with neighbours (live-learning.sh)
-//   canoe-machines                               whether a neighbour's model recognises a fault that is new here (live-learning.sh)
-//   canoe-mixed STREAMS DATA DATASET             helper and target on different engines (canoe-mixed.sh)
-//   canoe-real CASES                             a fault that one real machine knows, named on the next (canoe-machines.sh)
-//   canoe-regression STREAMS DATA DATASET        a number in place of classes (canoe-regression.sh)
-//   codecs DATA FOLDER                           accuracy against bytes for each codec (codec-curves.sh)
-//   crowd BROKER FIRST COUNT FOLDER              many agents in one process (fleet-figures.sh)
-//   engines [REPEATS [SECONDS [STEPS]]]          the two engines side by side (engine-figures.sh); engine …: one of their processes (docs/performance.md)
-//   kernels [REPEATS]                            the parameter kernels beside the machine's memory (kernel-figures.sh)
-//   line-hub BROKER, line-device BROKER BYTES    a model there and back (line-figures.sh)
-//   live-detector DATA                           faults that the detector of unusual behaviour finds (live-figures.sh)
-//   live-answers BROKER COUNT                    the time until an agent says what a device shows (live-figures.sh)
-//   live-exchanges COUNT                         answers and models that outlive kills (live-figures.sh); live-exchanging FOLDER TIME MODEL: the process that is killed
-//   live-load BROKER PROCESS RATE SECONDS        messages that an agent with monitors reads (live-figures.sh)
-//   live-spoiled                                 spoiled models that take over (live-figures.sh)
-//   numbers DATA                                 errors of learned numbers beside other models (number-figures.sh)
+//   canoe-live FILE                              sites whose labels come late, alone and with neighbours (live-learning)
+//   canoe-machines                               whether a neighbour's model recognises a fault that is new here (live-learning)
+//   canoe-mixed STREAMS DATA DATASET             helper and target on different engines (canoe-mixed)
+//   canoe-real CASES                             a fault that one real machine knows, named on the next (canoe-machines)
+//   canoe-regression STREAMS DATA DATASET        a number in place of classes (canoe-regression)
+//   codecs DATA FOLDER                           accuracy against bytes for each codec (codec-curves)
+//   crowd BROKER FIRST COUNT FOLDER              many agents in one process (fleet-figures)
+//   engines [REPEATS [SECONDS [STEPS]]]          the two engines side by side (engine-figures); engine …: one of their processes (docs/performance.md)
+//   kernels [REPEATS]                            the parameter kernels beside the machine's memory (kernel-figures)
+//   line-hub BROKER, line-device BROKER BYTES    a model there and back (line-figures)
+//   live-detector DATA                           faults that the detector of unusual behaviour finds (live-figures)
+//   live-answers BROKER COUNT                    the time until an agent says what a device shows (live-figures)
+//   live-exchanges COUNT                         answers and models that outlive kills (live-figures); live-exchanging FOLDER TIME MODEL: the process that is killed
+//   live-load BROKER PROCESS RATE SECONDS        messages that an agent with monitors reads (live-figures)
+//   live-spoiled                                 spoiled models that take over (live-figures)
+//   numbers DATA                                 errors of learned numbers beside other models (number-figures)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md); reading loader|library FILE: one of their processes
-//   rounds …, rounds-killed …                    whole rounds without training (round-figures.sh)
-//   storm BROKER AGENTS                          the connections of many agents (line-figures.sh)
-//   uneven DATA REPEATS [CASE…]                  time to 90 % on fleets of unlike devices (uneven-figures.sh)
+//   rounds …, rounds-killed …                    whole rounds without training (round-figures)
+//   storm BROKER AGENTS                          the connections of many agents (line-figures)
+//   uneven DATA REPEATS [CASE…]                  time to 90 % on fleets of unlike devices (uneven-figures)
 if ((await LearningAsync(args) ?? await SpeedAsync(args) ?? await LiveAsync(args) ?? Canoe(args)) is { } exitCode)
 {
     return exitCode;

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.LiteDb.Tests;
 
-/// <summary>The telemetry that a released version's agent left on disk; <c>tests/released-telemetry.sh</c> made it.</summary>
+/// <summary>The telemetry that a released version's agent left on disk; <c>./test long released-telemetry</c> made it.</summary>
 public sealed class ReleasedTelemetryTests : IDisposable
 {
     private const string Collection = "telemetry";

@@ -9,7 +9,7 @@ public sealed class CloneTests(PackedFolder packed) : IDisposable
 
     public void Dispose() => user.Dispose();
 
-    // It compiles our projects once more: tests/packages.sh runs it.
+    // It compiles our projects once more: ./test long packages runs it.
     [Fact(Explicit = true)]
     public async Task A_project_outside_a_clone_builds_against_it()
     {

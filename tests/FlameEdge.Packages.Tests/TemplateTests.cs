@@ -23,7 +23,7 @@ public sealed class TemplateTests(PackedFolder packed) : IDisposable
         Assert.All(Templates, project => Assert.True(File.Exists(user[project, "obj", "project.assets.json"]), project));
     }
 
-    // Dozens of projects: tests/packages.sh runs it.
+    // Dozens of projects: ./test long packages runs it.
     [Fact(Explicit = true)]
     public async Task Each_package_alone_builds_in_each_of_them_without_a_warning() =>
         await user.DotNetAsync("build", user.Solution(await ProjectsAsync()), "-nodeReuse:false");

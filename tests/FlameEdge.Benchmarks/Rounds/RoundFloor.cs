@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace FlameEdge.Benchmarks.Rounds;
 
-/// <summary>What mosquitto's own clients take for the same bytes (tests/round-floor.sh): the limit beside every figure.</summary>
+/// <summary>What mosquitto's own clients take for the same bytes (tests/tools/round-floor.sh): the limit beside every figure.</summary>
 internal sealed class RoundFloor(string script, LoopbackBroker broker, string folder)
 {
     // A packet of MQTT ends at 256 MB; a longer model is published in pieces of this.

@@ -7,7 +7,7 @@ namespace FlameEdge.Benchmarks.Rounds;
 
 /// <summary>Plays a case in processes of its own against a broker of its own, with the floor before and after it.</summary>
 /// <param name="program">The workers' program: tests/FlameEdge.RoundWorker, published.</param>
-/// <param name="floorScript">tests/round-floor.sh.</param>
+/// <param name="floorScript">tests/tools/round-floor.sh.</param>
 /// <param name="folder">Where state and the floor's files lie.</param>
 internal sealed class RoundPlay(string program, string floorScript, string folder)
 {

@@ -13,7 +13,7 @@ internal static class RoundsBench
     /// of those needed, peak MB of the aggregator and of a trainers' process, counted, segments, each round's seconds.</summary>
     /// <param name="output">Where rows go.</param>
     /// <param name="program">The published worker.</param>
-    /// <param name="floorScript">tests/round-floor.sh; empty to leave the floor out.</param>
+    /// <param name="floorScript">tests/tools/round-floor.sh; empty to leave the floor out.</param>
     /// <param name="rounds">Rounds counted of each.</param>
     /// <param name="cases">As <see cref="RoundCase.Read"/> takes them.</param>
     public static async Task RunAsync(TextWriter output, string program, string floorScript, int rounds, IReadOnlyList<string> cases)

@@ -2,7 +2,7 @@ using FlameEdge.Scenarios.Kill;
 
 namespace FlameEdge.Scenarios.Fleet;
 
-/// <summary>The short form of <c>tests/fleet-kills.sh</c>.</summary>
+/// <summary>The short form of <c>./test long fleet-kills</c>.</summary>
 [Trait("kill", "fleet")]
 [Trait("group", "all")]
 public class FleetKillTests

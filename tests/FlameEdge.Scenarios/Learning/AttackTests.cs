@@ -52,7 +52,7 @@ public class AttackTests(ITestOutputHelper output)
         Assert.True(Final(await RunAsync(Mean, "sign flip", Attackers, Trainers)) < 0.5);
     }
 
-    /// <summary>The long form, started by <c>tests/attack-figures.sh</c>.</summary>
+    /// <summary>The long form, started by <c>./test long attack-figures</c>.</summary>
     [Fact(Explicit = true)]
     [Trait("figures", "attacks")]
     public async Task Every_rule_under_every_attack()

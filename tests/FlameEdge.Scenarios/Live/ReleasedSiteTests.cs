@@ -3,7 +3,7 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Scenarios.Live;
 
-/// <summary>A released agent and today's in one live job. tests/canoe-released.sh builds the released one.</summary>
+/// <summary>A released agent and today's in one live job. ./test long canoe-released builds the released one.</summary>
 public sealed class ReleasedSiteTests
 {
     private readonly PortableRandom _random = new(31);

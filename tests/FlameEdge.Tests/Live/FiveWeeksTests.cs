@@ -15,7 +15,7 @@ public sealed class FiveWeeksTests
     [Fact]
     public void A_worn_machine_is_found_among_few() => Play(machines: 6);
 
-    /// <summary>All fifty, started by <c>tests/live-weeks.sh</c>.</summary>
+    /// <summary>All fifty, started by <c>./test long live-weeks</c>.</summary>
     [Fact(Explicit = true)]
     [Trait("live", "weeks")]
     public void A_worn_machine_is_found_among_fifty() => Play(machines: 50);

@@ -2,7 +2,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.View.Tests.Browsing;
 
-/// <summary>Takes the pictures of docs/view.md. tests/view-pictures.sh starts the fleet that they show.</summary>
+/// <summary>Takes the pictures of docs/view.md. ./test long view-pictures starts the fleet that they show.</summary>
 public class PagePictures(Chromium chromium)
 {
     [Theory(Explicit = true)]
