@@ -14,10 +14,10 @@ internal sealed record CodeBlock(string Page, int Line, string Language, string 
     /// <summary>True for commands.</summary>
     public bool IsShell => Language is "sh" or "bash" or "console" || (Language.Length == 0 && Lines.Any(line => line.StartsWith("flame-edge ", StringComparison.Ordinal)));
 
-    /// <summary>True where the block is run, here or by <c>tests/docs.sh</c>.</summary>
+    /// <summary>True where the block is run, here or by <c>./test long docs</c>.</summary>
     public bool Runs => Mark == "run" || Mark.StartsWith("run:", StringComparison.Ordinal);
 
-    /// <summary>True where only <c>tests/docs.sh</c> runs it.</summary>
+    /// <summary>True where only <c>./test long docs</c> runs it.</summary>
     public bool IsSlow => Options.Contains("slow");
 
     /// <summary>After how many seconds its last command is interrupted, as a reader would with Ctrl+C; null where it ends by itself.</summary>
