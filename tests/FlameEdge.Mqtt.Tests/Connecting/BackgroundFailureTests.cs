@@ -3,6 +3,7 @@ using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Testing;
 using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Mqtt.Tests.Connecting;
@@ -15,7 +16,9 @@ public sealed class BackgroundFailureTests : IAsyncDisposable
     private readonly TaskGroup _tasks;
     private int _calls;
 
-    public BackgroundFailureTests() => _tasks = new TaskGroup(FailureLog.Of(_log, "The test"));
+    public BackgroundFailureTests() => _tasks = new TaskGroup(FailureLog.Of(Logger, "The test"));
+
+    private ILogger Logger => _log.CreateLogger("test");
 
     public async ValueTask DisposeAsync()
     {
@@ -30,7 +33,7 @@ public sealed class BackgroundFailureTests : IAsyncDisposable
     {
         var originals = new RetainedOriginals();
         originals.Keep("topic", [1]);
-        var poster = new RetainedPoster(originals, (_, _, _) => FailOnceAsync(isRefusal), _time, _log, _tasks);
+        var poster = new RetainedPoster(originals, (_, _, _) => FailOnceAsync(isRefusal), _time, Logger, _tasks);
         poster.Start();
 
         poster.Repeat("topic");
@@ -44,7 +47,7 @@ public sealed class BackgroundFailureTests : IAsyncDisposable
     [InlineData(false)]
     public async Task Missing_messages_are_asked_for_after_a_failure(bool isRefusal)
     {
-        await using var recheck = new RetainedRecheck(_ => FailOnceAsync(isRefusal), static () => true, _time, _log);
+        await using var recheck = new RetainedRecheck(_ => FailOnceAsync(isRefusal), static () => true, _time, Logger);
 
         recheck.Start();
 
