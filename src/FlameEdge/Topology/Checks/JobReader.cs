@@ -44,7 +44,7 @@ public static class JobReader
     private static JobDraft? Bind(Fields job, string folder, KindCatalog kinds, SpecProblems problems)
     {
         var naming = new Naming(problems);
-        var title = Required(job, "job", "name the job");
+        var title = job.Required("job", "name the job");
         var graph = job.Mapping("topology");
         if (graph is null)
         {
@@ -90,22 +90,6 @@ public static class JobReader
 
         new TopologyReader(draft, naming, datasets, problems).Read(graph);
         return draft;
-    }
-
-    /// <summary>A value that must be there.</summary>
-    internal static SpecScalar? Required(Fields fields, string key, string remedy)
-    {
-        if (fields.Scalar(key) is { Text.Length: > 0 } scalar)
-        {
-            return scalar;
-        }
-
-        if (fields[key] is null or SpecScalar)
-        {
-            fields.Problems.Add(fields[key] ?? fields.Node, $"{fields.Element}: {key} is missing; {remedy}");
-        }
-
-        return null;
     }
 
     private static ulong Seed(Fields job)

@@ -18,7 +18,7 @@ internal static class FlameDataSpec
             }
 
             var entry = new Fields(mapping, "dataSpec", FlameKeys.DataSpec, problems);
-            if (JobReader.Required(entry, "role", "name the role that learns from these datasets") is not { } role)
+            if (entry.Required("role", "name the role that learns from these datasets") is not { } role)
             {
                 continue;
             }

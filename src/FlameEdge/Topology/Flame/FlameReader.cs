@@ -11,7 +11,7 @@ internal sealed class FlameReader(SpecProblems problems)
     {
         var schema = new Fields(schemaNode, "schema", FlameKeys.Schema, problems);
         var job = new Fields(jobNode, "job", FlameKeys.Job, problems);
-        var title = JobReader.Required(job, "name", "name the job");
+        var title = job.Required("name", "name the job");
         var model = new FlameModelSpec(modelSpec, problems);
         var dataGroups = FlameDataSpec.Read(dataSpec, problems);
         var draft = new JobDraft
@@ -21,7 +21,7 @@ internal sealed class FlameReader(SpecProblems problems)
             Title = title?.Text ?? "",
             Name = title is null ? default : new(naming.Loose(title, "job").Value),
             Datasets = datasets,
-            Backend = Backend(JobReader.Required(job, "backend", "write mqtt")),
+            Backend = Backend(job.Required("backend", "write mqtt")),
             Optimizer = model.Optimizer,
             OptimizerSpec = model.OptimizerSpec,
             Training = model.Training,
@@ -63,7 +63,7 @@ internal sealed class FlameReader(SpecProblems problems)
 
     private void ReadRole(JobDraft draft, Fields role, Dictionary<string, (SpecScalar Name, List<DatasetGroupDraft> Groups)> dataGroups)
     {
-        if (JobReader.Required(role, "name", "name the role") is not { } name)
+        if (role.Required("name", "name the role") is not { } name)
         {
             return;
         }
@@ -94,7 +94,7 @@ internal sealed class FlameReader(SpecProblems problems)
 
     private void ReadChannel(JobDraft draft, Fields channel, FlameModelSpec model)
     {
-        if (JobReader.Required(channel, "name", "name the channel") is not { } name)
+        if (channel.Required("name", "name the channel") is not { } name)
         {
             return;
         }

@@ -140,7 +140,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
     /// <summary>The word under <c>kind</c>; settings of other kinds are reported.</summary>
     internal SpecScalar? KindOf(Fields fields, IReadOnlyDictionary<string, string[]> kinds)
     {
-        if (JobReader.Required(fields, Kind, $"use {string.Join(", ", kinds.Keys)}") is not { } kind)
+        if (fields.Required(Kind, $"use {string.Join(", ", kinds.Keys)}") is not { } kind)
         {
             return null;
         }

@@ -36,7 +36,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
                 return (name, null);
             case SpecMapping mapping:
                 var fields = new Fields(mapping, "dataset", JobKeys.Dataset, problems);
-                return JobReader.Required(fields, "name", "name the dataset") is { } given ? (given, fields) : null;
+                return fields.Required("name", "name the dataset") is { } given ? (given, fields) : null;
             default:
                 problems.Add(item, $"an item of datasets is {item.Kind}, but must be a name or a mapping with a name");
                 return null;

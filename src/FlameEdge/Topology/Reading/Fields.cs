@@ -49,6 +49,22 @@ internal sealed class Fields
 
     public string? Text(string key) => Scalar(key)?.Text;
 
+    /// <summary>A value that must be there.</summary>
+    public SpecScalar? Required(string key, string remedy)
+    {
+        if (Scalar(key) is { Text.Length: > 0 } scalar)
+        {
+            return scalar;
+        }
+
+        if (this[key] is null or SpecScalar)
+        {
+            Problems.Add(this[key] ?? Node, $"{Element}: {key} is missing; {remedy}");
+        }
+
+        return null;
+    }
+
     /// <summary>True where the key has this word, in capitals or not.</summary>
     public bool Is(string key, string word) => this[key] is SpecScalar scalar && Settle(scalar, [word]).Text == word;
 

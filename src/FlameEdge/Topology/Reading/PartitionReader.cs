@@ -11,7 +11,7 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
 
     public IEnumerable<(string Suffix, PartSpec Part)> Read()
     {
-        if (JobReader.Required(fields, "kind", $"use {string.Join(", ", Kinds)}") is null || fields.OneOf("kind", Kinds) is not { } kind)
+        if (fields.Required("kind", $"use {string.Join(", ", Kinds)}") is null || fields.OneOf("kind", Kinds) is not { } kind)
         {
             return [];
         }
@@ -44,7 +44,7 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
     private IEnumerable<(string Suffix, PartSpec Part)> ByColumn(PartSpec part)
     {
         Belongs("parts", false, "the other kinds");
-        var column = JobReader.Required(fields, "column", "name the column whose values make the parts")?.Text;
+        var column = fields.Required("column", "name the column whose values make the parts")?.Text;
         var values = fields.Scalars("values");
         if (values.Count == 0)
         {

@@ -28,7 +28,7 @@ internal static class PrivacyReader
         }
 
         var fields = new Fields(node, "privacy", JobKeys.Privacy, problems);
-        var kind = JobReader.Required(fields, "kind", "use server or client");
+        var kind = fields.Required("kind", "use server or client");
         var clip = Needed("clip", "privacy: { kind: server, clip: 1.0, noise: 1.0, epsilon: 8 }");
         var noise = Needed("noise", "privacy: { kind: server, clip: 1.0, noise: 1.0, epsilon: 8 }");
         var epsilon = fields.Number("epsilon", value => value > 0, "a number above 0");

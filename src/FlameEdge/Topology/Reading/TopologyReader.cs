@@ -35,7 +35,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
 
     private void ReadRole(Fields role)
     {
-        if (JobReader.Required(role, "name", "name the role") is not { } name)
+        if (role.Required("name", "name the role") is not { } name)
         {
             return;
         }
@@ -128,7 +128,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
 
     private void ReadChannel(Fields channel)
     {
-        if (JobReader.Required(channel, "name", "name the channel") is not { } name)
+        if (channel.Required("name", "name the channel") is not { } name)
         {
             return;
         }
