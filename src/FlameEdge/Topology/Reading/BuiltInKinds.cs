@@ -5,13 +5,25 @@ internal static class BuiltInKinds
 {
     public const string Selector = "selector", Robust = "robust", Optimizer = "optimizer", Format = "format", Codec = "codec", Runtime = "runtime";
 
+    // A test compares them with what the readers accept.
     private static readonly Dictionary<string, IReadOnlyCollection<string>> Words = new(StringComparer.Ordinal)
     {
-        [Selector] = [.. SelectorReader.Kinds.Keys, "default"],
-        [Robust] = [.. AggregationReader.Rules.Keys],
-        [Optimizer] = [.. AggregationReader.Optimizers.Keys, "sgd", "adam", "adamw"], // The last three belong under training, and are written here by mistake.
+        [Selector] =
+        [
+            SelectorSpec.All, SelectorSpec.Random, SelectorSpec.PowerOfChoice, SelectorSpec.Oort, SelectorSpec.Deadline,
+            SelectorSpec.Budget, SelectorSpec.Poisson, "default",
+        ],
+        [Robust] = ["norm-clipping", "median", "trimmed-mean", "krum", "multi-krum", "bulyan", "geometric-median"],
+        [Optimizer] =
+        [
+            "fedavg", "fedavgm", "fedadagrad", "fedadam", "fedyogi", OptimizerSpec.FedProx, OptimizerSpec.FedDyn, OptimizerSpec.Scaffold,
+            OptimizerSpec.FedNova, OptimizerSpec.FedGft,
+
+            // These belong under training, and users write them here by mistake.
+            "sgd", "adam", "adamw",
+        ],
         [Format] = ["csv", "idx", "vibration"],
-        [Codec] = CodecReader.Words,
+        [Codec] = [.. Enum.GetValues<ValueKind>().Select(CodecSpec.NameOf), "top-k", "delta"],
         [Runtime] = ["onnx", "torch"],
     };
 

@@ -1,6 +1,5 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Loading.Csv;
