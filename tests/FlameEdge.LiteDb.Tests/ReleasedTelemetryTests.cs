@@ -5,7 +5,6 @@ using System.Text.Json;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Testing;
-using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.LiteDb.Tests;

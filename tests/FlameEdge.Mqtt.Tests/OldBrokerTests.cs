@@ -1,6 +1,5 @@
 using FlameEdge.Channels;
 using FlameEdge.Testing.Channels;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Tests;
 

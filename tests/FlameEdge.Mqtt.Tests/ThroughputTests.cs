@@ -3,7 +3,6 @@ using System.Diagnostics;
 using FlameEdge.Channels;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Tests;
 

@@ -1,7 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Testing.Channels;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Tests;
 

@@ -1,4 +1,3 @@
-using FlameEdge.Models;
 using FlameEdge.Testing.Models;
 using FlameEdge.Topology;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Models;
 using FlameEdge.Testing.Models;
 using FlameEdge.Topology;
 

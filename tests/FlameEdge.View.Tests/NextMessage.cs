@@ -1,6 +1,5 @@
 using System.Text;
 using FlameEdge.Channels;
-using FlameEdge.Live;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
 

@@ -7,7 +7,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using FlameEdge.Running;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Verbs;
 

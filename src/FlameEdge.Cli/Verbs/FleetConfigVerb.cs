@@ -7,7 +7,6 @@ using FlameEdge.Cli.Operating;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;
 

@@ -6,7 +6,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Operating;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;

@@ -7,7 +7,6 @@ using FlameEdge.Cli.Output;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using Spectre.Console;
 

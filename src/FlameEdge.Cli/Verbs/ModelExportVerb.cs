@@ -6,7 +6,6 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models;
 using FlameEdge.Onnx;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.State;

@@ -1,6 +1,5 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
-using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Predicting;

@@ -1,5 +1,4 @@
 using FlameEdge.Mqtt;
-using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 

@@ -3,13 +3,11 @@ using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
-using FlameEdge.Hosting.Data;
 using FlameEdge.Models;
-using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting;

@@ -2,10 +2,10 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,5 @@
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tasklets;
 

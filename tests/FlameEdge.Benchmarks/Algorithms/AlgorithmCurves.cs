@@ -2,7 +2,6 @@ using System.Globalization;
 using FlameEdge.Cli;
 using FlameEdge.Cli.Plots;
 using FlameEdge.Rounds;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Benchmarks.Algorithms;
 

@@ -1,5 +1,5 @@
+using FlameEdge.Data.Vibration;
 using FlameEdge.Models;
-using FlameEdge.Models.Loading.Vibration;
 
 namespace FlameEdge.Benchmarks.Canoe;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using FlameEdge.Models.Loading.Vibration;
+using FlameEdge.Data.Vibration;
 
 namespace FlameEdge.Benchmarks.Canoe;
 

@@ -4,11 +4,11 @@ using FlameEdge.Channels;
 using FlameEdge.Live;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Testing;
-using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Benchmarks.Live;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
 using FlameEdge.LiteDb;
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Classifying;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Benchmarks.Live;

@@ -1,10 +1,10 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Benchmarks.Live;

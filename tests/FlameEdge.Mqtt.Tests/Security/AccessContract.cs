@@ -1,7 +1,6 @@
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
-using FlameEdge.Topology;
 using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Tests.Security;

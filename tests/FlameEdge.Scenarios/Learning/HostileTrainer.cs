@@ -2,7 +2,6 @@ using System.Globalization;
 using FlameEdge.Federated;
 using FlameEdge.Models;
 using FlameEdge.Tasklets;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Scenarios.Learning;
 

@@ -4,7 +4,6 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.Transfer;
 using FlameEdge.Diagnostics;
 using FlameEdge.Testing.Channels;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Channels;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Data;
 using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;

@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;

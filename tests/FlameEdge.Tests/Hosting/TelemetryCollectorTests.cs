@@ -1,12 +1,13 @@
 using FlameEdge.Channels;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
-using FlameEdge.Live;
-using FlameEdge.Live.Answers;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;

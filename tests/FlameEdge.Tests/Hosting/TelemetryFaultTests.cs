@@ -1,7 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Hosting;

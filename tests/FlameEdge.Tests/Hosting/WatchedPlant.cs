@@ -4,7 +4,6 @@ using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Testing;
-using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting;

@@ -9,6 +9,15 @@ public partial class FolderOrderTests
     // "." is what lies in the large folder itself.
     private static readonly Dictionary<string, string> Orders = new(StringComparer.Ordinal)
     {
+        ["Channels"] = ". | Presence | InMemory, Transfer",
+        ["Control"] = "., Content, Fleet | Gates, Jobs, Profiles",
+        ["Data"] = ". | Csv, Released, Vibration | Loading",
+        ["Hosting"] = ". | Agents",
+        ["Live"] = "., Answers, Detecting, Settings | Classifying, History, Questions | Numbers | Devices | HomeAssistant | Running",
+        ["Models"] = "Description | . | Declared",
+        ["Parameters"] = ". | Codecs",
+        ["Telemetry"] = ". | Collecting",
+        ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] = "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "
             + "Relative | Regression, Stored, Live | Messages | Roles, Bench",
     };
@@ -19,6 +28,29 @@ public partial class FolderOrderTests
         .DistinctBy(type => type.Name).ToDictionary(type => type.Name, type => type.Folder, StringComparer.Ordinal);
 
     public static TheoryData<string> Large => [.. Orders.Keys];
+
+    private static IEnumerable<Type> CoreTypes => typeof(ParameterSet).Assembly.GetTypes().Where(type => !type.IsNested);
+
+    // Together with the orders, this leaves no circle outside Federated, which has FeatureFolderTests.
+    [Fact]
+    public void Every_folder_with_folders_inside_has_an_order()
+    {
+        var large = Folders.Values.Select(folder => folder.Split(Path.DirectorySeparatorChar)).Where(parts => parts.Length > 1);
+
+        Assert.Equal(["Federated"], large.Select(parts => parts[0]).Except(Orders.Keys));
+    }
+
+    [Fact]
+    public void A_type_uses_only_lower_layers_whatever_its_namespace()
+    {
+        var broken = CoreTypes.SelectMany(type => TypeUses.Of(type).Select(used => (Type: type, Used: used)))
+            .Where(use => TopOf(use.Type) is { } from && TopOf(use.Used) is { } to && from != to && LayerOf(to) >= LayerOf(from))
+            .Select(use => $"{use.Type.FullName} uses {use.Used.FullName}");
+
+        Assert.Empty(broken);
+
+        static int LayerOf(string folder) => Array.FindIndex(LayeringTests.Layers, layer => layer.Contains(folder));
+    }
 
     [Theory]
     [MemberData(nameof(Large))]
@@ -34,13 +66,14 @@ public partial class FolderOrderTests
     public void A_folder_uses_only_those_left_of_its_own_bar(string large)
     {
         var ranks = Ranks(large);
-        var types = typeof(ParameterSet).Assembly.GetTypes().Where(type => !type.IsNested && $"{type.Namespace}.".StartsWith($"FlameEdge.{large}.", StringComparison.Ordinal)).ToArray();
+        var types = CoreTypes.Where(type => TopOf(type) == large).ToArray();
 
         var broken = types.SelectMany(type => TypeUses.Of(type).Select(used => (Type: type, From: PlaceIn(large, type)!, Used: used, To: PlaceIn(large, used))))
             .Where(use => use.To is not null && use.To != use.From && ranks[use.To] >= ranks[use.From])
             .Select(use => $"{use.From}/{use.Type.Name} uses {use.To}/{use.Used.Name}");
 
-        Assert.DoesNotContain(types, type => PlaceIn(large, type) is null);
+        var named = CoreTypes.Where(type => $"{type.Namespace}.".StartsWith($"FlameEdge.{large}.", StringComparison.Ordinal));
+        Assert.DoesNotContain(named, type => TopOf(type) is null);
         Assert.Empty(broken);
     }
 
@@ -56,6 +89,9 @@ public partial class FolderOrderTests
 
     private static Dictionary<string, int> Ranks(string large) =>
         Orders[large].Split('|').SelectMany((bar, rank) => bar.Split(',').Select(folder => (Folder: folder.Trim(), rank))).ToDictionary(place => place.Folder, place => place.rank, StringComparer.Ordinal);
+
+    private static string? TopOf(Type type) =>
+        Folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar)[0];
 
     /// <summary>The folder inside the large one, null for a type from elsewhere. Folders further inside belong to it.</summary>
     private static string? PlaceIn(string large, Type type) =>

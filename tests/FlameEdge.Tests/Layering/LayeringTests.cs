@@ -39,13 +39,15 @@ public partial class LayeringTests
     };
 
     // A folder of the core uses lower ones only; those of one line are strangers.
-    private static readonly string[][] Layers =
+    internal static readonly string[][] Layers =
     [
         ["Diagnostics", "Files"],
         ["Waiting"],
         ["Topology", "Parameters"],
         ["Rounds"],
         ["Channels", "Models", "State"],
+        ["Data"],
+        ["Telemetry"],
         ["Tasklets"],
         ["Federated", "Collaborative"],
         ["Control", "Live"],
@@ -61,9 +63,28 @@ public partial class LayeringTests
         ["Collaborative/Regression/ValueBatches.cs"] = "Collaborative.Streams",
         ["Collaborative/Streams/ExampleStore.cs"] = "Collaborative",
         ["Control/Jobs/FleetJson.cs"] = "Control.Fleet",
-        ["Models/Datasets/DatasetLoader.cs"] = "Models.Loading",
+        ["Data/Csv/MeasuredFile.cs"] = "Models.Loading.Csv",
+        ["Data/DatasetFormatKinds.cs"] = "Models.Loading",
+        ["Data/Loading/DatasetLoader.cs"] = "Models.Loading",
+        ["Data/Loading/FileDatasets.cs"] = "Models.Loading",
+        ["Live/Running/LiveFigures.cs"] = "Hosting.Monitoring",
+        ["Live/Running/LiveMonitors.cs"] = "Hosting.Monitoring",
+        ["Live/Running/MonitorHost.cs"] = "Live",
+        ["Models/DescribedRows.cs"] = "Models.Description",
+        ["Models/Description/NumberLabel.cs"] = "Models",
+        ["Models/IDescribedDatasets.cs"] = "Models.Description",
+        ["Telemetry/Collecting/TelemetryCollector.cs"] = "Hosting.Telemetry",
+        ["Telemetry/Collecting/TelemetryDatasets.cs"] = "Hosting.Telemetry",
+        ["Telemetry/Collecting/TelemetryStatus.cs"] = "Hosting.Telemetry",
+        ["Telemetry/TelemetryReading.cs"] = "Models.Telemetry",
+        ["Telemetry/TelemetrySettings.cs"] = "Models.Telemetry",
+        ["Telemetry/WindowFeatures.cs"] = "Models.Telemetry",
         ["Topology/Checks/JobReader.cs"] = "Topology.Reading",
+        ["Topology/Durations.cs"] = "Topology.Reading",
+        ["Topology/NearestName.cs"] = "Topology.Reading",
         ["Topology/SafeName.cs"] = "Topology.Reading",
+        ["Topology/SpecNode.cs"] = "Topology.Reading",
+        ["Topology/SpecProblems.cs"] = "Topology.Reading",
     };
 
     private static readonly HashSet<(string Folder, string Type)> CoreTypes = [.. typeof(ParameterSet).Assembly.GetTypes()
@@ -141,7 +162,8 @@ public partial class LayeringTests
         foreach (var (rank, folder) in Layers.SelectMany((layer, rank) => layer.Select(folder => (rank, folder))).Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder))))
         {
             string[] forbidden = [.. Layers.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
-            broken.AddRange(SourceTree.Lines("FlameEdge", folder).Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}"));
+            var lines = SourceTree.Lines("FlameEdge", folder).Where(line => !NamesKeptNamespace(line.Text));
+            broken.AddRange(lines.Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}"));
         }
 
         Assert.Empty(broken);
@@ -189,6 +211,11 @@ public partial class LayeringTests
 
         Assert.Empty(broken);
     }
+
+    // No folder has these names. FolderOrderTests checks the uses of their types.
+    private static bool NamesKeptNamespace(string line) =>
+        line.EndsWith(" FlameEdge.Hosting.Telemetry;", StringComparison.Ordinal)
+        || line.EndsWith(" FlameEdge.Hosting.Monitoring;", StringComparison.Ordinal);
 
     private static string[] References(string project, string kind) =>
         [.. XDocument.Load(SourceTree.ProjectFile(project)).Descendants(kind).Attributes("Include").Select(include => include.Value.Replace('\\', '/'))];

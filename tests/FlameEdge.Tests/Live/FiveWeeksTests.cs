@@ -1,4 +1,4 @@
-using FlameEdge.Live;
+using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Tests.Live.Devices;
 

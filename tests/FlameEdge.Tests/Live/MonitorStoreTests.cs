@@ -1,5 +1,5 @@
-using FlameEdge.Live;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Running;
 using FlameEdge.State;
 
 namespace FlameEdge.Tests.Live;

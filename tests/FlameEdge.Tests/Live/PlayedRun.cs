@@ -1,12 +1,12 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Live;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
-using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Live;

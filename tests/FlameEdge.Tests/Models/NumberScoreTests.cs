@@ -1,5 +1,4 @@
 using FlameEdge.Models;
-using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 

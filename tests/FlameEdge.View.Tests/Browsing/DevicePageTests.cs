@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Channels;
-using FlameEdge.Live;
 using FlameEdge.Mqtt;
 using static FlameEdge.View.Tests.Browsing.WatchedFleet;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Collaborative.Networks;
-using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Boosting;
 

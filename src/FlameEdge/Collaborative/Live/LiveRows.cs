@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Streams;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Live;

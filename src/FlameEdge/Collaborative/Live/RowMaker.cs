@@ -1,7 +1,7 @@
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Loading;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Live;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Relative;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Live;
 

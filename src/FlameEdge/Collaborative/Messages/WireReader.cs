@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
 using FlameEdge.Diagnostics;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Messages;
 

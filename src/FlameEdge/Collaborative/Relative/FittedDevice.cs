@@ -1,5 +1,5 @@
 using FlameEdge.Collaborative.Boosting;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
 

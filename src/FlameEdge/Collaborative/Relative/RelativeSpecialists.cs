@@ -1,7 +1,7 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Snapshots;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
 

@@ -2,8 +2,8 @@ using FlameEdge.Channels;
 using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Telemetry;
 using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;

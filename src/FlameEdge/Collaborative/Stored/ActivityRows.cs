@@ -1,5 +1,5 @@
+using FlameEdge.Data.Released;
 using FlameEdge.Files;
-using FlameEdge.Models.Loading.Released;
 
 namespace FlameEdge.Collaborative.Stored;
 

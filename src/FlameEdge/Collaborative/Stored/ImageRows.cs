@@ -1,6 +1,6 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Released;
 using FlameEdge.Files;
-using FlameEdge.Models.Loading;
-using FlameEdge.Models.Loading.Released;
 
 namespace FlameEdge.Collaborative.Stored;
 

@@ -1,4 +1,4 @@
-using FlameEdge.Models.Loading;
+using FlameEdge.Data;
 
 namespace FlameEdge.Collaborative.Stored;
 

@@ -1,6 +1,5 @@
 using System.Numerics.Tensors;
 using FlameEdge.Models;
-using FlameEdge.Models.Loading.Vibration;
 
 namespace FlameEdge.Collaborative.Stored;
 

@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
-using FlameEdge.Models.Loading;
 
 namespace FlameEdge.Collaborative.Stored;
 

@@ -1,5 +1,4 @@
 using FlameEdge.Control.Fleet;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 

@@ -2,7 +2,6 @@ using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 

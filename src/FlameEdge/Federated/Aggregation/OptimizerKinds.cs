@@ -1,6 +1,5 @@
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Federated.Aggregation;
 

@@ -1,6 +1,7 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;

@@ -1,10 +1,10 @@
 using FlameEdge.Channels;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Loading;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;

@@ -1,5 +1,4 @@
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;

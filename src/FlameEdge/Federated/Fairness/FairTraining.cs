@@ -1,7 +1,7 @@
+using FlameEdge.Data.Csv;
+using FlameEdge.Data.Vibration;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
-using FlameEdge.Models.Loading;
-using FlameEdge.Models.Loading.Vibration;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Fairness;

@@ -1,7 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;
-using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;

@@ -1,7 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;

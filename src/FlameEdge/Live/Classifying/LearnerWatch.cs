@@ -1,4 +1,4 @@
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 
 namespace FlameEdge.Live.Classifying;

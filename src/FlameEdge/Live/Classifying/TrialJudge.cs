@@ -1,4 +1,4 @@
-using FlameEdge.Live.Answers;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Classifying;
 

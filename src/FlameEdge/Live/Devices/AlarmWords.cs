@@ -1,5 +1,5 @@
 using System.Globalization;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Live.Detecting;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,5 +1,5 @@
-using FlameEdge.Live.History;
 using FlameEdge.Live.Numbers;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 

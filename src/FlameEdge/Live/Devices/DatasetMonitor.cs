@@ -1,9 +1,10 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Questions;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Devices;
 

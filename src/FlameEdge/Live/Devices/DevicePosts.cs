@@ -1,5 +1,4 @@
 using FlameEdge.Channels;
-using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Questions;
 
 namespace FlameEdge.Live.Devices;

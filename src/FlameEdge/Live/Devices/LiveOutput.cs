@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Channels;
-using FlameEdge.Live.History;
 using FlameEdge.Live.Questions;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 

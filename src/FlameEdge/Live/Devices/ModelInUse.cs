@@ -2,7 +2,8 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Live.Answers;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Numbers;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,6 +1,6 @@
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;

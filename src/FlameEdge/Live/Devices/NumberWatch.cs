@@ -1,6 +1,6 @@
 using System.Globalization;
-using FlameEdge.Live.History;
 using FlameEdge.Live.Numbers;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 

@@ -1,9 +1,8 @@
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Questions;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Live.Detecting;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 

@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 

@@ -1,6 +1,7 @@
 using System.IO.Hashing;
 using System.Text;
 using FlameEdge.Models;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 

@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry;
+
 namespace FlameEdge.Live.History;
 
 /// <summary>Every window of a dataset's last six hours, in memory. The oldest go earlier where 8 MB are full. Thread-safe.</summary>

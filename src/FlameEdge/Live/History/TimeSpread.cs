@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry;
+
 namespace FlameEdge.Live.History;
 
 /// <summary>

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
-using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Topology;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.HomeAssistant;

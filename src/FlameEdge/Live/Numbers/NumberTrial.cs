@@ -1,5 +1,5 @@
 using System.Globalization;
-using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Numbers;
 

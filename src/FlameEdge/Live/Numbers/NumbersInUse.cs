@@ -1,4 +1,4 @@
-using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Numbers;
 

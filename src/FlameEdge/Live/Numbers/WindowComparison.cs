@@ -1,5 +1,5 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Numbers;
 

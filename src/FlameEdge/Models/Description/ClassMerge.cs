@@ -1,7 +1,5 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Telemetry;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
 

@@ -1,5 +1,3 @@
-using FlameEdge.Models.Loading;
-
 namespace FlameEdge.Models.Description;
 
 /// <summary>The common features of several reports.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Models.Description;
 

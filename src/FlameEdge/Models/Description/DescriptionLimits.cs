@@ -1,5 +1,4 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Models.Description;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using FlameEdge.Models.Loading.Csv;
 
 namespace FlameEdge.Models.Description;
 

@@ -1,5 +1,3 @@
-using FlameEdge.Topology.Reading;
-
 namespace FlameEdge.Topology.Checks;
 
 /// <summary>The longest topic of a job, from the lengths of its names alone.</summary>

@@ -1,7 +1,7 @@
 using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 

@@ -1,6 +1,5 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
-using FlameEdge.Models;
 
 namespace FlameEdge.Tests.Collaborative.Boosting;
 

@@ -1,7 +1,7 @@
 using FlameEdge.Collaborative.Live;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Collaborative.Live;
 

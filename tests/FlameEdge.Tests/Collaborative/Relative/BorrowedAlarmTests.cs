@@ -2,7 +2,7 @@ using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Live;
-using FlameEdge.Live.Answers;
+using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Tests.Live;
 using static FlameEdge.Tests.Collaborative.Relative.Compressor;
 

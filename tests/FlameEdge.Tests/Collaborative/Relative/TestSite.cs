@@ -4,7 +4,7 @@ using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;

@@ -1,7 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.State;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Roles;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Collaborative.Live;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 

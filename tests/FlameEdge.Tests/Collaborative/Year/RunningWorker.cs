@@ -1,10 +1,8 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Hosting;
-using FlameEdge.Models;
-using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
 using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,5 @@
 using FlameEdge.Models;
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Year;

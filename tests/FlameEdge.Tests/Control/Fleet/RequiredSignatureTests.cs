@@ -3,7 +3,6 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Tests.Control.Jobs;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Fleet;
 

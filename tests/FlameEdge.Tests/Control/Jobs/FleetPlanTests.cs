@@ -1,5 +1,4 @@
 using FlameEdge.Control.Jobs;
-using FlameEdge.Models;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;

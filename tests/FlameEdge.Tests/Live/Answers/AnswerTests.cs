@@ -1,7 +1,8 @@
 using FlameEdge.Channels;
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Tests.Live.Answers;
 

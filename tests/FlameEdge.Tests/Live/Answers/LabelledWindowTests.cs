@@ -1,9 +1,9 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live;
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.History;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Tests.Live.Answers;
 

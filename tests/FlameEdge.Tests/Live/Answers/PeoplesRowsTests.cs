@@ -1,7 +1,6 @@
-using FlameEdge.Live.Answers;
-using FlameEdge.Live.History;
-using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Tests.Live.Answers;
 

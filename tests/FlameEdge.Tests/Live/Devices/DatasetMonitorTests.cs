@@ -1,7 +1,7 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Tests.Live.Devices;
 

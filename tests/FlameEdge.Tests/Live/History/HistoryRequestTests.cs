@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Live.History;
 

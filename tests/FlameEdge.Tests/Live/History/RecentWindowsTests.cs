@@ -1,4 +1,5 @@
 using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Live.History;
 

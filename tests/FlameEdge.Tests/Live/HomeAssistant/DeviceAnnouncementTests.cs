@@ -1,11 +1,9 @@
 using System.Text.Json;
 using FlameEdge.Channels;
-using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.HomeAssistant;
 using FlameEdge.Models;
 using FlameEdge.Testing;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Live.HomeAssistant;
 

@@ -2,9 +2,9 @@ using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Live;
-using FlameEdge.Live.History;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Live.Numbers;
 

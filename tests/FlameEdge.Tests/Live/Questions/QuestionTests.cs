@@ -1,10 +1,12 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live;
-using FlameEdge.Live.Answers;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Running;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Tests.Control.Jobs;
 using FlameEdge.Tests.Live.Devices;
 

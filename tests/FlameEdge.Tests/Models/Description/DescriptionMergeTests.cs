@@ -1,6 +1,5 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Tests.Models.Description;
 

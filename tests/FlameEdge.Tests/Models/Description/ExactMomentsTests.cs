@@ -1,9 +1,9 @@
 using System.Numerics;
 using System.Text.Json;
 using CsCheck;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Loading;
 
 namespace FlameEdge.Tests.Models.Description;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
+using FlameEdge.Data;
+using FlameEdge.Data.Csv;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Loading;
-using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Tests.Models.Loading;
 using FlameEdge.Topology;
 

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using System.Text;
-using FlameEdge.Models.Loading;
+using FlameEdge.Data;
 
 namespace FlameEdge.Tests.Models.Loading;
 

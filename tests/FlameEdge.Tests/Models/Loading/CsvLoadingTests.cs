@@ -1,5 +1,4 @@
 using System.Text;
-using FlameEdge.Models;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Models.Loading;

@@ -1,3 +1,4 @@
+using FlameEdge.Data;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 

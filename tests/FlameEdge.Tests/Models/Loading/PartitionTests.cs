@@ -1,5 +1,5 @@
 using CsCheck;
-using FlameEdge.Models.Loading;
+using FlameEdge.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Models.Loading;

@@ -1,8 +1,8 @@
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
+using FlameEdge.Data.Vibration;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
-using FlameEdge.Models.Loading.Vibration;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Models.Loading;

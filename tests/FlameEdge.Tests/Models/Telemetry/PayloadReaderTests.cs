@@ -1,5 +1,6 @@
 using System.Text;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

@@ -1,5 +1,5 @@
-using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

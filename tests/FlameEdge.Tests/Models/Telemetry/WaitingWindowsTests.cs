@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

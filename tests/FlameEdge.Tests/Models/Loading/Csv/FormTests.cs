@@ -1,5 +1,4 @@
 using System.Text;
-using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 

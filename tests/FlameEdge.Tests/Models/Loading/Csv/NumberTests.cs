@@ -1,6 +1,7 @@
 using System.Globalization;
 using CsCheck;
-using FlameEdge.Models.Loading.Csv;
+using FlameEdge.Data.Csv;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Tests.Models.Loading.Csv;
 

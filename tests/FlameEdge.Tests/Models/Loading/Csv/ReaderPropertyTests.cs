@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text;
 using CsCheck;
-using FlameEdge.Models.Loading.Csv;
+using FlameEdge.Data.Csv;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Tests.Models.Loading.Csv;
 

@@ -1,0 +1,78 @@
+using System.IO.Compression;
+
+namespace FlameEdge.Data;
+
+/// <summary>Unpacks a gzip file of one or several members, as <c>cat a.gz b.gz</c> and log rotation make them, and recognises one that was cut off.</summary>
+/// <remarks>
+/// The runtime's stream checks each member, but takes the end of a truncated file for the end of the data; a dataset would be short and nobody would know.
+/// So a member of our own follows the file: it is unpacked only where everything before it was whole.
+/// </remarks>
+internal sealed class CheckedGzipStream : ForwardStream
+{
+    private const int LeastBytes = 18; // Header and trailer.
+    private static readonly byte[] Mark = "the end of a whole gzip file"u8.ToArray();
+    private static readonly byte[] PackedMark = Pack(Mark);
+
+    private readonly GZipStream _unpacked;
+    private readonly byte[] _buffer = new byte[32 << 10];
+    private int _start;
+    private int _end;
+
+    /// <summary>Starts at the front of a seekable file, which stays open.</summary>
+    /// <exception cref="InvalidDataException">The file is too short to be a gzip file.</exception>
+    public CheckedGzipStream(Stream file)
+    {
+        if (file.Length < LeastBytes)
+        {
+            throw new InvalidDataException("The file is shorter than an empty gzip file.");
+        }
+
+        file.Seek(0, SeekOrigin.Begin);
+        _unpacked = new GZipStream(new FollowedStream(file, PackedMark), CompressionMode.Decompress);
+    }
+
+    /// <inheritdoc/>
+    public override int Read(Span<byte> buffer)
+    {
+        // What may be the mark is held back.
+        while (_end - _start <= Mark.Length)
+        {
+            _buffer.AsSpan(_start, _end - _start).CopyTo(_buffer);
+            (_start, _end) = (0, _end - _start);
+            var read = _unpacked.Read(_buffer, _end, _buffer.Length - _end);
+            if (read == 0)
+            {
+                return _buffer.AsSpan(0, _end).SequenceEqual(Mark) ? 0 : throw new InvalidDataException("The file ends within its data, or other data follows.");
+            }
+
+            _end += read;
+        }
+
+        var length = Math.Min(buffer.Length, _end - _start - Mark.Length);
+        _buffer.AsSpan(_start, length).CopyTo(buffer);
+        _start += length;
+        return length;
+    }
+
+    /// <inheritdoc/>
+    protected override void Dispose(bool disposing)
+    {
+        if (disposing)
+        {
+            _unpacked.Dispose();
+        }
+
+        base.Dispose(disposing);
+    }
+
+    private static byte[] Pack(byte[] content)
+    {
+        using var packed = new MemoryStream();
+        using (var gzip = new GZipStream(packed, CompressionLevel.Fastest, leaveOpen: true))
+        {
+            gzip.Write(content);
+        }
+
+        return packed.ToArray();
+    }
+}

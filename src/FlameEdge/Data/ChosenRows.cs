@@ -1,0 +1,53 @@
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data;
+
+/// <summary>The rows that a dataset takes of its source.</summary>
+/// <param name="Table">The source.</param>
+/// <param name="Rows">Those to load: learned from, or scored on.</param>
+/// <param name="Learned">Those that are learned from: a scale of the dataset's own is made of them alone.</param>
+/// <param name="HeldOut">Number of rows that are held out.</param>
+internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int HeldOut)
+{
+    /// <summary>Cuts the dataset's part, then what is held out of it.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The source cannot be cut so.</exception>
+    public static ChosenRows Of(DatasetSpec dataset, RowTable table)
+    {
+        // A part is cut by the source's own classes, so that all parts of it agree, whatever the job adds.
+        var rows = dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
+        if (dataset.HoldOut == 0)
+        {
+            return new(table, rows, rows, 0);
+        }
+
+        var (learned, held) = HoldOut.Cut(table, rows, dataset.HoldOut);
+        if ((dataset.Source is null || dataset.Source.Ahead is not null) && held.Length > 0)
+        {
+            // A label from beyond the cut would teach what the model is judged by.
+            var first = held.GroupBy(table.FileOf).ToDictionary(static file => file.Key, static file => file.Min());
+            learned = [.. learned.Where(row => !first.TryGetValue(table.FileOf(row), out var cut) || table.IsLabelledBefore(row, cut))];
+        }
+
+        return new(table, dataset.IsScored ? held : learned, learned, held.Length);
+    }
+
+    /// <summary>All rows of a table, in their order.</summary>
+    public static int[] All(RowTable table)
+    {
+        var rows = new int[table.Count];
+        for (var row = 0; row < rows.Length; row++)
+        {
+            rows[row] = row;
+        }
+
+        return rows;
+    }
+
+    /// <summary>What the rows hold, and the sums of a pooled scale where the dataset reports them.</summary>
+    public DataReport Report(DatasetSpec dataset)
+    {
+        var report = Table.Report(Rows) with { Standardize = dataset.Standardize.Kind, IsScored = dataset.IsScored, HeldOut = dataset.IsScored ? 0 : HeldOut };
+        return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, Table, Rows) : report;
+    }
+}

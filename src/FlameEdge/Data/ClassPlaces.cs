@@ -1,0 +1,21 @@
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data;
+
+/// <summary>Finds the classes of a source among those of a job.</summary>
+internal static class ClassPlaces
+{
+    /// <summary>The job's class for each of a source's; -1 for one that the job does not know.</summary>
+    public static int[] Of(LabelKind kind, IReadOnlyList<string> names, DataDescription description)
+    {
+        var count = Math.Max(description.ClassCount ?? 0, description.Classes.Count);
+        if (kind != LabelKind.Names && description.Labels != LabelKind.Names)
+        {
+            return [.. names.Select((_, number) => number < count ? number : -1)];
+        }
+
+        var exact = description.Classes.Index().ToDictionary(known => known.Item, known => known.Index, StringComparer.Ordinal);
+        var similar = description.Classes.Index().ToLookup(known => known.Item, known => known.Index, StringComparer.OrdinalIgnoreCase);
+        return [.. names.Select(name => exact.TryGetValue(name, out var place) ? place : similar[name].ToArray() is [var only] ? only : -1)];
+    }
+}

@@ -1,0 +1,16 @@
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Which columns of a file are kept, and as what; a column may be both.</summary>
+/// <param name="Numbers">Columns that are read as numbers.</param>
+/// <param name="Texts">Columns whose texts matter: labels, conditions, compass points, categories.</param>
+/// <param name="Required">Columns whose empty fields drop the row; <c>*</c> for any.</param>
+/// <param name="FindNumbers">True to keep every further column that holds numbers.</param>
+internal sealed record CsvColumns(IReadOnlyList<string> Numbers, IReadOnlyList<string> Texts, IReadOnlyList<string> Required, bool FindNumbers)
+{
+    /// <summary>A text that differs wherever the parsed table would.</summary>
+    public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}";
+
+    /// <summary>Names in any order as one text: a length before each, so that no name can pretend to be two.</summary>
+    public static string Joined(IReadOnlyList<string> names) =>
+        string.Concat(names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(name => $"{name.Length}:{name}"));
+}

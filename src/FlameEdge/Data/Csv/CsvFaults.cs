@@ -1,0 +1,62 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>What is wrong with a column that a job reads as numbers, and what a reader should know of it.</summary>
+internal static class CsvFaults
+{
+    /// <summary>The error of a name that no column has.</summary>
+    public static DatasetException NoColumn(CsvTable table, string name) => SourceFile.Fault(table.Path, table.Columns switch
+    {
+        [var only] when !only.All(char.IsLetterOrDigit) =>
+            (DataText)$"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}",
+        var columns when columns.Any(CsvLayout.IsNumber) && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>
+            $"there is no column '{FaultText.Short(name):shown}': numbers stand where the column names should ('{FaultText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, or name their line: csv: {{ header: 3 }}; with header: none they are column1, column2 and so on",
+        var columns => $"there is no column '{FaultText.Short(name):shown}'{FaultText.ColumnHint(name, [.. columns.Where(other => other.Length > 0)])}",
+    });
+
+    /// <summary>The numbers of a column.</summary>
+    /// <exception cref="DatasetException">The file lacks it, it holds mostly texts, or its numbers can be read in two ways.</exception>
+    public static NumberColumn RequireNumbers(CsvTable table, string name)
+    {
+        var column = table.Numbers(name) ?? throw NoColumn(table, name);
+        if (column.Odd.Count > 0 && !column.IsNumeric)
+        {
+            throw SourceFile.Fault($"{table.Path}:{column.Odd.Line}", $"column '{name:shown}': '{column.Odd.First}' is not a finite number, and neither are {column.Odd.Count} of {column.Odd.Count + column.Numbers} cells; name another column, or add such texts to 'csv.missing'");
+        }
+
+        return RequireOneReading(table, column);
+    }
+
+    /// <summary>A column whose numbers have one meaning.</summary>
+    /// <exception cref="DatasetException">They can be read in two ways.</exception>
+    public static NumberColumn RequireOneReading(CsvTable table, NumberColumn column) => column.IsSettled ? column
+        : throw SourceFile.Fault($"{table.Path}:{column.Ambiguous.Line}", $"column '{column.Name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; write csv: {{ decimal: ',' }} or csv: {{ decimal: '.' }} in the dataset");
+
+    /// <summary>What a reader should know of a column of numbers, a line each.</summary>
+    public static IEnumerable<DataText> Warnings(CsvTable table, NumberColumn column)
+    {
+        if (column.Odd.Count > 0)
+        {
+            yield return $"{table.Name:shown}:{column.Odd.Line}: column '{column.Name:shown}' holds \"{column.Odd.First}\"; {Cells(column.Odd.Count, table):shown} no number and count as missing.";
+        }
+
+        if (column.Marked.Count > 0)
+        {
+            yield return $"{table.Name:shown}:{column.Marked.Line}: column '{column.Name:shown}' holds \"{column.Marked.First}\"; {column.Marked.Count} of {table.Count} cells count as missing.";
+        }
+
+        if (column.WithoutUnit.Count > 0)
+        {
+            yield return $"{table.Name:shown}:{column.WithoutUnit.Line}: column '{column.Name:shown}' lacks the unit {column.Unit} in {column.WithoutUnit.Count} of {column.Numbers} numbers; all are read alike.";
+        }
+
+        if (FarValue.Of(column.Values) is { } far)
+        {
+            yield return $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: column '{column.Name:shown}' holds {far.Value}, far from all its other values ({far.Least} to {far.Most}). If it stands for a missing value, write csv: {{ missing: [{far.Value}] }}; if the line holds totals, remove it.";
+        }
+    }
+
+    private static string Cells(int count, CsvTable table) => $"{count} of {table.Count} cells {(count == 1 ? "is" : "are")}";
+}

@@ -1,0 +1,40 @@
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>How one file is written.</summary>
+/// <param name="Separator">What stands between its fields.</param>
+/// <param name="Names">The names of its columns, without blanks around them; empty for a column without one.</param>
+/// <param name="FirstLine">The line on which its rows start.</param>
+/// <param name="Marks">The decimal mark of each column; null for one whose cells can be read in two ways.</param>
+/// <param name="Units">What stands behind most numbers of each column, such as <c>°C</c>; empty for nothing.</param>
+/// <param name="Heads">The header and the lines of units below it, as the file has them: joined files repeat them.</param>
+/// <param name="Notes">What was skipped, for people.</param>
+internal sealed record CsvForm(char Separator, IReadOnlyList<string> Names, int FirstLine, IReadOnlyList<char?> Marks, IReadOnlyList<string> Units, string[][] Heads, IReadOnlyList<DataText> Notes)
+{
+    /// <summary>True for what stands below the header and holds something.</summary>
+    public bool IsFilled(CsvRecords records) => records.Line >= FirstLine && !(records.Raw(0).IsWhiteSpace() && records.IsBlank());
+
+    /// <summary>True for a line that repeats the header or its units.</summary>
+    public bool IsHead(CsvRecords records)
+    {
+        foreach (var head in Heads)
+        {
+            var column = MayStartWith(records.Raw(0), head[0]) ? 0 : int.MaxValue;
+            while (column < head.Length && records[column].SequenceEqual(head[column]))
+            {
+                column++;
+            }
+
+            if (column == head.Length)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    // A look at one character: this is asked of every row.
+    private static bool MayStartWith(ReadOnlySpan<char> raw, string cell) => raw.IsEmpty ? cell.Length == 0 : raw[0] is '"' or <= ' ' || (cell.Length > 0 && raw[0] == cell[0]);
+}

@@ -1,0 +1,183 @@
+using System.Globalization;
+using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The classes of a source by its own rows: names in ordinal order, numbers as they are, bands of a measured value.</summary>
+/// <remarks>Decided over the whole source before any row is selected, so that all parts of it agree.</remarks>
+internal sealed class CsvLabels
+{
+    // A column of classes has few gaps between its numbers; of a measured value most numbers never occur.
+    private const int MeasuredShare = 10, MeasuredLeast = 10, FewClasses = 20, ManyClasses = 100;
+
+    private readonly string _column;
+    private readonly IReadOnlyList<CsvTable> _tables;
+    private readonly TextColumn[] _texts = [];
+    private readonly NumberValues[] _numbers = [];
+    private readonly int[][] _classes = [];
+    private readonly double[] _bands = [];
+
+    private CsvLabels(string column, IReadOnlyList<CsvTable> tables, string[] names, int[][] classes, LabelKind kind)
+    {
+        (_column, _tables, Names, _classes, Kind) = (column, tables, names, classes, kind);
+        _texts = [.. tables.Select(table => table.Texts(column)!)]; // Of has looked for the column.
+    }
+
+    private CsvLabels(string column, IReadOnlyList<CsvTable> tables, double[] bands)
+    {
+        (_column, _tables, _bands, Names, Kind) = (column, tables, bands, [.. ClassMerge.NamesOf(bands)], LabelKind.Bands);
+        _numbers = [.. tables.Select(table => CsvFaults.RequireNumbers(table, column).Values)];
+    }
+
+    private CsvLabels(IReadOnlyList<LabelSpec> numbers) => (_column, _tables, Names, Kind) = (numbers[0].Column, [], [.. numbers.Select(static label => label.Column)], LabelKind.Measured);
+
+    /// <summary>What the labels are.</summary>
+    public LabelKind Kind { get; }
+
+    /// <summary>The classes 0…n-1; of numbers, those too that do not occur. Where measured values are learned, their columns.</summary>
+    public string[] Names { get; }
+
+    /// <summary>What a reader should know, a line each.</summary>
+    public List<DataText> Warnings { get; } = [];
+
+    /// <summary>Finds the classes.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The column holds no classes; the message says what to do.</exception>
+    public static CsvLabels Of(SourceSpec source, string name, IReadOnlyList<CsvTable> tables)
+    {
+        var label = source.Label!; // Open refused a source without one.
+        foreach (var table in tables.Where(table => !table.Has(label)))
+        {
+            throw CsvFaults.NoColumn(table, label);
+        }
+
+        if (source.PredictsNumbers)
+        {
+            return new CsvLabels(source.Numbers);
+        }
+
+        if (source.Bands.Count > 0)
+        {
+            return Banded(source, name, label, tables);
+        }
+
+        string[] texts = [.. tables.SelectMany(table => table.Texts(label)!.Distinct).Where(text => text.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)]; // Every table has the column.
+        if (texts.Length is 0 or > LabelCount.Max)
+        {
+            throw SourceFile.Fault(name, $"label column '{label:shown}' holds {(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; name the column of the classes, or give bands for a measured value");
+        }
+
+        var mark = tables.Any(table => table.NumericColumns.Any(column => column.Mark == ',')) ? ',' : '.';
+        var numbers = Array.ConvertAll(texts, text => Number(text, mark));
+        return Array.Exists(numbers, number => number is null) || texts.Any(source.ClassNames.Contains)
+            ? Named(label, tables, texts)
+            : Numbered(source, name, label, tables, texts, Array.ConvertAll(numbers, number => number!.Value)); // None is null.
+    }
+
+    /// <summary>True for a class that the files have, whether its rows are selected or not.</summary>
+    public bool Occurs(string name) => Array.IndexOf(Names, name) is >= 0 and var place && Array.Exists(_classes, codes => Array.IndexOf(codes, place) >= 0);
+
+    /// <summary>The classes of the selected rows, and the measured values behind them where they are bands.</summary>
+    /// <exception cref="Diagnostics.DatasetException">A field is empty.</exception>
+    public (int[] Classes, MeasuredLabels? Measured) Of(SelectedRows rows)
+    {
+        var (classes, measured) = (new int[rows.Count], new double[Kind == LabelKind.Bands ? rows.Count : 0]);
+        for (var i = 0; i < classes.Length; i++)
+        {
+            var (table, row) = rows[i];
+            if (measured.Length == 0)
+            {
+                classes[i] = _classes[table][_texts[table].Code(row)];
+            }
+            else
+            {
+                // Limits are inclusive: the first one not below the value.
+                measured[i] = _numbers[table][row];
+                var at = Array.BinarySearch(_bands, measured[i]);
+                classes[i] = double.IsNaN(measured[i]) ? -1 : at >= 0 ? at : ~at;
+            }
+
+            if (classes[i] < 0)
+            {
+                throw SourceFile.Fault(_tables[table].Place(row), $"the label column '{_column:shown}' is empty; name it under 'require' to drop such rows");
+            }
+        }
+
+        return (classes, Kind == LabelKind.Bands ? new MeasuredLabels(measured, _bands) : null);
+    }
+
+    private static CsvLabels Banded(SourceSpec source, string name, string label, IReadOnlyList<CsvTable> tables)
+    {
+        double[] limits = [.. source.Bands];
+        for (var i = 0; i < limits.Length; i++)
+        {
+            if (!double.IsFinite(limits[i]) || (i > 0 && limits[i] <= limits[i - 1]))
+            {
+                throw SourceFile.Fault(name, $"bands must ascend; {limits[i]:shown} at position {i} does not");
+            }
+        }
+
+        return source.Classes is { } stated && stated != limits.Length + 1
+            ? throw SourceFile.Fault(name, $"{limits.Length} bands make {limits.Length + 1} classes, but the job says {stated}; remove one of the two")
+            : new CsvLabels(label, tables, limits);
+    }
+
+    private static CsvLabels Named(string label, IReadOnlyList<CsvTable> tables, string[] texts)
+    {
+        var spellings = Spellings.Of("class", [.. tables.Select(table => (table.Name, (IReadOnlyList<ReportedClass>)[.. Counted(table.Texts(label)!)]))], []);
+        string[] names = [.. texts.Select(text => spellings[text]).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        var labels = new CsvLabels(label, tables, names, [.. tables.Select(table => table.Texts(label)!.Distinct.Select(text => text.Length == 0 ? -1 : Array.BinarySearch(names, spellings[text], StringComparer.Ordinal)).ToArray())], LabelKind.Names);
+        labels.Warnings.AddRange(spellings.Warnings.Select(warning => (DataText)$"{warning:shown}")); // It has names of classes only.
+        return labels;
+    }
+
+    private static IEnumerable<ReportedClass> Counted(TextColumn column)
+    {
+        var counts = column.Counts();
+        return column.Distinct.Select((text, code) => new ReportedClass(text, counts[code])).Where(found => found.Name.Length > 0);
+    }
+
+    private static CsvLabels Numbered(SourceSpec source, string name, string label, IReadOnlyList<CsvTable> tables, string[] texts, double[] numbers)
+    {
+        var odd = Array.FindIndex(numbers, number => number != Math.Floor(number));
+        if (odd >= 0)
+        {
+            throw SourceFile.Fault(name, $"column '{label:shown}' holds {FaultText.Short(texts[odd])}, a measured value. Add 'predict: number' to the job to learn it, or give 'bands' to learn classes");
+        }
+
+        odd = Array.FindIndex(numbers, number => number < 0);
+        if (odd >= 0)
+        {
+            var table = tables.First(table => table.Texts(label)!.Distinct.Contains(texts[odd]));
+            throw SourceFile.Fault($"{table.Path}:{table.Texts(label)!.LineOf(table.Texts(label)!.Distinct.ToList().IndexOf(texts[odd]))}", $"label {FaultText.Short(texts[odd])} is outside 0..{numbers.Max()}; count classes from 0, or name them: classes: [{string.Join(", ", texts.Take(4))}]. To learn a measured value, add 'predict: number' to the job");
+        }
+
+        var count = LabelCount.Of(source, name, numbers.Max());
+        var distinct = numbers.Distinct().Count();
+        if (source.Classes is null && source.ClassNames.Count == 0 && distinct >= MeasuredLeast && count >= (long)MeasuredShare * distinct)
+        {
+            throw SourceFile.Fault(name, $"label column '{label:shown}' holds {distinct} different whole numbers up to {numbers.Max()}, which seems to be a measured value. Add 'predict: number' to the job to learn it, give 'bands' to learn classes, or say classes: {count:hidden}");
+        }
+
+        var classOf = new Dictionary<string, int>(texts.Zip(numbers, (text, number) => KeyValuePair.Create(text, (int)number)), StringComparer.Ordinal);
+        string[] names = [.. Enumerable.Range(0, (int)Math.Max(count, numbers.Max() + 1)).Select(number => number.ToString(CultureInfo.InvariantCulture))];
+        var labels = new CsvLabels(label, tables, names, [.. tables.Select(table => table.Texts(label)!.Distinct.Select(text => text.Length == 0 ? -1 : classOf[text]).ToArray())], LabelKind.Numbers);
+        if (source.Classes is null && count > FewClasses && distinct * 2 < count)
+        {
+            labels.Warnings.Add($"{Path.GetFileName(name):shown}: only {distinct} of the classes 0 to {count - 1} have rows; if column '{label:shown}' is a measured value, add 'predict: number' to the job, or give bands.");
+        }
+        else if (source.Classes is null && source.ClassNames.Count == 0 && distinct > ManyClasses)
+        {
+            labels.Warnings.Add($"{Path.GetFileName(name):shown}: column '{label:shown}' makes {distinct} classes; if it is a measured value, add 'predict: number' to the job.");
+        }
+
+        return labels;
+    }
+
+    // Plain numbers only: 2- and (3) are names of classes, and 1,3 is one where the file's numbers have decimal points.
+    private static double? Number(string text, char mark) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number
+        : mark == ',' && NumberText.TryReadPlain(text, mark, out var digits, out var decimals) ? digits / Math.Pow(10, decimals) : null;
+}

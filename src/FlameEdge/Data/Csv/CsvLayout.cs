@@ -1,0 +1,96 @@
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The first records of a file as one separator cuts them, and where the header stands among them.</summary>
+internal sealed class CsvLayout
+{
+    private const int MaxRecords = 200;
+
+    // Rows below a header until numbers follow: units may stand between.
+    private const int RowsToNumbers = 4;
+
+    private readonly List<(int Line, string[] Cells)> _records;
+
+    private CsvLayout(char separator, List<(int Line, string[] Cells)> records)
+    {
+        (Separator, _records) = (separator, records);
+        Width = records.Count == 0 ? 0 : records.GroupBy(record => record.Cells.Length).OrderByDescending(width => width.Count()).ThenByDescending(width => width.Key).First().Key;
+        Header = FindHeader();
+    }
+
+    /// <summary>What stands between the fields.</summary>
+    public char Separator { get; }
+
+    /// <summary>Fields that most records have.</summary>
+    public int Width { get; }
+
+    /// <summary>The index of the header; 0 where none looks like one.</summary>
+    public int Header { get; }
+
+    /// <summary>Records that are not blank, each with its line.</summary>
+    public IReadOnlyList<(int Line, string[] Cells)> Records => _records;
+
+    /// <summary>How well the separator fits: at least two fields, as many in each record, and names at the top.</summary>
+    public double Fit => Width < 2 ? 0 : (_records.Count(record => record.Cells.Length == Width) / (double)_records.Count) + (IsText(_records[Header].Cells) ? 1 : 0) + (Header == 0 ? 0.5 : 0);
+
+    /// <summary>Cuts the start of a file.</summary>
+    /// <param name="start">Its first characters.</param>
+    /// <param name="isWhole">False where the file goes on, so that its last record may be half a one.</param>
+    /// <param name="separator">What may stand between the fields.</param>
+    public static CsvLayout Of(string start, bool isWhole, char separator)
+    {
+        List<(int Line, string[] Cells)> records = [];
+        using var reader = new CsvRecords(new StringReader(start), separator, string.Empty);
+        while (records.Count <= MaxRecords && reader.ReadUnchecked())
+        {
+            var cells = new string[reader.Count];
+            for (var column = 0; column < cells.Length; column++)
+            {
+                cells[column] = Plain(reader.Raw(column).Trim());
+            }
+
+            if (Array.Exists(cells, cell => cell.Length > 0))
+            {
+                records.Add((reader.Line, cells));
+            }
+        }
+
+        if (records.Count > 1 && (!isWhole || records.Count > MaxRecords))
+        {
+            records.RemoveAt(records.Count - 1);
+        }
+
+        return new CsvLayout(separator, records);
+    }
+
+    private static string Plain(ReadOnlySpan<char> cell) => (cell is ['=', '"', ..] ? cell[1..] : cell) is ['"', .. var inner, '"'] ? inner.ToString().Replace("\"\"", "\"", StringComparison.Ordinal).Trim() : cell.ToString();
+
+    /// <summary>True for a number in one of both readings.</summary>
+    public static bool IsNumber(string cell) => NumberText.TryRead(cell, '.', out _, out _) || NumberText.TryRead(cell, ',', out _, out _);
+
+    private static bool IsText(string[] cells) => Array.Exists(cells, cell => cell.Length > 0) && !Array.Exists(cells, IsNumber);
+
+    // The first record that is as wide as the others; titles, comments and the names of R, which lack one, stand around it.
+    private int FindHeader()
+    {
+        var at = Math.Max(0, _records.FindIndex(record => record.Cells.Length >= Width));
+        if (at > 0 && _records[at - 1].Cells.Length == Width - 1 && Width > 2 && IsText(_records[at - 1].Cells) && !IsText(_records[at].Cells))
+        {
+            return at - 1;
+        }
+
+        for (var next = at + 1; next + 1 < _records.Count && IsAboveHeader(_records[next - 1].Cells); next++)
+        {
+            at = IsHeader(next) ? next : at;
+        }
+
+        return at;
+    }
+
+    private bool IsHeader(int at) => _records[at].Cells.Length == Width && IsText(_records[at].Cells) && _records.Skip(at + 1).Take(RowsToNumbers).Any(record => !IsText(record.Cells));
+
+    // Titles and lines such as "Line,7,,,": they fill few cells, or numbers stand among them and cells are left free.
+    private static bool IsAboveHeader(string[] cells) =>
+        cells[0].StartsWith('#') || cells.Count(cell => cell.Length > 0) * 2 <= cells.Length || (Array.IndexOf(cells, string.Empty) >= 0 && Array.Exists(cells, IsNumber));
+}

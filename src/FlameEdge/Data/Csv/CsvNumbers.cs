@@ -1,0 +1,97 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The selected rows that have a measured label, and its values: the row's own, or those of a later row.</summary>
+internal sealed class CsvNumbers
+{
+    private readonly SourceSpec _source;
+    private readonly NumberValues[][] _values;
+
+    // By table: the row whose value is the label of a row, and those of older values; null for the row itself.
+    private readonly int[]?[] _labelled;
+    private readonly int[]?[][] _older;
+
+    private CsvNumbers(SourceSpec source, CsvTable[] tables, SelectedRows selected, TimeLine[] times)
+    {
+        _source = source;
+        _values = [.. tables.Select(table => source.Numbers.Select(label => CsvFaults.RequireNumbers(table, label.Column).Values).ToArray())];
+        _labelled = [.. tables.Select((table, at) => source.Ahead is { } ahead ? times[at].Shifted(ahead, Fitting(table, at, selected)) : null)];
+        _older = [.. tables.Select((_, at) => source.Lags.Select(lag => lag == TimeSpan.Zero ? null : times[at].Shifted(-lag)).ToArray())];
+        var kept = new List<int>(selected.Count);
+        var lost = new int[tables.Length];
+        for (var i = 0; i < selected.Count; i++)
+        {
+            var (table, row) = selected[i];
+            if (IsWhole(table, row))
+            {
+                kept.Add(i);
+            }
+            else
+            {
+                lost[table]++;
+            }
+        }
+
+        Rows = kept.Count == selected.Count ? selected : kept.Count > 0 ? selected.Of([.. kept], tables)
+            : throw SourceFile.Fault(tables[0].Path, $"no row has a value of '{string.Join("' and '", source.Numbers.Select(static label => label.Column)):shown}'{(source.NeedsTime ? " at the times that 'ahead' and 'lags' ask for" : string.Empty):shown}; correct 'label' or the times");
+        Warnings = [.. tables.Zip(lost).Where(static pair => pair.Second > 0).Select(pair => (DataText)$"{pair.First.Name:shown}: {pair.Second} of {pair.First.Count} rows are left out, for their label{(source.Lags.Count > 0 ? " or an older value of it" : string.Empty):shown} is missing.")];
+    }
+
+    /// <summary>The selected rows that have all values.</summary>
+    public SelectedRows Rows { get; }
+
+    /// <summary>What a reader should know, a line each.</summary>
+    public IReadOnlyList<DataText> Warnings { get; }
+
+    /// <summary>Finds the values.</summary>
+    /// <param name="source">Names the labels.</param>
+    /// <param name="tables">Its files.</param>
+    /// <param name="selected">The rows that the source selects.</param>
+    /// <param name="times">The files in time; empty where no other row matters.</param>
+    /// <exception cref="DatasetException">A label is missing or holds no numbers, or no row has one.</exception>
+    public static CsvNumbers Of(SourceSpec source, CsvTable[] tables, SelectedRows selected, TimeLine[] times) => new(source, tables, selected, times);
+
+    /// <summary>The values of <see cref="Rows"/>, without a scale.</summary>
+    public MeasuredLabels Measured()
+    {
+        var width = _source.Numbers.Count;
+        var values = new double[checked(Rows.Count * width)];
+        var last = new double[_source.Ahead is null && _source.Lags.Count == 0 ? 0 : values.Length];
+        for (var i = 0; i < Rows.Count; i++)
+        {
+            var (table, row) = Rows[i];
+            var known = _source.Ahead is null && last.Length > 0 ? _older[table][0]?[row] ?? row : row; // Lags ascend: the first is the newest.
+            for (var label = 0; label < width; label++)
+            {
+                values[(i * width) + label] = _values[table][label][LabelRow(table, row)];
+                if (last.Length > 0)
+                {
+                    last[(i * width) + label] = _values[table][label][known];
+                }
+            }
+        }
+
+        return new(values, []) { Last = last };
+    }
+
+    /// <summary>The row of the same file whose values are the labels of a row.</summary>
+    public int LabelRow(int table, int row) => _labelled[table]?[row] ?? row;
+
+    private bool IsWhole(int table, int row)
+    {
+        var labelled = LabelRow(table, row);
+        return labelled >= 0 && Array.TrueForAll(_values[table], values => !double.IsNaN(values[labelled]))
+            && Array.TrueForAll(_older[table], older => (older?[row] ?? row) is >= 0 and var at && Array.TrueForAll(_values[table], values => !double.IsNaN(values[at])));
+    }
+
+    // A label must come from rows that the dataset may know: those that pass its conditions, from the first that it selects to the last.
+    private Func<int, bool> Fitting(CsvTable table, int at, SelectedRows selected)
+    {
+        var condition = new RowCondition(_source, table);
+        var (first, last) = selected.RangeOf(at);
+        return row => row >= first && row <= last && condition.Holds(row);
+    }
+}

@@ -1,0 +1,232 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The selected rows of one or more csv files, read one after the other.</summary>
+internal sealed class CsvRows : RowTable
+{
+    private readonly SourceSpec _source;
+    private readonly CsvTable[] _tables;
+    private readonly SelectedRows _rows;
+    private readonly CsvLabels _labels;
+    private readonly CsvFeatures _found;
+    private readonly CsvNumbers? _numbers;
+    private readonly TimeLine[] _times;
+    private readonly IReadOnlyList<DescribedFeature> _features;
+    private readonly FeatureColumn[][] _columns;
+    private readonly double _scale;
+
+    private CsvRows(SourceSpec source, CsvTable[] tables, SelectedRows rows, CsvLabels labels, CsvFeatures found, CsvNumbers? numbers, TimeLine[] times, IReadOnlyList<DescribedFeature> features, double scale)
+    {
+        (_source, _tables, _rows, _labels, _found, _numbers, _times, _features, _scale) = (source, tables, rows, labels, found, numbers, times, features, scale);
+        _columns = [.. tables.Select((table, at) => features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at))).ToArray())];
+    }
+
+    /// <summary>Opens the files, selects the rows and finds classes and features.</summary>
+    /// <param name="source">What to read.</param>
+    /// <param name="partColumn">The column that will cut the rows into parts, or null.</param>
+    /// <param name="read">Reads one file, or takes it from where it has been read already.</param>
+    /// <exception cref="DatasetException">The files do not hold what the source says.</exception>
+    public static CsvRows Open(SourceSpec source, string? partColumn, Func<string, CsvColumns, CsvSpec, CsvTable> read)
+    {
+        if (source.Paths.Count == 0 || source.LabelsPath is not null || source.Label is null)
+        {
+            throw new DatasetException($"a csv source needs {(source.Paths.Count == 0 ? "at least one file under 'paths'" : source.Label is null ? "the name of its 'label' column" : "no 'labelsPath': its labels are a column")}");
+        }
+
+        if (source.NeedsTime && source.Time.Count == 0)
+        {
+            source = source with { Time = [TimeStamps.Find(read(source.Paths[0], ColumnsOf(source, partColumn) with { FindNumbers = true }, source.Csv))] };
+        }
+
+        var columns = ColumnsOf(source, partColumn);
+        CsvTable[] tables = [.. source.Paths.Select(path => read(path, columns, source.Csv))];
+        var name = source.Paths.Count == 1 ? source.Paths[0] : $"{source.Paths[0]} and {source.Paths.Count - 1} more";
+        var labels = CsvLabels.Of(source, name, tables);
+        var found = CsvFeatures.Of(source, name, partColumn, tables);
+        var rows = SelectedRows.Of(source, name, tables);
+        if (!source.PredictsNumbers)
+        {
+            return Make(source, tables, rows, labels, found, null, [], found.Features, source.Scale, name, labels.Of(rows));
+        }
+
+        TimeLine[] times = [.. source.NeedsTime ? tables.Select(table => TimeLine.Of(source.Time, table, partColumn)) : []];
+        var numbers = CsvNumbers.Of(source, tables, rows, times);
+        return Make(source, tables, numbers.Rows, labels, found, numbers, times, found.Features, source.Scale, name, (new int[numbers.Rows.Count], numbers.Measured()));
+    }
+
+    /// <inheritdoc/>
+    public override void Read(int row, Span<double> features) => Read([row], features);
+
+    /// <inheritdoc/>
+    public override void Read(ReadOnlySpan<int> rows, Span<double> block)
+    {
+        Span<int> places = stackalloc int[Math.Min(rows.Length, BlockRows)];
+        for (var i = 0; i < rows.Length;)
+        {
+            var (table, first) = _rows[rows[i]];
+            (places[0], var count) = (first, 1);
+            while (count < places.Length && i + count < rows.Length && _rows[rows[i + count]] is var next && next.Table == table)
+            {
+                places[count++] = next.Row;
+            }
+
+            ReadTable(_columns[table], places[..count], block[(i * FeatureCount)..]);
+            i += count;
+        }
+    }
+
+    /// <inheritdoc/>
+    public override string FeatureName(int feature) => $"column '{_features.SelectMany(FeatureColumn.Names).ElementAt(feature)}'";
+
+    /// <inheritdoc/>
+    public override string Place(int row) => _tables[_rows[row].Table].Place(_rows[row].Row);
+
+    /// <inheritdoc/>
+    public override int FileOf(int row) => _rows[row].Table;
+
+    /// <inheritdoc/>
+    public override bool IsLabelledBefore(int row, int other) => _numbers is null || _numbers.LabelRow(_rows[row].Table, _rows[row].Row) < _rows[other].Row;
+
+    /// <inheritdoc/>
+    public override int[] RowsWith(string column, string value)
+    {
+        var texts = Array.ConvertAll(_tables, table => table.Texts(column) ?? throw CsvFaults.NoColumn(table, column));
+        var matching = Array.ConvertAll(texts, text => text.Matching(value));
+        return [.. Enumerable.Range(0, Count).Where(row => matching[_rows[row].Table][texts[_rows[row].Table].Code(_rows[row].Row)])];
+    }
+
+    /// <inheritdoc/>
+    public override DataReport Report(int[] rows)
+    {
+        DataText[] warnings = [.. _tables.SelectMany(table => table.Notes), .. _labels.Warnings, .. _found.Warnings, .. _numbers?.Warnings ?? []];
+        return Described(rows) with { Warnings = [.. warnings.Select(warning => warning.Whole)], WarningsForOthers = [.. warnings.Select(warning => warning.ForOthers)] };
+    }
+
+    /// <inheritdoc/>
+    public override RowTable By(DataDescription description) =>
+        Make(_source, _tables, _rows, _labels, _found, _numbers, _times, description.Features, description.Scale, Name, (Described(description), Measured));
+
+    private DataReport Described(int[] rows) => base.Report(rows) with
+    {
+        Source = System.IO.Path.GetFileName(Name),
+        Shape = null,
+        Label = _source.Label,
+        Labels = _labels.Kind,
+        Classes = _labels.Kind is LabelKind.Bands or LabelKind.Measured ? [] : ClassesIn(rows, _labels.Kind == LabelKind.Numbers),
+        NamedClasses = _source.ClassNames.Count > 0 ? _source.ClassNames : null,
+        ClassCount = _source.Classes,
+        Bands = _source.Bands.Count > 0 ? _source.Bands : null,
+        Measured = _numbers is null ? null : [.. _source.Numbers.Select((label, at) => new DescribedLabel { Column = label.Column, Unit = label.Unit, Mean = label.Mean, Deviation = label.Deviation, Moments = label.Mean is null ? MomentsOf(rows, at) : null })],
+        Ahead = _source.Ahead?.TotalSeconds,
+        Time = _source.NeedsTime ? _source.Time : null,
+        Columns = _found.Features,
+        HasNamedFeatures = _source.Features.Count > 0,
+        LeftOut = _found.LeftOut,
+        Missing = _source.Csv.Missing.Count > 0 ? _source.Csv.Missing : null,
+        Scale = _source.Scale,
+    };
+
+    private ExactMoments MomentsOf(int[] rows, int label)
+    {
+        var values = Measured!.Values.Span; // They are there with the numbers.
+        var counter = new MomentsCounter();
+        foreach (var row in rows)
+        {
+            counter.Add(values[(row * _source.Numbers.Count) + label]);
+        }
+
+        return counter.ToMoments();
+    }
+
+    // The report lists classes without rows too: a device's part may lack what its file has.
+    private List<ReportedClass> ClassesIn(int[] rows, bool isNumbered)
+    {
+        var counts = new long[_labels.Names.Length];
+        foreach (var row in rows)
+        {
+            counts[Labels[row]]++;
+        }
+
+        return [.. _labels.Names.Select((name, index) => new ReportedClass(name, counts[index])).Where(found => !isNumbered || _labels.Occurs(found.Name))];
+    }
+
+    private int[] Described(DataDescription description)
+    {
+        if (_numbers is not null || description.Measured is not null)
+        {
+            return (_numbers is null) == (description.Measured is null) ? Labels : throw SourceFile.Fault(Name, $"the job learns {(_numbers is null ? "measured values" : "classes"):shown}, and this file has others; write the same label in all files");
+        }
+
+        if (description.Labels == LabelKind.Numbers && _labels.Kind == LabelKind.Names)
+        {
+            throw SourceFile.Fault(Name, $"column '{_source.Label:shown}' holds names ({string.Join(", ", _labels.Names.Take(3))}), the job's classes are numbers; write the same in all files, or correct 'label'");
+        }
+
+        var places = ClassPlaces.Of(_labels.Kind, _labels.Names, description);
+        return places.Index().All(place => place.Item == place.Index) ? Labels : Array.ConvertAll(Labels, label => places[label]);
+    }
+
+    private static CsvRows Make(SourceSpec source, CsvTable[] tables, SelectedRows rows, CsvLabels labels, CsvFeatures found, CsvNumbers? numbers, TimeLine[] times, IReadOnlyList<DescribedFeature> features, double scale, string name, (int[] Classes, MeasuredLabels? Measured) read) =>
+        new(source, tables, rows, labels, found, numbers, times, features, scale)
+        {
+            Name = name,
+            SampleShape = [features.Sum(feature => feature.Width)],
+            ClassCount = labels.Names.Length,
+            IsMeasured = [.. features.SelectMany(feature => Enumerable.Repeat(feature.Kind != "category", feature.Width))],
+            ClassNames = labels.Names,
+            Labels = read.Classes,
+            Measured = read.Measured,
+        };
+
+    private void ReadTable(FeatureColumn[] columns, ReadOnlySpan<int> rows, Span<double> block)
+    {
+        var at = 0;
+        foreach (var column in columns)
+        {
+            column.Read(rows, block[at..], FeatureCount);
+            at += column.Width;
+        }
+
+        if (_scale == 1)
+        {
+            return;
+        }
+
+        for (var feature = 0; feature < FeatureCount; feature++)
+        {
+            for (var i = feature; IsMeasured[feature] && i < rows.Length * FeatureCount; i += FeatureCount)
+            {
+                block[i] *= _scale;
+            }
+        }
+    }
+
+    // Names only, never the values compared with: the training and the test rows of a file share one reading of it.
+    private static CsvColumns ColumnsOf(SourceSpec source, string? partColumn)
+    {
+        List<string> numbers = [.. source.Rows.From.Concat(source.Rows.Before).Select(bound => bound.Key)];
+        List<string> texts = [.. source.Rows.Where.Keys];
+        texts.AddRange(partColumn is null ? [] : [partColumn]);
+        if (source.PredictsNumbers)
+        {
+            // Times may be either.
+            numbers.AddRange([.. source.Numbers.Select(static label => label.Column), .. source.Time]);
+            texts.AddRange(source.Time);
+        }
+        else
+        {
+            (source.Bands.Count > 0 ? numbers : texts).Add(source.Label!); // Open refused a source without a label.
+        }
+
+        foreach (var feature in source.Features)
+        {
+            (CsvFeatures.IsText(feature) ? texts : numbers).Add(feature.Column);
+        }
+
+        return new CsvColumns(numbers, texts, source.Require, FindNumbers: source.Features.Count == 0);
+    }
+}

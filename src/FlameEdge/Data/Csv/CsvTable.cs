@@ -1,0 +1,235 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The kept columns of one csv file. Immutable once read; shared by every dataset of a process that reads the same columns.</summary>
+internal sealed class CsvTable
+{
+    /// <summary>Most bytes of numbers and text indices one file may keep.</summary>
+    private const long MaxBytes = 1L << 33;
+
+    // One reading is the rule; another one where cells far down settle what the first ones left open.
+    private const int MaxReadings = 3;
+
+    private readonly Dictionary<string, NumberColumn> _numbers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TextColumn> _texts = new(StringComparer.Ordinal);
+    private readonly RowLines _lines = new();
+    private readonly RequiredCells _required;
+    private readonly List<DataText> _notes;
+    private readonly MissingMarks _missing;
+
+    private CsvTable(string path, CsvColumns columns, CsvForm form, CsvSpec spec)
+    {
+        (Path, Columns, _notes, _missing) = (path, form.Names, [.. form.Notes], new MissingMarks(spec.Missing));
+        var isAny = columns.Required is ["*"];
+        string[] required = [.. columns.Required.Select(NameLike)];
+        _required = new([.. Enumerable.Range(0, Columns.Count).Where(column => isAny ? Columns[column].Length > 0 : required.Contains(Columns[column]))], isAny, _missing);
+        Keep(columns, form);
+    }
+
+    /// <summary>The file.</summary>
+    public string Path { get; }
+
+    /// <summary>The file as messages call it.</summary>
+    public string Name => System.IO.Path.GetFileName(Path);
+
+    /// <summary>Number of rows.</summary>
+    public int Count => _lines.Count;
+
+    /// <summary>All column names of the file, in its order; empty for a column without one.</summary>
+    public IReadOnlyList<string> Columns { get; }
+
+    /// <summary>What was skipped in the file, and how its text was read.</summary>
+    public IReadOnlyList<DataText> Notes => _notes;
+
+    /// <summary>Roughly the memory this holds.</summary>
+    public long Bytes => _numbers.Values.Sum(column => column.Values.Bytes) + _texts.Values.Sum(column => column.Bytes);
+
+    /// <summary>Reads a file from front to back.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
+    public static CsvTable Read(DataFolder folder, string path, CsvColumns columns, CsvSpec spec)
+    {
+        var form = FormOf(folder, path, spec);
+        for (var reading = 1; ; reading++)
+        {
+            var table = SourceFile.Read(folder, path, (stream, _) => Read(stream, path, columns, spec, form));
+            var marks = spec.DecimalMark is null ? table.Settled(form.Marks) : form.Marks;
+            if (reading == MaxReadings || table._numbers.Values.All(column => (marks[column.Index] ?? '.') == column.Mark))
+            {
+                return table;
+            }
+
+            form = form with { Marks = marks };
+        }
+    }
+
+    /// <summary>Takes the rows of a JSON file.</summary>
+    public static CsvTable Of(string path, JsonRows rows, CsvColumns columns, CsvSpec spec)
+    {
+        using var records = rows.Open();
+        var table = new CsvTable(path, columns, rows.Form, spec);
+        table.ReadRows(records, rows.Form);
+        return table;
+    }
+
+    /// <summary>How a file is written, by a look at its start.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The file is missing, or has no header.</exception>
+    public static CsvForm FormOf(DataFolder folder, string path, CsvSpec spec) => SourceFile.Read(folder, path, (stream, _) => FormOf(stream, path, spec));
+
+    /// <summary>The columns that are read as numbers and hold some, in no particular order.</summary>
+    public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
+
+    /// <summary>A text that differs wherever files are read differently.</summary>
+    public static string KeyOf(CsvSpec spec) => $"{spec.Separator}|{spec.DecimalMark}|{spec.Header}|{CsvColumns.Joined(spec.Missing)}";
+
+    /// <summary>A column read as numbers; null where the file has none of this name.</summary>
+    public NumberColumn? Numbers(string column) => _numbers.GetValueOrDefault(column) ?? _numbers.GetValueOrDefault(NameLike(column));
+
+    /// <summary>A column of texts; null where the file has none of this name.</summary>
+    public TextColumn? Texts(string column) => _texts.GetValueOrDefault(column) ?? _texts.GetValueOrDefault(NameLike(column));
+
+    /// <summary>True where the file has a column of this name.</summary>
+    public bool Has(string column) => Columns.Contains(NameLike(column));
+
+    /// <summary>The column of this file that a job's column is: of the same name, else the only one that differs in its capitals.</summary>
+    public string NameLike(string name) => NameLike(Columns, name);
+
+    /// <summary>The same among the columns of a file that is not read yet.</summary>
+    public static string NameLike(IReadOnlyList<string> columns, string name) =>
+        !columns.Contains(name) && columns.Where(column => column.Equals(name, StringComparison.OrdinalIgnoreCase)).ToArray() is [var only] ? only : name;
+
+    /// <summary>True where a row lacks a required field.</summary>
+    public bool IsIncomplete(int row) => _required.AreLacking(row);
+
+    /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
+    public string Place(int row) => $"{Path}:{_lines[row]}";
+
+    private static CsvForm FormOf(Stream stream, string path, CsvSpec spec)
+    {
+        using var text = new CsvText(stream, path);
+        var start = new char[FormFinder.StartChars];
+        var length = 0;
+        while (length < start.Length && text.Read(start.AsSpan(length)) is > 0 and var read)
+        {
+            length += read;
+        }
+
+        return FormFinder.Find(path, new string(start, 0, length), length < start.Length, spec);
+    }
+
+    private static CsvTable Read(Stream stream, string path, CsvColumns columns, CsvSpec spec, CsvForm form)
+    {
+        using var text = new CsvText(stream, path);
+        using var records = new CsvRecords(text, form.Separator, path);
+        var table = new CsvTable(path, columns, form, spec);
+        table.ReadRows(records, form);
+        if (text.Warning is { } warning)
+        {
+            table._notes.Add(warning);
+        }
+
+        return table;
+    }
+
+    private void Keep(CsvColumns columns, CsvForm form)
+    {
+        HashSet<string> texts = [.. columns.Texts.Select(NameLike)], numbers = [.. columns.Numbers.Select(NameLike)];
+        for (var index = 0; index < Columns.Count; index++)
+        {
+            var name = Columns[index];
+            if (name.Length == 0)
+            {
+                continue;
+            }
+
+            var isText = texts.Contains(name);
+            if (isText)
+            {
+                _texts.Add(name, new TextColumn(name, index, _missing));
+            }
+
+            if (numbers.Contains(name) || (columns.FindNumbers && !isText))
+            {
+                _numbers.Add(name, new NumberColumn(name, index, form.Marks[index] ?? '.', form.Units[index], _missing));
+            }
+        }
+    }
+
+    private void ReadRows(CsvRecords records, CsvForm form)
+    {
+        NumberColumn[] numbers = [.. _numbers.Values];
+        TextColumn[] texts = [.. _texts.Values];
+        var repeated = new OddCells();
+        while (records.Read())
+        {
+            if (!form.IsFilled(records))
+            {
+                continue;
+            }
+
+            if (form.IsHead(records))
+            {
+                repeated.Add(records[0], records.Line);
+                continue;
+            }
+
+            if (records.Count != Columns.Count)
+            {
+                RequireWidth(records);
+            }
+
+            _required.Add(records, Count);
+            foreach (var column in numbers)
+            {
+                column.Add(records);
+            }
+
+            foreach (var column in texts)
+            {
+                column.Add(records);
+            }
+
+            _lines.Add(records.Line);
+            if ((Count & 0xFFFF) == 0 && Bytes > MaxBytes)
+            {
+                throw SourceFile.Fault(Path, $"the columns in use need more than {MaxBytes >> 30} GiB; split the file or name fewer features");
+            }
+        }
+
+        if (repeated.Count > 0)
+        {
+            _notes.Add($"{Name:shown}:{repeated.Line}: this line repeats the header, as in files that were joined; {repeated.Count} such {(repeated.Count == 1 ? "line is" : "lines are"):shown} skipped.");
+        }
+    }
+
+    // Programs leave out or add separators at a line's end; a field more or less than that is where a file was cut or joined.
+    private void RequireWidth(CsvRecords records)
+    {
+        var isSame = true;
+        for (var column = Math.Min(records.Count, Columns.Count); column < Math.Max(records.Count, Columns.Count); column++)
+        {
+            isSame &= column < Columns.Count ? Columns[column].Length == 0 : records[column].IsEmpty;
+        }
+
+        if (!isSame)
+        {
+            throw records.Fault($"the line has {records.Count} fields, the header has {Columns.Count}; complete the line or remove it; where numbers have decimal commas, separate the fields with semicolons");
+        }
+    }
+
+    private char?[] Settled(IReadOnlyList<char?> before)
+    {
+        NumberColumn[] columns = [.. _numbers.Values];
+        var settled = FormFinder.Settle([.. columns.Select(column => column.Marks)]);
+        char?[] marks = [.. before];
+        for (var i = 0; i < columns.Length; i++)
+        {
+            marks[columns[i].Index] = settled[i];
+            columns[i].IsSettled = settled[i] is not null;
+        }
+
+        return marks;
+    }
+}

@@ -1,0 +1,46 @@
+namespace FlameEdge.Data.Csv;
+
+/// <summary>A value that lies far from all others of its column, as -9999 does where it stands for a missing one.</summary>
+/// <param name="Value">The value.</param>
+/// <param name="Row">The first row that has it.</param>
+/// <param name="Least">The least of the others.</param>
+/// <param name="Most">The largest of the others.</param>
+internal sealed record FarValue(double Value, int Row, double Least, double Most)
+{
+    // So many times the range of all other values.
+    private const double Distance = 10;
+
+    // Among fewer values one that stands apart says nothing.
+    private const int LeastRows = 20;
+
+    /// <summary>The far value of a column; null where there is none.</summary>
+    public static FarValue? Of(NumberValues values)
+    {
+        if (values.Count < LeastRows)
+        {
+            return null;
+        }
+
+        // The two least and the two largest values. Few rows change them, and NaN none.
+        var (least, nextLeast, nextMost, most) = (double.PositiveInfinity, double.PositiveInfinity, double.NegativeInfinity, double.NegativeInfinity);
+        for (var row = 0; row < values.Count; row++)
+        {
+            var value = values[row];
+            if (value < nextLeast && value != least)
+            {
+                (least, nextLeast) = value < least ? (value, least) : (least, value);
+            }
+
+            if (value > nextMost && value != most)
+            {
+                (most, nextMost) = value > most ? (value, most) : (most, value);
+            }
+        }
+
+        var found = IsFar(nextLeast - least, most - nextLeast) ? new FarValue(least, 0, nextLeast, most)
+            : IsFar(most - nextMost, nextMost - least) ? new FarValue(most, 0, least, nextMost) : null;
+        return found is null ? null : found with { Row = Enumerable.Range(0, values.Count).First(row => values[row] == found.Value) };
+    }
+
+    private static bool IsFar(double gap, double range) => range > 0 && gap > Distance * range && double.IsFinite(gap);
+}

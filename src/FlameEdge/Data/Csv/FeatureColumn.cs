@@ -1,0 +1,141 @@
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The features that are made of one column of one table.</summary>
+internal abstract class FeatureColumn(int width)
+{
+    private static readonly string[] s_compass = ["N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW", "NW", "NNW"];
+
+    /// <summary>Number of features.</summary>
+    public int Width => width;
+
+    /// <summary>Reads the features of some rows, those of the n-th to <c>into[n * stride]</c> and behind it; NaN where missing.</summary>
+    public abstract void Read(ReadOnlySpan<int> rows, Span<double> into, int stride);
+
+    /// <summary>What messages call the features of a column.</summary>
+    public static string[] Names(FeatureSpec feature) => Names(feature.Column, feature.Kind, []);
+
+    /// <summary>What messages call the features of a column.</summary>
+    public static string[] Names(DescribedFeature feature) => Names(feature.Input, feature.Kind, feature.Values ?? []);
+
+    /// <summary>The features of a table; all missing where it lacks the column.</summary>
+    /// <param name="feature">What is made of which column.</param>
+    /// <param name="table">The file.</param>
+    /// <param name="times">The file in time; null where no older values are asked for.</param>
+    /// <exception cref="Diagnostics.DatasetException">The column is not what the feature is made of.</exception>
+    public static FeatureColumn Of(DescribedFeature feature, CsvTable table, TimeLine? times) => feature.Kind switch
+    {
+        "value" => new ValueColumn(NumbersOf(feature, table)),
+        "cycle" => new CycleColumn(NumbersOf(feature, table), feature.Period ?? 1, feature.Offset ?? 0),
+        "lag" => new LagColumn(NumbersOf(feature, table), (times ?? throw SourceFile.Fault(table.Path, $"the job learns from older values of '{feature.Column:shown}'; give this dataset the same 'lags' as the others")).Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))),
+        "compass" => new CompassColumn(table.Texts(feature.Column), PointsOf(feature.Column, table)),
+        _ => new CategoryColumn(table.Texts(feature.Column), feature.Values ?? []),
+    };
+
+    private static string[] Names(string column, string kind, IReadOnlyList<string> values) => kind switch
+    {
+        "value" or "lag" => [column],
+        "category" => [.. values.Select(value => $"{column} = {value}")],
+        _ => [$"{column} (sine)", $"{column} (cosine)"],
+    };
+
+    // A column that holds something else in this file has no numbers here, as one that is not there.
+    private static NumberValues? NumbersOf(DescribedFeature feature, CsvTable table) =>
+        table.Numbers(feature.Column) is { IsNumeric: true } column ? CsvFaults.RequireOneReading(table, column).Values : null;
+
+    // Sixteenths of a turn clockwise from north, by text code; -1 for an empty field.
+    private static int[] PointsOf(string name, CsvTable table)
+    {
+        var column = table.Texts(name);
+        var points = new int[column?.Distinct.Count ?? 0];
+        for (var code = 0; code < points.Length; code++)
+        {
+            var text = column!.Distinct[code]; // There are no points without a column.
+            points[code] = Array.FindIndex(s_compass, point => point.Equals(text, StringComparison.OrdinalIgnoreCase));
+            if (points[code] < 0 && text.Length > 0)
+            {
+                throw SourceFile.Fault($"{table.Path}:{column.LineOf(code)}", $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW");
+            }
+        }
+
+        return points;
+    }
+
+    private sealed class ValueColumn(NumberValues? values) : FeatureColumn(1)
+    {
+        public override void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+        {
+            if (values is not null)
+            {
+                values.Read(rows, into, stride);
+                return;
+            }
+
+            for (var i = 0; i < rows.Length; i++)
+            {
+                into[i * stride] = double.NaN;
+            }
+        }
+    }
+
+    private sealed class LagColumn(NumberValues? values, int[] places) : FeatureColumn(1)
+    {
+        public override void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+        {
+            for (var i = 0; i < rows.Length; i++)
+            {
+                into[i * stride] = values is null || places[rows[i]] < 0 ? double.NaN : values[places[rows[i]]];
+            }
+        }
+    }
+
+    private sealed class CycleColumn(NumberValues? values, double period, double offset) : FeatureColumn(2)
+    {
+        // NaN passes through both functions.
+        public override void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+        {
+            for (var i = 0; i < rows.Length; i++)
+            {
+                (into[i * stride], into[(i * stride) + 1]) = Math.SinCos(2 * Math.PI * ((values?[rows[i]] ?? double.NaN) - offset) / period);
+            }
+        }
+    }
+
+    private sealed class CompassColumn(TextColumn? column, int[] points) : FeatureColumn(2)
+    {
+        public override void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+        {
+            for (var i = 0; i < rows.Length; i++)
+            {
+                var point = column is null ? -1 : points[column.Code(rows[i])];
+                (into[i * stride], into[(i * stride) + 1]) = point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / s_compass.Length);
+            }
+        }
+    }
+
+    // All zeros for a text that is missing or not among the values.
+    private sealed class CategoryColumn(TextColumn? column, IReadOnlyList<string> values) : FeatureColumn(values.Count)
+    {
+        private readonly int[] _places = PlacesOf(column?.Distinct ?? [], values);
+
+        public override void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+        {
+            for (var i = 0; i < rows.Length; i++)
+            {
+                into.Slice(i * stride, Width).Clear();
+                if (column is not null && _places[column.Code(rows[i])] is >= 0 and var place)
+                {
+                    into[(i * stride) + place] = 1;
+                }
+            }
+        }
+
+        private static int[] PlacesOf(IReadOnlyList<string> texts, IReadOnlyList<string> values)
+        {
+            var places = values.Index().ToDictionary(value => value.Item, value => value.Index, StringComparer.Ordinal);
+            return [.. texts.Select(text => places.GetValueOrDefault(text, -1))];
+        }
+    }
+}

@@ -1,0 +1,45 @@
+using System.Globalization;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The classes that a file's own label column gives its rows, among those of a job.</summary>
+/// <param name="Classes">[rows]: the job's class; -1 where the cell is empty or names another.</param>
+/// <param name="Unknown">What the job does not know, a line each.</param>
+internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
+{
+    private const int NamesShown = 12;
+
+    /// <summary>The classes; null where the file lacks the column.</summary>
+    public static FileLabels? Of(CsvTable table, string label, DataDescription description)
+    {
+        if (description.Bands is { } bands)
+        {
+            double[] limits = [.. bands];
+            return table.Numbers(label) is { } measured ? new([.. Enumerable.Range(0, table.Count).Select(row => BandOf(measured.Values[row], limits))], []) : null;
+        }
+
+        if (table.Texts(label) is not { } column)
+        {
+            return null;
+        }
+
+        string[] names = [.. column.Distinct.Select(text => description.Labels == LabelKind.Numbers ? Whole(text) : text)];
+        var places = ClassPlaces.Of(LabelKind.Names, names, description with { Labels = LabelKind.Names });
+        var known = string.Join(", ", description.Classes.Take(NamesShown)) + (description.Classes.Count > NamesShown ? ", …" : string.Empty);
+        var unknown = names.Zip(places, column.Counts()).Where(found => found.First.Length > 0 && found.Second < 0)
+            .Select(found => $"{table.Name}: {found.Third} rows of '{FaultText.Short(found.First)}' are not scored; the model's classes are {known}.");
+        return new([.. Enumerable.Range(0, table.Count).Select(row => places[column.Code(row)])], [.. unknown.Take(NamesShown)]);
+    }
+
+    // Limits are inclusive: the first one not below the value.
+    private static int BandOf(double value, double[] limits)
+    {
+        var found = Array.BinarySearch(limits, value);
+        return double.IsNaN(value) ? -1 : found >= 0 ? found : ~found;
+    }
+
+    // Numbered classes are called 0, 1, 2; a file may say 1.0.
+    private static string Whole(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number.ToString(CultureInfo.InvariantCulture) : text;
+}

@@ -1,0 +1,38 @@
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The measured values that a file has for its own rows, so that a model can be judged by them.</summary>
+internal static class FileNumbers
+{
+    /// <summary>The values; null where the file lacks a label, or the times that a later one needs.</summary>
+    /// <param name="table">The file.</param>
+    /// <param name="description">What the model gives; it has measured labels.</param>
+    /// <param name="times">The file in time; null where it does not say.</param>
+    public static MeasuredLabels? Of(CsvTable table, DataDescription description, TimeLine? times)
+    {
+        NumberLabel[] labels = [.. description.Measured!.Select(static label => label.Scaled)]; // The caller has looked.
+        NumberValues[] columns = [.. labels.Select(label => table.Numbers(label.Column)).OfType<NumberColumn>().Where(static column => column.IsNumeric).Select(static column => column.Values)];
+        TimeSpan? ahead = description.Ahead is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
+        if (columns.Length < labels.Length || (ahead is { } wanted && times?.CanShift(wanted) != true))
+        {
+            return null;
+        }
+
+        var later = ahead is { } offset ? times!.Shifted(offset) : null; // Just looked at.
+        var (values, last) = (new double[table.Count * labels.Length], new double[later is null ? 0 : table.Count * labels.Length]);
+        for (var at = 0; at < values.Length; at++)
+        {
+            var (row, column) = (at / labels.Length, columns[at % labels.Length]);
+            var place = later is null ? row : later[row];
+            values[at] = place < 0 ? double.NaN : column[place];
+            if (last.Length > 0)
+            {
+                last[at] = column[row];
+            }
+        }
+
+        return new(values, []) { Labels = labels, Last = last };
+    }
+}

@@ -1,0 +1,163 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Finds out how a file is written by looking at its start.</summary>
+internal static class FormFinder
+{
+    /// <summary>Characters that are looked at.</summary>
+    public const int StartChars = 1 << 16;
+
+    private const int MaxUnitRows = 3;
+
+    private static readonly char[] s_separators = [',', ';', '\t', '|'];
+
+    /// <summary>The form of a file.</summary>
+    /// <param name="path">For messages.</param>
+    /// <param name="start">Its first characters.</param>
+    /// <param name="isWhole">True where these are all.</param>
+    /// <param name="spec">What the dataset says; it wins.</param>
+    /// <exception cref="Diagnostics.DatasetException">There is no header, or it has a name twice.</exception>
+    public static CsvForm Find(string path, string start, bool isWhole, CsvSpec spec)
+    {
+        var stated = Stated(start);
+        var layout = (spec.Separator ?? stated) is { } separator
+            ? CsvLayout.Of(start, isWhole, separator)
+            : s_separators.Select(candidate => CsvLayout.Of(start, isWhole, candidate)).MaxBy(layout => layout.Fit)!; // MaxBy takes the first of equals: the comma.
+        if (layout.Width < 2 && spec.Separator is null && stated is null && CsvLayout.Of(start, isWhole, ' ') is { Width: > 1, Fit: >= 2 } spaced)
+        {
+            layout = spaced;
+        }
+
+        var first = stated is null ? 0 : 1;
+        if (layout.Records.Count <= first)
+        {
+            throw SourceFile.Fault(path, "the file is empty; a header row with the column names is expected");
+        }
+
+        return spec.Header switch
+        {
+            0 => Made(path, layout, [.. Enumerable.Range(1, layout.Width).Select(number => $"column{number}")], first - 1, spec),
+            { } line => layout.Records.ToList().FindIndex(record => record.Line == line) is >= 0 and var at
+                ? Made(path, layout, layout.Records[at].Cells, at, spec)
+                : throw SourceFile.Fault($"{path}:{line}", "this line is no header: it is empty or too far down; correct 'csv.header'"),
+            _ => Made(path, layout, layout.Records[Math.Max(first, layout.Header)].Cells, Math.Max(first, layout.Header), spec),
+        };
+    }
+
+    // Excel's own hint, in a line above the header: sep=;
+    private static char? Stated(string start) => start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && start.Length > 5 && start[5] is '\r' or '\n' ? start[4] : null;
+
+    private static CsvForm Made(string path, CsvLayout layout, string[] header, int at, CsvSpec spec)
+    {
+        var names = Names(path, layout, header, at);
+        List<DataText> notes = [];
+        var file = Path.GetFileName(path);
+        if (at > 0 && spec.Header is null && !layout.Records[0].Cells[0].StartsWith("sep=", StringComparison.OrdinalIgnoreCase))
+        {
+            notes.Add($"{file:shown}:{layout.Records[at].Line}: the column names are taken from this line; the lines above are skipped.");
+        }
+
+        var row = at + 1;
+        while (row - at <= MaxUnitRows && row + 1 < layout.Records.Count && IsUnits(layout, row))
+        {
+            notes.Add($"{file:shown}:{layout.Records[row].Line}: this line is skipped; it seems to hold units ({FaultText.Short(string.Join(", ", layout.Records[row].Cells.Where(cell => cell.Length > 0)))}).");
+            row++;
+        }
+
+        var firstLine = row < layout.Records.Count ? layout.Records[row].Line : layout.Records[row - 1].Line + 1;
+        return new CsvForm(layout.Separator, names, firstLine, spec.DecimalMark is { } mark ? [.. names.Select(_ => (char?)mark)] : Marks(layout, names.Length, row), [.. names.Select((_, column) => UnitOf(layout, column, row))], [.. layout.Records.Skip(Math.Max(0, at)).Take(row - Math.Max(0, at)).Select(record => record.Cells)], notes);
+    }
+
+    private static string[] Names(string path, CsvLayout layout, string[] header, int at)
+    {
+        // Excel breaks long names into lines within their cell.
+        List<string> names = [.. header.Select(name => string.Join(' ', name.Split(['\r', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)))];
+        RequireSameWidth(path, layout, at);
+        var rows = layout.Records.Skip(at + 1).ToList();
+        if (names.Count == layout.Width - 1 && rows.Count > 0)
+        {
+            // R leaves out the name of the row names; other programs end each row with a separator.
+            names.Insert(rows.TrueForAll(row => row.Cells[^1].Length == 0) ? names.Count : 0, string.Empty);
+        }
+
+        if (names[0].StartsWith('#') && at >= 0)
+        {
+            names[0] = names[0].TrimStart('#').Trim();
+        }
+
+        return names.Where(name => name.Length > 0).GroupBy(name => name, StringComparer.Ordinal).FirstOrDefault(name => name.Count() > 1) is { } twice
+            ? throw SourceFile.Fault($"{path}:{layout.Records[Math.Max(0, at)].Line}", $"column '{FaultText.Short(twice.Key)}' occurs twice in the header; rename one")
+            : [.. names];
+    }
+
+    // Numbers with decimal commas between commas make more fields than the header has.
+    private static void RequireSameWidth(string path, CsvLayout layout, int at)
+    {
+        if (at > 0 && layout.Records[at - 1].Cells is { Length: > 2 } above && above.Length + 1 < layout.Width && !Array.Exists(above, CsvLayout.IsNumber) && Array.Exists(layout.Records[at].Cells, CsvLayout.IsNumber))
+        {
+            throw SourceFile.Fault($"{path}:{layout.Records[at].Line}", $"the line has {layout.Width} fields, the header above it has {above.Length}; where numbers have decimal commas, separate the fields with semicolons or write decimal points");
+        }
+    }
+
+    // Where the rows below have numbers, this one has texts, and not only marks of missing values.
+    private static bool IsUnits(CsvLayout layout, int row)
+    {
+        var cells = layout.Records[row].Cells;
+        var above = layout.Records[Math.Max(0, row - 1)].Cells;
+        var below = layout.Records.Skip(row + 1).Select(record => record.Cells).Where(other => !other.SequenceEqual(cells) && !other.SequenceEqual(above)).ToList(); // Joined files repeat both.
+        var missing = new MissingMarks([]);
+        var numeric = Enumerable.Range(0, cells.Length).Where(column => IsNumeric(below, column, missing)).ToList();
+        return numeric.Count > 0
+            && numeric.TrueForAll(column => !CsvLayout.IsNumber(cells[column]))
+            && (numeric.Exists(column => !missing.IsNumberMissing(cells[column])) || Array.TrueForAll(cells, cell => missing.IsNumberMissing(cell)));
+    }
+
+    private static bool IsNumeric(List<string[]> rows, int column, MissingMarks missing)
+    {
+        var filled = rows.Where(row => column < row.Length && !missing.IsNumberMissing(row[column])).ToList();
+        return filled.Count > 0 && filled.Count(row => CsvLayout.IsNumber(row[column])) * 10 >= filled.Count * 9;
+    }
+
+    // A unit that only few cells have is no unit but a slip.
+    private static string UnitOf(CsvLayout layout, int column, int row)
+    {
+        List<string> units = [];
+        foreach (var (_, cells) in layout.Records.Skip(row))
+        {
+            if (column < cells.Length && (NumberText.TryRead(cells[column], '.', out _, out var unit) || NumberText.TryRead(cells[column], ',', out _, out unit)))
+            {
+                units.Add(unit.ToString());
+            }
+        }
+
+        return units.GroupBy(unit => unit, StringComparer.Ordinal).FirstOrDefault(unit => unit.Count() * 2 > units.Count)?.Key ?? string.Empty;
+    }
+
+    private static char?[] Marks(CsvLayout layout, int columns, int row)
+    {
+        var marks = new DecimalMarks[columns];
+        foreach (var (_, cells) in layout.Records.Skip(row))
+        {
+            for (var column = 0; column < Math.Min(columns, cells.Length); column++)
+            {
+                if (cells[column].AsSpan().IndexOfAny(',', '.') >= 0 && CsvLayout.IsNumber(cells[column]))
+                {
+                    marks[column].Add(cells[column]);
+                }
+            }
+        }
+
+        return Settle(marks);
+    }
+
+    /// <summary>The decimal mark of each column: by its own cells, else by those of the other columns.</summary>
+    public static char?[] Settle(IReadOnlyList<DecimalMarks> marks)
+    {
+        var hasComma = marks.Any(column => column.Commas > column.Points);
+        var hasPoint = marks.Any(column => column.Points > 0 && column.Points >= column.Commas);
+        return [.. marks.Select(column => column.Settle(hasComma == hasPoint ? null : hasComma ? ',' : '.'))];
+    }
+}

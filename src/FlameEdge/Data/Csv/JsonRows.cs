@@ -1,0 +1,144 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Unicode;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Rows of a JSON file, a list of objects or one object after the other, as the csv file that they stand for: so both are read by the same rules.</summary>
+internal sealed class JsonRows
+{
+    // Rows are held as texts, which take several times the file's size.
+    private const int MaxBytes = 1 << 28;
+
+    private readonly List<string> _names = [];
+    private readonly Dictionary<string, int> _places = new(StringComparer.Ordinal);
+    private readonly List<string[]> _rows = [];
+    private readonly List<int> _lines = [];
+    private readonly string _path;
+
+    private JsonRows(string path) => _path = path;
+
+    /// <summary>The keys of all rows in the order of their first use, and how <see cref="Open"/> writes numbers.</summary>
+    public CsvForm Form => new(',', _names, 0, [.. _names.Select(_ => (char?)'.')], [.. _names.Select(_ => string.Empty)], [], []);
+
+    /// <summary>The cells of each row, one for each name; empty where a row lacks the key.</summary>
+    public IEnumerable<IReadOnlyList<string>> Cells => _rows.Select(row => row.Length == _names.Count ? row : [.. row, .. Enumerable.Repeat(string.Empty, _names.Count - row.Length)]);
+
+    /// <summary>True for a file that is named as JSON.</summary>
+    public static bool IsOne(string path)
+    {
+        var name = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? path[..^3] : path;
+        return Path.GetExtension(name).ToUpperInvariant() is ".JSON" or ".JSONL" or ".NDJSON";
+    }
+
+    /// <summary>Reads a file.</summary>
+    /// <exception cref="DatasetException">It is missing, too large or malformed, or holds something else than rows of numbers and texts.</exception>
+    public static JsonRows Read(string path)
+    {
+        var rows = new JsonRows(path);
+        rows.Parse(JsonFile.ToUtf8(SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => BytesOf(stream, path))));
+        return rows._rows.Count > 0 ? rows : throw SourceFile.Fault(path, "the file holds no rows; write a list of objects, such as [{\"temperature\": 61.5}]");
+    }
+
+    /// <summary>The rows as records of a csv file without a header.</summary>
+    public CsvRecords Open()
+    {
+        var text = new StringBuilder();
+        foreach (var row in Cells)
+        {
+            text.AppendJoin(',', row.Select(cell => $"\"{cell.Replace("\"", "\"\"", StringComparison.Ordinal)}\"")).Append('\n');
+        }
+
+        return new CsvRecords(new StringReader(text.ToString()), ',', _path) { Lines = _lines };
+    }
+
+    private static byte[] BytesOf(Stream stream, string path)
+    {
+        using var content = new MemoryStream();
+        var piece = new byte[1 << 16];
+        while (stream.Read(piece) is > 0 and var read)
+        {
+            content.Write(piece, 0, read);
+            if (content.Length > MaxBytes)
+            {
+                throw SourceFile.Fault(path, $"the file is larger than {MaxBytes >> 20} MiB; split it, or write it as csv, which has no such limit");
+            }
+        }
+
+        return content.ToArray();
+    }
+
+    private void Parse(byte[] utf8)
+    {
+        if (!Utf8.IsValid(utf8))
+        {
+            throw SourceFile.Fault(_path, "this is not a text in UTF-8; save the file as UTF-8");
+        }
+
+        var cursor = new JsonCursor(utf8, _path, hasManyValues: true);
+        try
+        {
+            while (cursor.MoveNext())
+            {
+                if (cursor.TokenType == JsonTokenType.StartObject)
+                {
+                    ReadRow(ref cursor);
+                }
+                else if (cursor.TokenType is not (JsonTokenType.StartArray or JsonTokenType.EndArray))
+                {
+                    throw SourceFile.Fault($"{cursor.Position}", "a row is expected here, such as {\"temperature\": 61.5}");
+                }
+            }
+        }
+        catch (JsonException error)
+        {
+            var (position, message) = JsonSpecReader.FaultOf(error, _path);
+            throw SourceFile.Fault($"{position}", $"{message}", error);
+        }
+    }
+
+    private void ReadRow(ref JsonCursor cursor)
+    {
+        var (line, cells) = (cursor.Position.Line, new List<string>(_names.Count));
+        while (cursor.MoveNext() && cursor.TokenType != JsonTokenType.EndObject)
+        {
+            var name = TextOf(ref cursor).Trim();
+            if (!_places.TryGetValue(name, out var place))
+            {
+                _places[name] = place = _names.Count;
+                _names.Add(name);
+            }
+
+            cursor.MoveNext();
+            while (cells.Count <= place)
+            {
+                cells.Add(string.Empty);
+            }
+
+            cells[place] = cursor.TokenType switch
+            {
+                JsonTokenType.Null => string.Empty,
+                JsonTokenType.String => TextOf(ref cursor).Trim(),
+                JsonTokenType.StartObject or JsonTokenType.StartArray => throw SourceFile.Fault($"{cursor.Position}", $"'{FaultText.Short(name)}' holds further values inside; a row has numbers and texts only"),
+                _ => cursor.Raw(),
+            };
+        }
+
+        if (cells.Exists(cell => cell.Length > 0))
+        {
+            _rows.Add([.. cells]);
+            _lines.Add(line);
+        }
+    }
+
+    private static string TextOf(ref JsonCursor cursor)
+    {
+        var problems = new SpecProblems();
+        var text = cursor.Text(problems);
+        return problems.IsEmpty ? text : throw new DatasetException($"{problems.All[0]}");
+    }
+}

@@ -1,0 +1,172 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Models.Loading.Csv;
+
+/// <summary>A csv or JSON file as a learned model takes it: the job's columns are found by name, nothing is scaled or standardized.</summary>
+/// <remarks>Immutable; safe for many readers. The file must stay as it is while <see cref="Cells"/> are read.</remarks>
+public sealed class MeasuredFile
+{
+    private readonly CsvTable _table;
+    private readonly CsvForm _form;
+    private readonly JsonRows? _json;
+    private readonly DataDescription _description;
+    private readonly MeasuredColumns _columns;
+    private readonly FileLabels? _labels;
+    private readonly Dictionary<string, (string Column, int[] Places)> _older;
+
+    private MeasuredFile(CsvTable table, CsvForm form, JsonRows? json, DataDescription description)
+    {
+        (_table, _form, _json, _description, _columns) = (table, form, json, description, MeasuredColumns.Of(description));
+        var times = description.Time is { } columns && columns.All(table.Has) ? TimeLine.Of(columns, table, partColumn: null) : null;
+        _older = description.Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input)).ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
+        Measured = description.Measured is null ? null : FileNumbers.Of(table, description, times);
+        _labels = description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), description) : null;
+        if (_columns.Numbers.Select(Numbers).FirstOrDefault(column => column is { IsSettled: false }) is { } either)
+        {
+            throw SourceFile.Fault($"{table.Path}:{either.Ambiguous.Line}", $"column '{either.Name:shown}' holds \"{either.Ambiguous.First}\", which can be read in two ways; say which decimal mark the file has: --decimal , or --decimal .");
+        }
+    }
+
+    /// <summary>The file as messages call it.</summary>
+    public string Name => _table.Name;
+
+    /// <summary>Number of rows.</summary>
+    public int Count => _table.Count;
+
+    /// <summary>The measured values that the file itself has for each row, NaN where it has none; null where it lacks them, and for models of classes.</summary>
+    public MeasuredLabels? Measured { get; }
+
+    /// <summary>All columns of the file, in its order; empty for one without a name.</summary>
+    public IReadOnlyList<string> Columns => _table.Columns;
+
+    /// <summary>What stands between its cells; a comma for JSON.</summary>
+    public char Separator => _form.Separator;
+
+    /// <summary>The decimal mark of its numbers.</summary>
+    public char DecimalMark => _columns.Numbers.Select(Numbers).Any(column => column?.Mark == ',') ? ',' : '.';
+
+    /// <summary>What a reader should know of the file, a line each: columns that it lacks, cells that count as missing.</summary>
+    public IReadOnlyList<string> Warnings => Count == 0 ? [$"{Name}: there are no rows below the column names."] :
+    [
+        .. _table.Notes.Select(note => note.Whole),
+        .. _columns.Numbers.Where(column => Numbers(column) is null).Concat(_columns.Texts.Where(column => Texts(column) is null))
+            .Select(column => $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."),
+        .. _columns.Numbers.Select(Numbers).OfType<NumberColumn>().SelectMany(column => CsvFaults.Warnings(_table, column)).Select(warning => warning.Whole),
+        .. _labels?.Unknown ?? [],
+    ];
+
+    /// <summary>Reads a file.</summary>
+    /// <param name="path">The file: csv, or JSON where its name ends in <c>.json</c>, <c>.jsonl</c> or <c>.ndjson</c>; <c>.gz</c> is unpacked.</param>
+    /// <param name="description">The data that the model was learned from.</param>
+    /// <param name="decimalMark">The file's decimal mark; null to find it.</param>
+    /// <exception cref="DatasetException">It is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.</exception>
+    public static MeasuredFile Read(string path, DataDescription description, char? decimalMark = null)
+    {
+        RequireRows(path, description);
+        var spec = new CsvSpec { Missing = description.Missing ?? [], DecimalMark = decimalMark };
+        var json = JsonRows.IsOne(path) ? JsonRows.Read(path) : null;
+        var form = json?.Form ?? CsvTable.FormOf(DataFolder.Everywhere, path, spec);
+        var columns = MeasuredColumns.Of(description);
+        RequireMostOf([.. description.Features.Select(feature => form.Names.Contains(CsvTable.NameLike(form.Names, feature.Input)) ? feature.Input : feature.Column).Distinct(StringComparer.Ordinal)], form.Names, path);
+        List<string> numbers = [.. description.Features.Where(static feature => !MeasuredColumns.IsText(feature)).SelectMany(static feature => new[] { feature.Column, feature.Input }), .. (description.Measured ?? []).Select(static label => label.Column), .. description.Time ?? []];
+        List<string> texts = [.. columns.Texts, .. description.Time ?? []];
+        if (description.Label is { } label)
+        {
+            (description.Bands is null ? texts : numbers).Add(label);
+        }
+
+        var kept = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
+        return new MeasuredFile(json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, spec) : CsvTable.Of(path, json, kept, spec), form, json, description);
+
+        string[] Own(List<string> names) => [.. names.Select(name => CsvTable.NameLike(form.Names, name))];
+    }
+
+    /// <summary>Some of the rows.</summary>
+    public MeasuredRows Rows(int first, int count)
+    {
+        var width = _columns.Numbers.Count;
+        var numbers = new float[checked(count * width)];
+        foreach (var (at, name) in _columns.Numbers.Index())
+        {
+            var values = Numbers(name)?.Values;
+            var places = _older.GetValueOrDefault(name).Places;
+            for (var row = 0; row < count; row++)
+            {
+                var place = places is null ? first + row : places[first + row];
+                numbers[(row * width) + at] = (float)(place < 0 ? double.NaN : values?[place] ?? double.NaN);
+            }
+        }
+
+        return new MeasuredRows(count, numbers, [.. _columns.Texts.Select(column => TextsOf(column, first, count))]);
+    }
+
+    /// <summary>The class of a row among the job's, as the file has it; -1 where it has none, or one that the job does not know.</summary>
+    public int LabelOf(int row) => _labels?.Classes[row] ?? -1;
+
+    /// <summary>The number in a column that the job reads as numbers, NaN where it is missing; null for all other columns.</summary>
+    public double? NumberOf(int row, string column) => _table.Numbers(column) is { IsNumeric: true } numbers ? numbers.Values[row] : null;
+
+    /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
+    public string Place(int row) => _table.Place(row);
+
+    /// <summary>The cells of each row as the file has them, without quotes and blanks around them.</summary>
+    /// <exception cref="DatasetException">The file cannot be read any more.</exception>
+    public IEnumerable<IReadOnlyList<string>> Cells() => _json?.Cells ?? ReadCells();
+
+    private IEnumerable<IReadOnlyList<string>> ReadCells()
+    {
+        using var reader = new CellReader(_table.Path, _form);
+        while (reader.Read() is { } cells)
+        {
+            yield return cells;
+        }
+    }
+
+    private static void RequireRows(string path, DataDescription description)
+    {
+        if (!File.Exists(path))
+        {
+            throw SourceFile.Fault(path, "there is no such file; check the path");
+        }
+
+        if (description.Shape is { } shape)
+        {
+            throw SourceFile.Fault(path, $"the model takes {(shape.Count == 1 ? $"{shape[0]} values without names" : $"images of {string.Join(" x ", shape)}")}, not named columns; a program can give them to it with ONNX Runtime");
+        }
+    }
+
+    private static void RequireMostOf(string[] asked, IReadOnlyList<string> names, string path)
+    {
+        string[] absent = [.. asked.Where(column => !names.Contains(CsvTable.NameLike(names, column)))];
+        if (absent.Length * 2 > asked.Length)
+        {
+            throw SourceFile.Fault(path, $"it lacks {absent.Length} of the model's {asked.Length} columns; there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}");
+        }
+    }
+
+    private string[] TextsOf(string name, int first, int count)
+    {
+        if (Texts(name) is not { } column)
+        {
+            return [.. Enumerable.Repeat(string.Empty, count)];
+        }
+
+        // Compass points count in small letters too.
+        var isCompass = _description.Features.Where(feature => feature.Column == name).All(feature => feature.Kind == "compass");
+        string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : text)];
+        return [.. Enumerable.Range(first, count).Select(row => distinct[column.Code(row)])];
+    }
+
+    private int[] PlacesOf(DescribedFeature feature, TimeLine? times) => times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
+        ?? throw SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{(_description.Time is { } columns ? $", or those that say when a row was measured ({string.Join(", ", columns)})" : string.Empty):shown}");
+
+    private NumberColumn? Numbers(string name) =>
+        _table.Numbers(_table.NameLike(_older.TryGetValue(name, out var older) ? older.Column : name)) is { IsNumeric: true } found ? found : null;
+
+    private TextColumn? Texts(string column) => _table.Texts(_table.NameLike(column));
+}

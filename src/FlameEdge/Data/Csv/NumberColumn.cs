@@ -1,0 +1,148 @@
+using System.Runtime.CompilerServices;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>A column read as numbers; what is none counts as missing and is remembered.</summary>
+/// <param name="name">The column's name.</param>
+/// <param name="index">Its place in the file.</param>
+/// <param name="mark">Its decimal mark.</param>
+/// <param name="unit">The unit that may stand behind its numbers; empty for none.</param>
+/// <param name="missing">Texts that stand for no value.</param>
+internal sealed class NumberColumn(string name, int index, char mark, string unit, MissingMarks missing)
+{
+    private readonly NumberValues _values = new();
+    private readonly bool _isPlain = unit.Length == 0 && !missing.HasValues;
+    private DecimalMarks _marks;
+    private int _withDecimals;
+    private int _withThousandths;
+
+    /// <summary>The column's name.</summary>
+    public string Name => name;
+
+    /// <summary>Its place in the file.</summary>
+    public int Index => index;
+
+    /// <summary>The decimal mark that it was read with.</summary>
+    public char Mark => mark;
+
+    /// <summary>False where its cells can be read in two ways, and no other column of the file says which one is right.</summary>
+    public bool IsSettled { get; set; } = true;
+
+    /// <summary>What its cells say of the decimal mark.</summary>
+    public DecimalMarks Marks => mark == '.'
+        ? _marks with { Points = _marks.Points + _withDecimals - _withThousandths, EitherPoint = _marks.EitherPoint + _withThousandths }
+        : _marks with { Commas = _marks.Commas + _withDecimals - _withThousandths, EitherComma = _marks.EitherComma + _withThousandths };
+
+    /// <summary>The values, NaN where missing.</summary>
+    public NumberValues Values => _values;
+
+    /// <summary>Cells that are numbers.</summary>
+    public int Numbers { get; private set; }
+
+    /// <summary>Cells that say that a value is missing.</summary>
+    public OddCells Marked { get; } = new();
+
+    /// <summary>Cells that are neither a number nor a usual mark.</summary>
+    public OddCells Odd { get; } = new();
+
+    /// <summary>Numbers without the unit that others have.</summary>
+    public OddCells WithoutUnit { get; } = new();
+
+    /// <summary>The first cell that can be read in two ways.</summary>
+    public OddCells Ambiguous { get; } = new();
+
+    /// <summary>The unit that stands behind most numbers; empty for none.</summary>
+    public string Unit => unit;
+
+    /// <summary>True where nearly all cells that hold something are numbers.</summary>
+    public bool IsNumeric => Numbers > 0 && Odd.Count * 10L <= Numbers + Odd.Count;
+
+    /// <summary>Appends the current record's cell.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(CsvRecords records)
+    {
+        var cell = records.Raw(index);
+        if (!NumberText.TryReadPlain(cell, mark, out var digits, out var decimals))
+        {
+            AddOther(records);
+            return;
+        }
+
+        if (!_isPlain && StandsForNone(records, cell, digits / Math.Pow(10, decimals), hasUnit: false))
+        {
+            return;
+        }
+
+        Numbers++;
+        _withDecimals += decimals == 0 ? 0 : 1;
+        if (decimals == 3 && Math.Abs(digits) is >= 1000 and < 1_000_000)
+        {
+            _withThousandths++; // 1.956 can be 1956 where other columns have decimal commas; 21.5 and 0.956 cannot.
+        }
+
+        _values.Add(digits, decimals);
+    }
+
+    // Remembers as well where a number lacks the unit that others have.
+    private bool StandsForNone(CsvRecords records, ReadOnlySpan<char> cell, double value, bool hasUnit)
+    {
+        if (missing.Contains(value))
+        {
+            Marked.Add(cell, records.Line);
+            _values.Add(double.NaN);
+            return true;
+        }
+
+        if (!hasUnit && unit.Length > 0)
+        {
+            WithoutUnit.Add(cell, records.Line);
+        }
+
+        return false;
+    }
+
+    private void AddOther(CsvRecords records)
+    {
+        var cell = NumberText.WithoutWide(records[index]);
+        if (missing.IsNumberMissing(cell))
+        {
+            if (!cell.IsEmpty)
+            {
+                Marked.Add(cell, records.Line);
+            }
+
+            _values.Add(double.NaN);
+        }
+        else if (NumberText.TryRead(cell, mark, out var value, out var own) && (own.IsEmpty || own.SequenceEqual(unit)))
+        {
+            AddNumber(records, cell, value, own);
+        }
+        else
+        {
+            if (NumberText.TryRead(cell, mark == '.' ? ',' : '.', out _, out _))
+            {
+                _marks.Add(cell);
+            }
+
+            Odd.Add(cell, records.Line);
+            _values.Add(double.NaN);
+        }
+    }
+
+    private void AddNumber(CsvRecords records, ReadOnlySpan<char> cell, double value, ReadOnlySpan<char> own)
+    {
+        var either = _marks.EitherComma;
+        _marks.Add(cell);
+        if (_marks.EitherComma > either)
+        {
+            Ambiguous.Add(cell, records.Line);
+        }
+
+        if (!StandsForNone(records, cell, value, hasUnit: !own.IsEmpty))
+        {
+            Numbers++;
+            _values.Add(value);
+        }
+    }
+}

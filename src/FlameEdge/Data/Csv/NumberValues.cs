@@ -1,0 +1,230 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>A column of doubles in four bytes each where its numbers have few digits: 21.53 is kept as 2153 and divided by 100 when it is read.</summary>
+/// <remarks>The quotient of two whole numbers that a double holds exactly is rounded once, as by a parser, so the bits are the same.</remarks>
+internal sealed class NumberValues
+{
+    private const int Shift = 16;
+    private const int ChunkRows = 1 << Shift;
+    private const int FirstRows = 64;
+    private const int Missing = int.MinValue;
+    private const int MostDecimals = 9;
+
+    private static readonly double[] s_powers = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15];
+    private static readonly long[] s_factors = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000, 1_000_000_000];
+
+    private readonly List<Chunk> _chunks = [];
+    private Chunk _last = new(0);
+
+    /// <summary>Number of rows.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Memory of the values.</summary>
+    public long Bytes => _chunks.Sum(chunk => chunk.Bytes);
+
+    /// <summary>The value of a row, NaN where it is missing.</summary>
+    public double this[int row] => _chunks[row >> Shift][row & (ChunkRows - 1)];
+
+    /// <summary>Appends <paramref name="digits"/> / 10^<paramref name="decimals"/>: below 2^53, at most 15 decimals.</summary>
+    public void Add(long digits, int decimals)
+    {
+        if (!_last.TryAdd(digits, decimals))
+        {
+            Next().Add(digits, decimals);
+        }
+
+        Count++;
+    }
+
+    /// <summary>Appends a value; NaN for a missing one.</summary>
+    public void Add(double value)
+    {
+        if (double.IsNaN(value))
+        {
+            Next().AddMissing();
+        }
+        else
+        {
+            Next().Add(value);
+        }
+
+        Count++;
+    }
+
+    /// <summary>Reads some rows, the n-th to <c>into[n * stride]</c>.</summary>
+    public void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+    {
+        for (var (i, at) = (0, 0); i < rows.Length;)
+        {
+            var chunk = rows[i] >> Shift;
+            var end = i + 1;
+            while (end < rows.Length && rows[end] >> Shift == chunk)
+            {
+                end++;
+            }
+
+            _chunks[chunk].Read(rows[i..end], into[at..], stride);
+            at += (end - i) * stride;
+            i = end;
+        }
+    }
+
+    private Chunk Next()
+    {
+        if ((Count & (ChunkRows - 1)) == 0)
+        {
+            _last = new Chunk(Count == 0 ? FirstRows : ChunkRows);
+            _chunks.Add(_last);
+        }
+
+        return _last;
+    }
+
+    private sealed class Chunk(int capacity)
+    {
+        // One of the two is in use, none while all rows are missing.
+        private int[]? _scaled;
+        private double[]? _values;
+        private int _count;
+        private int _decimals;
+
+        public long Bytes => ((_scaled?.Length ?? 0) * 4L) + ((_values?.Length ?? 0) * 8L);
+
+        public double this[int row] => _scaled is { } scaled ? Value(scaled[row]) : _values is { } values ? values[row] : double.NaN;
+
+        // Nearly every number: it has as many decimals as those before, and there is room.
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public bool TryAdd(long digits, int decimals)
+        {
+            if (_scaled is not { } scaled || decimals != _decimals || (uint)_count >= (uint)scaled.Length || digits is <= int.MinValue or > int.MaxValue)
+            {
+                return false;
+            }
+
+            scaled[_count++] = (int)digits;
+            return true;
+        }
+
+        public void Add(long digits, int decimals)
+        {
+            if (_values is null && TryScale(digits, decimals, out var same))
+            {
+                Grow(ref _scaled, Missing);
+                _scaled[_count++] = same;
+                return;
+            }
+
+            Add(digits / s_powers[decimals]);
+        }
+
+        public void Add(double value)
+        {
+            if (_scaled is { } scaled)
+            {
+                _values = new double[scaled.Length];
+                for (var row = 0; row < _count; row++)
+                {
+                    _values[row] = Value(scaled[row]);
+                }
+
+                _scaled = null;
+            }
+
+            Grow(ref _values, double.NaN);
+            _values[_count++] = value;
+        }
+
+        public void AddMissing()
+        {
+            if (_scaled is not null)
+            {
+                Grow(ref _scaled, Missing);
+                _scaled[_count] = Missing;
+            }
+            else if (_values is not null)
+            {
+                Grow(ref _values, double.NaN);
+                _values[_count] = double.NaN;
+            }
+
+            _count++;
+        }
+
+        public void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+        {
+            var at = 0;
+            if (_scaled is { } scaled)
+            {
+                var power = s_powers[_decimals];
+                foreach (var row in rows)
+                {
+                    var digits = scaled[row & (ChunkRows - 1)];
+                    into[at] = digits == Missing ? double.NaN : digits / power;
+                    at += stride;
+                }
+
+                return;
+            }
+
+            foreach (var row in rows)
+            {
+                into[at] = _values is { } values ? values[row & (ChunkRows - 1)] : double.NaN;
+                at += stride;
+            }
+        }
+
+        private double Value(int digits) => digits == Missing ? double.NaN : digits / s_powers[_decimals];
+
+        // All numbers of the chunk have the same decimals: those of the one that has most.
+        private bool TryScale(long digits, int decimals, out int scaled)
+        {
+            scaled = 0;
+            if (Math.Abs(digits) > int.MaxValue || decimals > MostDecimals || (decimals > _decimals && !TryRescale(decimals)))
+            {
+                return false;
+            }
+
+            digits *= s_factors[_decimals - decimals];
+            scaled = (int)digits;
+            return scaled == digits && scaled != Missing;
+        }
+
+        private bool TryRescale(int decimals)
+        {
+            var factor = s_factors[decimals - _decimals];
+            var kept = _scaled is null ? [] : _scaled.AsSpan(0, _count);
+            foreach (var digits in kept)
+            {
+                if (digits != Missing && Math.Abs(digits * factor) > int.MaxValue)
+                {
+                    return false;
+                }
+            }
+
+            foreach (ref var digits in kept)
+            {
+                digits = digits == Missing ? Missing : (int)(digits * factor);
+            }
+
+            _decimals = decimals;
+            return true;
+        }
+
+        private void Grow<T>([System.Diagnostics.CodeAnalysis.NotNull] ref T[]? values, T missing)
+        {
+            if (values is null)
+            {
+                values = new T[Math.Min(ChunkRows, Math.Max(capacity, _count + 1))];
+                values.AsSpan(0, _count).Fill(missing);
+            }
+            else if (_count == values.Length)
+            {
+                Debug.Assert(_count < ChunkRows, "A chunk takes no more rows.");
+                Array.Resize(ref values, Math.Min(ChunkRows, _count * 2));
+            }
+        }
+    }
+}

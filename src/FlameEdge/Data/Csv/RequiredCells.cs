@@ -1,0 +1,30 @@
+using System.Collections;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Remembers which rows lack a cell that a dataset requires.</summary>
+/// <param name="columns">The required columns' places in the file.</param>
+/// <param name="isAny">True where every column is required. It also counts texts that are not learned from, in which <c>-</c> or <c>none</c> may be a value: only empty cells drop the row.</param>
+/// <param name="missing">Texts that stand for no value.</param>
+internal sealed class RequiredCells(int[] columns, bool isAny, MissingMarks missing)
+{
+    private readonly BitArray _lacking = new(0);
+
+    /// <summary>True where the row lacks one.</summary>
+    public bool AreLacking(int row) => row < _lacking.Length && _lacking[row];
+
+    /// <summary>Looks at the current record, which becomes this row.</summary>
+    public void Add(CsvRecords records, int row)
+    {
+        foreach (var column in columns)
+        {
+            var cell = records[column];
+            if (cell.IsEmpty || (!isAny && missing.IsTextMissing(cell)))
+            {
+                _lacking.Length = row < _lacking.Length ? _lacking.Length : 2 * (row + 1);
+                _lacking[row] = true;
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The line on which each row stands; only rows that do not follow the one before cost memory.</summary>
+internal sealed class RowLines
+{
+    private readonly List<int> _rows = [];
+    private readonly List<int> _lines = [];
+    private int _next;
+
+    /// <summary>Number of rows.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>The line of a row.</summary>
+    public int this[int row]
+    {
+        get
+        {
+            var found = _rows.BinarySearch(row);
+            var start = found >= 0 ? found : ~found - 1;
+            return _lines[start] + row - _rows[start];
+        }
+    }
+
+    /// <summary>Appends a row.</summary>
+    public void Add(int line)
+    {
+        if (line != _next)
+        {
+            _rows.Add(Count);
+            _lines.Add(line);
+        }
+
+        _next = line + 1;
+        Count++;
+    }
+}

@@ -1,0 +1,109 @@
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The rows that a source selects in each of its files, numbered through in their order.</summary>
+internal sealed class SelectedRows
+{
+    // Null for a file of which all rows are selected: the ordinary case costs no memory.
+    private readonly int[]?[] _rows;
+    private readonly int[] _starts;
+
+    private SelectedRows(int[]?[] rows, IReadOnlyList<CsvTable> tables)
+    {
+        (_rows, _starts) = (rows, new int[rows.Length]);
+        for (var table = 0; table < rows.Length; table++)
+        {
+            _starts[table] = Count;
+            Count = checked(Count + (rows[table]?.Length ?? tables[table].Count));
+        }
+    }
+
+    /// <summary>Number of rows.</summary>
+    public int Count { get; }
+
+    /// <summary>The table of a row, and its row there.</summary>
+    public (int Table, int Row) this[int row]
+    {
+        get
+        {
+            var table = _rows.Length - 1;
+            while (_starts[table] > row)
+            {
+                table--;
+            }
+
+            row -= _starts[table];
+            return (table, _rows[table] is { } rows ? rows[row] : row);
+        }
+    }
+
+    /// <summary>The first and the last selected row of a table; a range without rows where none is selected.</summary>
+    public (int First, int Last) RangeOf(int table)
+    {
+        var end = table + 1 < _starts.Length ? _starts[table + 1] : Count;
+        return end == _starts[table] ? (0, -1) : (this[_starts[table]].Row, this[end - 1].Row);
+    }
+
+    /// <summary>Some of the rows, by their ascending numbers.</summary>
+    public SelectedRows Of(int[] places, IReadOnlyList<CsvTable> tables) => new(Among(places), tables);
+
+    /// <summary>Applies the conditions by column, then those by index: over all files, or over those of each device.</summary>
+    /// <exception cref="Diagnostics.DatasetException">Nothing is left, or a condition cannot be.</exception>
+    public static SelectedRows Of(SourceSpec source, string name, IReadOnlyList<CsvTable> tables)
+    {
+        int[]?[] rows = [.. tables.Select(table => Passing(source, table))];
+        var together = source.FilesPerDevice is > 0 and var files ? files : tables.Count;
+        for (var first = 0; first < rows.Length; first += together)
+        {
+            var end = Math.Min(rows.Length, first + together);
+            var selected = new SelectedRows(rows[first..end], [.. tables.Take(first..end)]);
+            if (selected.Count == 0 || source.Rows is not { First: 0, Count: null, Every: 1 })
+            {
+                selected.Among(RowSelection.Indices(name, selected.Count, source.Rows)).CopyTo(rows, first);
+            }
+        }
+
+        return new SelectedRows(rows, tables);
+    }
+
+    // Null where all rows pass.
+    private static int[]? Passing(SourceSpec source, CsvTable table)
+    {
+        var condition = new RowCondition(source, table);
+        if (condition.HoldsAlways)
+        {
+            return null;
+        }
+
+        List<int> rows = [];
+        for (var row = 0; row < table.Count; row++)
+        {
+            if (condition.Holds(row))
+            {
+                rows.Add(row);
+            }
+        }
+
+        return [.. rows];
+    }
+
+    // The rows at ascending places, by table.
+    private int[][] Among(int[] places)
+    {
+        var taken = new int[_rows.Length][];
+        var at = 0;
+        for (var table = 0; table < taken.Length; table++)
+        {
+            var from = at;
+            while (at < places.Length && this[places[at]].Table == table)
+            {
+                at++;
+            }
+
+            taken[table] = Array.ConvertAll(places[from..at], place => this[place].Row);
+        }
+
+        return taken;
+    }
+}

@@ -1,0 +1,131 @@
+using System.Globalization;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>A column of texts without blanks around them, each distinct one kept once.</summary>
+/// <param name="name">The column's name.</param>
+/// <param name="index">Its place in the file.</param>
+/// <param name="missing">Texts that stand for no value.</param>
+internal sealed class TextColumn(string name, int index, MissingMarks missing)
+{
+    private readonly Dictionary<string, int> _codes = new(StringComparer.Ordinal);
+    private readonly List<string> _distinct = [];
+    private readonly List<int> _firstLines = [];
+    private byte[] _small = new byte[64];
+    private int[]? _large;
+    private int _count;
+    private int _lastCode = -1;
+    private long _chars;
+
+    /// <summary>The column's name.</summary>
+    public string Name => name;
+
+    /// <summary>The distinct texts in order of appearance; empty for all that is missing.</summary>
+    public IReadOnlyList<string> Distinct => _distinct;
+
+    /// <summary>Roughly the memory of the column.</summary>
+    public long Bytes => (_chars * 2) + (_distinct.Count * 64L) + _small.Length + (4L * (_large?.Length ?? 0));
+
+    /// <summary>The index in <see cref="Distinct"/> of a row's text.</summary>
+    public int Code(int row) => _large is null ? _small[row] : _large[row];
+
+    /// <summary>The line on which a distinct text first stands.</summary>
+    public int LineOf(int code) => _firstLines[code];
+
+    /// <summary>Rows of each distinct text.</summary>
+    public long[] Counts()
+    {
+        var counts = new long[_distinct.Count];
+        for (var row = 0; row < _count; row++)
+        {
+            counts[Code(row)]++;
+        }
+
+        return counts;
+    }
+
+    /// <summary>Appends the current record's cell.</summary>
+    public void Add(CsvRecords records)
+    {
+        var cell = records[index];
+        if (_lastCode < 0 || !cell.SequenceEqual(_distinct[_lastCode]))
+        {
+            _lastCode = CodeOf(cell, records.Line);
+        }
+
+        Append(_lastCode);
+    }
+
+    /// <summary>Which texts are meant by one: itself, or where it does not occur, those that are the same number (2025 and 2025.0).</summary>
+    public bool[] Matching(string text)
+    {
+        var exact = _codes.GetValueOrDefault(text.Trim(), -1);
+        if (exact >= 0 || !TryNumber(text, out var number))
+        {
+            return [.. _distinct.Select((_, code) => code == exact)];
+        }
+
+        return [.. _distinct.Select(other => TryNumber(other, out var value) && value == number)];
+    }
+
+    private static bool TryNumber(string text, out double value) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value);
+
+    private int CodeOf(ReadOnlySpan<char> cell, int line)
+    {
+        var lookup = _codes.GetAlternateLookup<ReadOnlySpan<char>>();
+        if (lookup.TryGetValue(cell, out var code))
+        {
+            return code;
+        }
+
+        var text = cell.ToString();
+        if (text.Length > 0 && missing.IsTextMissing(cell))
+        {
+            code = CodeOf([], line);
+        }
+        else
+        {
+            code = _distinct.Count;
+            _distinct.Add(text);
+            _firstLines.Add(line);
+        }
+
+        _codes.Add(text, code);
+        _chars += text.Length;
+        return code;
+    }
+
+    // A byte a row while there are few texts, as in a column of classes.
+    private void Append(int code)
+    {
+        if (_large is null && code > byte.MaxValue)
+        {
+            _large = new int[_small.Length];
+            for (var row = 0; row < _count; row++)
+            {
+                _large[row] = _small[row];
+            }
+
+            _small = [];
+        }
+
+        if (_large is null)
+        {
+            Grow(ref _small);
+            _small[_count++] = (byte)code;
+        }
+        else
+        {
+            Grow(ref _large);
+            _large[_count++] = code;
+        }
+    }
+
+    private void Grow<T>(ref T[] codes)
+    {
+        if (_count == codes.Length)
+        {
+            Array.Resize(ref codes, _count * 2);
+        }
+    }
+}

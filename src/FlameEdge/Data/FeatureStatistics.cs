@@ -1,0 +1,114 @@
+using System.Numerics.Tensors;
+
+namespace FlameEdge.Data;
+
+/// <summary>Mean and population deviation of every feature; missing values do not count, a deviation of 0 is 1.</summary>
+/// <param name="Mean">[features]</param>
+/// <param name="Deviation">[features]</param>
+internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
+{
+    /// <summary>The statistics of rows of several tables as if they were one; two passes in double, so that a large mean costs no digits.</summary>
+    public static FeatureStatistics Of(IReadOnlyList<(RowTable Table, int[] Rows)> pool)
+    {
+        var features = pool[0].Table.FeatureCount;
+        var (sum, count, mean, squares) = (new double[features], new long[features], new double[features], new double[features]);
+        Visit(pool, row => Sum(row, sum, count));
+        for (var feature = 0; feature < features; feature++)
+        {
+            mean[feature] = count[feature] == 0 ? 0 : sum[feature] / count[feature];
+        }
+
+        Visit(pool, row => SumSquares(row, mean, squares));
+        double[] deviation = [.. squares.Zip(count, (total, n) => Positive(n == 0 ? 0 : Math.Sqrt(total / n)))];
+        if (!TensorPrimitives.IsFiniteAll<double>(deviation))
+        {
+            throw SourceFile.Fault(pool[0].Table.Name, $"{pool[0].Table.FeatureName(Array.FindIndex(deviation, value => !double.IsFinite(value))):shown} has values too large to be averaged; scale it or correct the file");
+        }
+
+        return new FeatureStatistics(mean, deviation).Except(pool[0].Table.IsMeasured);
+    }
+
+    /// <summary>A deviation that can be divided by.</summary>
+    public static double Positive(double deviation) => deviation == 0 ? 1 : deviation;
+
+    /// <summary>True for the figures of the same rows, worked out in another way.</summary>
+    public bool IsNear(FeatureStatistics other)
+    {
+        return AreNear(Deviation, other.Deviation) && AreNear(Mean, other.Mean);
+
+        // A mean near 0 may have lost digits: its error is as large as the values.
+        bool AreNear(double[] own, double[] others) =>
+            own.Length == others.Length && own.Index().All(pair => Math.Abs(pair.Item - others[pair.Index]) <= 1e-9 * (Math.Abs(pair.Item) + Deviation[pair.Index]));
+    }
+
+    /// <summary>(x − mean) / deviation in place; what was missing becomes the mean, 0.</summary>
+    public void Standardize(Span<double> features)
+    {
+        TensorPrimitives.Subtract(features, Mean, features);
+        TensorPrimitives.Divide(features, Deviation, features);
+        if (!TensorPrimitives.IsNaNAny<double>(features))
+        {
+            return;
+        }
+
+        foreach (ref var feature in features)
+        {
+            feature = double.IsNaN(feature) ? 0 : feature;
+        }
+    }
+
+    // The zeros and ones of a category stay what they are.
+    private FeatureStatistics Except(IReadOnlyList<bool> isMeasured)
+    {
+        for (var feature = 0; feature < isMeasured.Count; feature++)
+        {
+            if (!isMeasured[feature])
+            {
+                (Mean[feature], Deviation[feature]) = (0, 1);
+            }
+        }
+
+        return this;
+    }
+
+    private static void Sum(ReadOnlySpan<double> row, double[] sum, long[] count)
+    {
+        for (var feature = 0; feature < row.Length; feature++)
+        {
+            if (!double.IsNaN(row[feature]))
+            {
+                sum[feature] += row[feature];
+                count[feature]++;
+            }
+        }
+    }
+
+    private static void SumSquares(ReadOnlySpan<double> row, double[] mean, double[] squares)
+    {
+        for (var feature = 0; feature < row.Length; feature++)
+        {
+            if (!double.IsNaN(row[feature]))
+            {
+                squares[feature] += (row[feature] - mean[feature]) * (row[feature] - mean[feature]);
+            }
+        }
+    }
+
+    private static void Visit(IReadOnlyList<(RowTable Table, int[] Rows)> pool, Action<ReadOnlySpan<double>> visit)
+    {
+        foreach (var (table, rows) in pool)
+        {
+            var (features, atOnce) = (table.FeatureCount, table.RowsAtOnce);
+            var block = new double[atOnce * features];
+            for (var start = 0; start < rows.Length; start += atOnce)
+            {
+                var some = rows.AsSpan(start, Math.Min(atOnce, rows.Length - start));
+                table.Read(some, block);
+                for (var i = 0; i < some.Length; i++)
+                {
+                    visit(block.AsSpan(i * features, features));
+                }
+            }
+        }
+    }
+}

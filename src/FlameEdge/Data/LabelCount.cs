@@ -1,0 +1,23 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data;
+
+/// <summary>How many classes numbered labels have.</summary>
+internal static class LabelCount
+{
+    /// <summary>More classes than this are a column that is no label.</summary>
+    public const int Max = 1 << 16;
+
+    /// <summary>The class count of integer labels whose largest is <paramref name="largest"/>.</summary>
+    /// <exception cref="Diagnostics.DatasetException">There cannot be as many.</exception>
+    public static int Of(SourceSpec source, string name, double largest)
+    {
+        if (source.Classes is < 1 or > Max || largest >= Max)
+        {
+            throw SourceFile.Fault(name, $"{(source.Classes is { } stated ? (DataText)$"{stated} classes are" : $"class {largest} is")} not possible; there can be 1 to {Max} classes, counted from 0");
+        }
+
+        return source.Classes ?? Math.Max(1, (int)largest + 1);
+    }
+}

@@ -1,0 +1,320 @@
+using System.Numerics.Tensors;
+using FlameEdge.Data;
+using FlameEdge.Data.Loading;
+using FlameEdge.Data.Vibration;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Models.Loading;
+
+/// <summary>Turns the description of a dataset into its rows: reads or generates the source, cuts the part, standardizes.</summary>
+/// <remarks>
+/// Thread-safe. One instance serves a process: what its datasets share (parsed files, generated rows, pooled statistics) is made once and
+/// kept as long as it fits <paramref name="cacheBytes"/>; a file that changes on disk is read again. A dataset copies its rows, so it holds nothing of the cache.
+/// Equal descriptions give equal datasets, bit for bit, in every process.
+/// </remarks>
+/// <param name="cacheBytes">Memory for shared sources, in bytes; 256 MiB where nothing is said.</param>
+public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBytes)
+{
+    /// <summary>Memory for shared sources where nothing is said: MNIST needs 52 MiB, nine stations of four hourly years 33 MiB.</summary>
+    public const long DefaultCacheBytes = 256L << 20;
+
+    private static readonly string[] Formats = ["csv", "idx", "vibration"];
+
+    private static readonly string[] StandardizeKinds = ["none", "local", "pooled", "given"];
+
+    private readonly SharedCache _cache = new(cacheBytes);
+
+    // The rows of one call, fetched before it began. The cache may give them up at any time.
+    private readonly (string Key, RowTable Rows)? _fetched;
+
+    private DatasetLoader(SharedCache cache, string key, RowTable rows)
+        : this(0)
+    {
+        _cache = cache;
+        _fetched = (key, rows);
+    }
+
+    /// <summary>Reads a dataset's source and reports what it holds: names and counts, never rows.</summary>
+    /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
+    public DataReport Survey(DatasetSpec dataset)
+    {
+        var chosen = Open(dataset);
+        var report = chosen.Report(dataset);
+        if (report is { Labels: LabelKind.Numbers, ClassCount: { } stated } && Array.Exists(chosen.Rows, row => chosen.Table.Labels[row] >= stated))
+        {
+            UnknownClasses.LeaveOut(dataset, chosen.Table, chosen.Table, chosen.Rows, DescriptionMerge.Of([new(dataset.Id.Value, report)]).Description, report: null); // It throws: no row may be lost.
+        }
+
+        return report;
+    }
+
+    /// <summary>Loads a dataset by its own description. Features: [rows, features], scaled and standardized in double, then rounded once to float.</summary>
+    /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
+    public Dataset Load(DatasetSpec dataset)
+    {
+        var chosen = Open(dataset);
+        var report = chosen.Report(dataset);
+        if (report is { Labels: LabelKind.Names, ClassCount: { } stated, NamedClasses: null } && stated != report.Classes.Count)
+        {
+            throw SourceFile.Fault(chosen.Table.Name, $"label column '{report.Label:shown}' has {report.Classes.Count} class names, but the job says {stated} classes; names are numbered in their sorted order, so every part must see them all: name them (classes: [{string.Join(", ", report.Classes.Take(3).Select(found => found.Name))}, …]), list all files, or write numbers");
+        }
+
+        return Make(dataset, chosen, DescriptionMerge.Of([new SourceReport(dataset.Id.Value, report)]).Description, leftOut: null);
+    }
+
+    /// <summary>Loads a dataset by the description that a job's workers agreed on: columns and classes are matched by name.</summary>
+    /// <returns>The rows, and what was left out of them or counts as missing.</returns>
+    /// <exception cref="DatasetException">The source is missing, broken or not what the job learns from.</exception>
+    public DescribedRows Load(DatasetSpec dataset, DataDescription description)
+    {
+        var chosen = Open(dataset);
+        var report = chosen.Table.Report(chosen.Rows);
+        List<string> leftOut = [];
+        var rows = Make(dataset, chosen, description, leftOut);
+        return new DescribedRows(rows, [.. report.Warnings, .. leftOut]) { WarningsForOthers = [.. report.WarningsForOthers, .. leftOut] };
+    }
+
+    /// <summary>The description with the mean and deviation of every feature, where the dataset is standardized by <c>pooled</c> or <c>given</c> figures.</summary>
+    /// <exception cref="DatasetException">This process cannot read the whole pool, or other figures are given than the description has features.</exception>
+    public DataDescription Complete(DatasetSpec dataset, DataDescription description) => dataset.Standardize.Kind switch
+    {
+        "pooled" => DescribedFigures.Of(description) is { } sums ? Agreed(dataset, description, sums) : DescribedFigures.Put(description, Pooled(dataset, description)),
+        "given" => DescribedFigures.Put(description, Given(dataset, description.Width)),
+        _ => description,
+    };
+
+    /// <summary>Loads a dataset by the rules of version 6f28c15, for runs that it began: strict numbers, every numeric column, classes and columns in the order of this source alone.</summary>
+    /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
+    public Dataset LoadReleased(DatasetSpec dataset) =>
+        Cut(dataset, OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column));
+
+    /// <summary>The same of rows that are in memory already, whatever the description says of a source.</summary>
+    /// <exception cref="DatasetException">The description asks of the rows what they cannot be.</exception>
+    public Dataset Load(DatasetSpec dataset, Dataset held) => Cut(dataset, HeldRows.Of(held));
+
+    /// <summary>The same, scaled by the figures of a common description where it has some.</summary>
+    /// <exception cref="DatasetException">As above.</exception>
+    public Dataset Load(DatasetSpec dataset, Dataset held, DataDescription description)
+    {
+        var table = HeldRows.Of(held);
+        return dataset.Standardize.Kind is "pooled" or "given" && DescribedFigures.Of(description) is { } figures
+            ? Make(dataset, table, ChosenRows.Of(dataset, table).Rows, table.ClassCount, figures, description.Measured)
+            : Cut(dataset, table, description.Measured);
+    }
+
+    /// <summary>Runs <paramref name="read"/> on the thread pool. Rows that a program's code fetches are awaited first.</summary>
+    internal async Task<T> ReadAsync<T>(DatasetSpec dataset, Func<DatasetLoader, T> read, CancellationToken cancellationToken)
+    {
+        var loader = this;
+        if (dataset.Source is { Own: { Create: Func<CancellationToken, Task<Dataset>> } kind } source)
+        {
+            var key = KeyOf(kind, source);
+            var rows = _cache.Find<RowTable>(key) ?? await OwnRows.FetchAsync(kind, source, cancellationToken);
+            loader = new(_cache, key, _cache.Get(key, () => rows, BytesOf));
+        }
+
+        // A format of a user's own may never end: its worker stops all the same.
+        var reading = Task.Run(() => read(loader), cancellationToken);
+        return await (dataset.Source?.Own is null ? reading : reading.WaitAsync(cancellationToken));
+    }
+
+    private static string KeyOf(OwnKind kind, SourceSpec source) => $"own {kind} {SourceKey.Of(source)}";
+
+    private static long BytesOf(RowTable rows) => rows.Count * ((rows.FeatureCount * 4L) + 8);
+
+    private ChosenRows Open(DatasetSpec dataset) =>
+        ChosenRows.Of(dataset, Open(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column));
+
+    private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
+    {
+        var (table, rows) = (chosen.Table.By(description), chosen.Rows);
+        var classCount = description.Count;
+        if (Array.Exists(rows, row => (uint)table.Labels[row] >= (uint)classCount))
+        {
+            rows = UnknownClasses.LeaveOut(dataset, chosen.Table, table, rows, description, leftOut);
+        }
+
+        var statistics = dataset.Standardize.Kind switch
+        {
+            "none" => null,
+            "local" => FeatureStatistics.Of([(table, chosen.Learned == chosen.Rows ? rows : chosen.Learned)]),
+            "pooled" or "given" => DescribedFigures.Of(description) ?? DescribedFigures.Of(Complete(dataset, description)),
+            _ => throw NoStandardization(dataset),
+        };
+        return Make(dataset, table, rows, classCount, statistics, description.Measured);
+    }
+
+    private Dataset Cut(DatasetSpec dataset, RowTable table, IReadOnlyList<DescribedLabel>? labels = null)
+    {
+        var chosen = ChosenRows.Of(dataset, table);
+        return Make(dataset, table, chosen.Rows, table.ClassCount, StatisticsOf(dataset, table, chosen.Learned), labels);
+    }
+
+    private static Dataset Make(DatasetSpec dataset, RowTable table, int[] rows, int classCount, FeatureStatistics? statistics, IReadOnlyList<DescribedLabel>? labels = null) =>
+        new(dataset.Id.Value, table.SampleShape, classCount, Features(dataset, table, rows, statistics), LabelsOf(table, rows))
+        {
+            Measured = (labels is null ? table.Measured : table.Measured! with { Labels = [.. labels.Select(static label => label.Scaled)] })?.Of(rows), // A table whose labels are described has their values.
+        };
+
+    // Copied only where they are not all: of millions of rows this is a tenth of the memory.
+    private static int[] LabelsOf(RowTable table, int[] rows)
+    {
+        var same = 0;
+        while (same < rows.Length && rows[same] == same)
+        {
+            same++;
+        }
+
+        return same == table.Count ? table.Labels : Array.ConvertAll(rows, row => table.Labels[row]);
+    }
+
+    private RowTable Open(SourceSpec source, string? partColumn) =>
+        source.Format == "csv" ? Data.Csv.CsvRows.Open(Checked(source), partColumn, (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec)) : OpenReleased(source, partColumn);
+
+    private RowTable OpenReleased(SourceSpec source, string? partColumn) => Checked(source).Format switch
+    {
+        "csv" => Data.Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
+        "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
+        "vibration" => VibrationRows.Open(source, GenerateSite),
+        _ when source.Own is { } own => _fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
+        _ => throw new DatasetException($"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, Formats)}"),
+    };
+
+    private static SourceSpec Checked(SourceSpec source) =>
+        double.IsFinite(source.Scale) ? source : throw new DatasetException($"the scale {source.Scale} is not valid; give a finite number");
+
+    private Data.Csv.CsvTable ReadCsv(DataFolder folder, string path, Data.Csv.CsvColumns columns, CsvSpec spec) =>
+        _cache.Get($"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}", () => Data.Csv.CsvTable.Read(folder, path, columns, spec), table => table.Bytes);
+
+    private Data.Released.CsvTable ReadReleasedCsv(DataFolder folder, string path, Data.Released.CsvColumns columns) =>
+        _cache.Get($"csv {columns.Key} {SourceFile.Stamp(folder, path)}", () => Data.Released.CsvTable.Read(folder, path, columns), table => table.Bytes);
+
+    private IdxFile ReadIdx(DataFolder folder, string path) =>
+        _cache.Get($"idx {SourceFile.Stamp(folder, path)}", () => IdxFile.Read(folder, path), file => file.Bytes.Length);
+
+    // Parts of one dataset share one reading. A folder does not show that a file in it has changed: it is read each time.
+    private RowTable ReadOwn(OwnKind kind, SourceSpec source) => source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
+        ? _cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
+        : OwnRows.Open(kind, source);
+
+    // By site, whoever asks: the pooled rows and a site's own share one making.
+    private VibrationSample[] GenerateSite(VibrationSettings settings, int site) =>
+        _cache.Get(
+            $"vibration {settings with { Site = site, Sites = 0 }}",
+            () => VibrationGenerator.OfSite(settings, site),
+            samples => samples.Length * 8L * (VibrationFeatures.Count + 4));
+
+    private FeatureStatistics? StatisticsOf(DatasetSpec dataset, RowTable table, int[] rows) => dataset.Standardize.Kind switch
+    {
+        "none" => null,
+        "local" => FeatureStatistics.Of([(table, rows)]),
+        "pooled" => Fitting(dataset, table, Pooled(dataset, description: null)),
+        "given" => Given(dataset, table.FeatureCount),
+        _ => throw NoStandardization(dataset),
+    };
+
+    private static DatasetException NoStandardization(DatasetSpec dataset) =>
+        Fault(dataset, $"there is no standardization '{FaultText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, StandardizeKinds)}");
+
+    // The devices' sums are the scale. Where this process reads the very same rows, its own figures count: they are those of version 6f28c15 to the last bit.
+    private DataDescription Agreed(DatasetSpec dataset, DataDescription description, FeatureStatistics sums)
+    {
+        try
+        {
+            return dataset.HoldOut == 0 && Pooled(dataset, description) is { } own && own.IsNear(sums) ? DescribedFigures.Put(description, own) : description;
+        }
+        catch (DatasetException)
+        {
+            return description;
+        }
+    }
+
+    private static FeatureStatistics Fitting(DatasetSpec dataset, RowTable table, FeatureStatistics statistics) => statistics.Mean.Length == table.FeatureCount
+        ? statistics
+        : throw Fault(dataset, $"it has {table.FeatureCount} features, the pool has {statistics.Mean.Length}; name the same features in both");
+
+    // By a description the columns of all sources are matched by name; without one by place, as the released version does.
+    private FeatureStatistics Pooled(DatasetSpec dataset, DataDescription? description)
+    {
+        var pool = dataset.Standardize.Pool;
+        if (pool.Count == 0)
+        {
+            throw Fault(dataset, "it is standardized with pooled statistics, but the pool names no source");
+        }
+
+        // A column that names the device is no feature of the pool either; sources with named features need not have it.
+        var partColumn = pool.Any(source => source.Features.Count == 0) ? dataset.Part?.Column : null;
+        var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
+        var key = $"pooled {features} {partColumn} {string.Concat(pool.Select(SourceKey.Of))}";
+        return _cache.Get(key, () => description is null ? Pool(pool, partColumn) : Pool([.. pool.Select(source => Open(source, partColumn).By(description))]), statistics => 16L * statistics.Mean.Length);
+    }
+
+    private FeatureStatistics Pool(IReadOnlyList<SourceSpec> pool, string? partColumn)
+    {
+        var tables = pool.Select(source => OpenReleased(source, partColumn)).ToList();
+        return tables.Find(other => other.FeatureCount != tables[0].FeatureCount) is { } odd
+            ? throw SourceFile.Fault(odd.Name, $"it has {odd.FeatureCount} features, {tables[0].Name:shown} of the same pool has {tables[0].FeatureCount}; name the features")
+            : Pool(tables);
+    }
+
+    private static FeatureStatistics Pool(List<RowTable> tables) => FeatureStatistics.Of([.. tables.Select(table => (table, ChosenRows.All(table)))]);
+
+    private static FeatureStatistics Given(DatasetSpec dataset, int featureCount)
+    {
+        var (mean, deviation) = (dataset.Standardize.Mean, dataset.Standardize.Deviation);
+        if (mean.Count != featureCount || deviation.Count != featureCount)
+        {
+            throw Fault(dataset, $"it has {featureCount} features, but {mean.Count} means and {deviation.Count} deviations are given");
+        }
+
+        return mean.All(double.IsFinite) && deviation.All(value => double.IsFinite(value) && value >= 0)
+            ? new FeatureStatistics([.. mean], [.. deviation.Select(FeatureStatistics.Positive)])
+            : throw Fault(dataset, "the given means and deviations must be finite, and no deviation below 0");
+    }
+
+    private static float[] Features(DatasetSpec dataset, RowTable table, int[] rows, FeatureStatistics? statistics)
+    {
+        var count = table.FeatureCount;
+        if ((long)rows.Length * count > Array.MaxLength)
+        {
+            throw Fault(dataset, $"{rows.Length} rows of {count} features are too many for one dataset; choose fewer rows or more parts");
+        }
+
+        var features = new float[rows.Length * count];
+        var block = new double[table.RowsAtOnce * count];
+        for (var start = 0; start < rows.Length; start += table.RowsAtOnce)
+        {
+            var some = rows.AsSpan(start, Math.Min(table.RowsAtOnce, rows.Length - start));
+            var values = block.AsSpan(0, some.Length * count);
+            table.Read(some, values);
+            for (var i = 0; i < some.Length; i++)
+            {
+                statistics?.Standardize(values.Slice(i * count, count));
+            }
+
+            var destination = features.AsSpan(start * count, values.Length);
+            TensorPrimitives.ConvertTruncating<double, float>(values, destination);
+            if (!TensorPrimitives.IsFiniteAll<float>(destination))
+            {
+                var odd = 0;
+                while (float.IsFinite(destination[odd]))
+                {
+                    odd++;
+                }
+
+                throw NotFinite(table, some[odd / count], odd % count, isMissing: float.IsNaN(destination[odd]));
+            }
+        }
+
+        return features;
+    }
+
+    private static DatasetException NotFinite(RowTable table, int row, int feature, bool isMissing) => SourceFile.Fault(table.Place(row), isMissing
+        ? (DataText)$"{table.FeatureName(feature):shown} is empty; name it under 'require' to drop such rows, or standardize, which makes a missing value the mean"
+        : $"{table.FeatureName(feature):shown} does not fit a float; scale it or correct the file");
+
+    private static DatasetException Fault(DatasetSpec dataset, string message) => new($"dataset '{dataset.Id}': {message}");
+}

@@ -1,0 +1,49 @@
+using System.Text;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Loading;
+
+/// <summary>A text that is equal for sources with equal rows; records compare their lists by reference and so cannot be keys themselves.</summary>
+internal static class SourceKey
+{
+    /// <summary>The key of a source, the state of its files included.</summary>
+    public static string Of(SourceSpec source) => Of(source, path => SourceFile.Stamp(source.Folder, path));
+
+    /// <summary>The key of a source with what <paramref name="file"/> says of each path.</summary>
+    public static string Of(SourceSpec source, Func<string, string> file)
+    {
+        var key = new StringBuilder();
+        Add(key, source.Format, source.Label, source.Classes, source.Scale, source.Rows.First, source.Rows.Count, source.Rows.Every);
+        Add(key, [.. source.Paths.Append(source.LabelsPath).OfType<string>().Select(file)]);
+        Add(key, [.. source.Features.Select(feature => $"{feature.Kind} {feature.Period:R} {feature.Offset:R} {feature.Column}")]);
+        Add(key, [.. source.Bands.Cast<object>()]);
+        Add(key, [.. source.Require]);
+        Add(key, [.. source.Rows.Where.OrderBy(pair => pair.Key, StringComparer.Ordinal).SelectMany(pair => new[] { pair.Key, pair.Value })]);
+        Add(key, [.. source.Rows.From.Select(bound => $"{bound.Value:R} {bound.Key}")]);
+        Add(key, [.. source.Rows.Before.Select(bound => $"{bound.Value:R} {bound.Key}")]);
+        Add(key, [.. source.Generator.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => $"{pair.Value:R} {pair.Key}")]);
+        Add(key, source.FilesPerDevice, Csv.CsvTable.KeyOf(source.Csv));
+        Add(key, [.. source.ClassNames]);
+        if (source.PredictsNumbers)
+        {
+            Add(key, [.. source.Numbers.Select(static label => label.Column)]);
+            Add(key, source.Ahead, string.Join(' ', source.Lags));
+            Add(key, [.. source.Time]);
+        }
+
+        return key.ToString();
+    }
+
+    // Counts and lengths stand before the texts, so that no text can pretend to be two.
+    private static void Add(StringBuilder key, params object?[] values)
+    {
+        key.Append(values.Length).Append('[');
+        foreach (var value in values)
+        {
+            var text = value is double number ? number.ToString("R") : value?.ToString();
+            key.Append(text?.Length ?? -1).Append(':').Append(text);
+        }
+
+        key.Append(']');
+    }
+}

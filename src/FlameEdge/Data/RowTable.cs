@@ -1,0 +1,107 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data;
+
+/// <summary>The selected rows of a source, before anything is cut or standardized; features are read in double.</summary>
+/// <remarks>Immutable; safe for many readers.</remarks>
+internal abstract class RowTable
+{
+    /// <summary>Most rows that are read at once.</summary>
+    public const int BlockRows = 256;
+
+    // 64 KiB of doubles stay in a processor's cache.
+    private const int BlockValues = 8192;
+
+    /// <summary>The source as messages name it.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>Dimensions of one row.</summary>
+    public required IReadOnlyList<int> SampleShape
+    {
+        get;
+        init => (field, FeatureCount) = (value, value.Aggregate(1, (product, dimension) => product * dimension));
+    }
+
+    /// <summary>Number of classes of the whole source, so that all its parts agree.</summary>
+    public required int ClassCount { get; init; }
+
+    /// <summary>Names of the classes; empty where they are numbers.</summary>
+    public IReadOnlyList<string> ClassNames { get; init; } = [];
+
+    /// <summary>[rows]: the class of each; -1 for one that the job does not know.</summary>
+    public required int[] Labels { get; init; }
+
+    /// <summary>The values that the labels are bands of; null where labels are classes.</summary>
+    public MeasuredLabels? Measured { get; init; }
+
+    /// <summary>[features]: false for the zeros and ones of a category, which are neither scaled nor standardized; empty where all are measured.</summary>
+    public IReadOnlyList<bool> IsMeasured { get; init; } = [];
+
+    /// <summary>The factor by which features are read larger than the source has them.</summary>
+    public double Scale { get; init; } = 1;
+
+    /// <summary>Number of rows.</summary>
+    public int Count => Labels.Length;
+
+    /// <summary>Values per row.</summary>
+    public int FeatureCount { get; private init; }
+
+    /// <summary>Rows to read at once.</summary>
+    public int RowsAtOnce => Math.Clamp(BlockValues / Math.Max(1, FeatureCount), 1, BlockRows);
+
+    /// <summary>Reads one row's features, scaled, NaN where missing: [featureCount].</summary>
+    public abstract void Read(int row, Span<double> features);
+
+    /// <summary>Reads the features of at most <see cref="BlockRows"/> rows: [rows, featureCount].</summary>
+    public virtual void Read(ReadOnlySpan<int> rows, Span<double> block)
+    {
+        for (var i = 0; i < rows.Length; i++)
+        {
+            Read(rows[i], block.Slice(i * FeatureCount, FeatureCount));
+        }
+    }
+
+    /// <summary>What messages call a feature.</summary>
+    public virtual string FeatureName(int feature) => $"{feature}";
+
+    /// <summary>What messages call a row.</summary>
+    public virtual string Place(int row) => $"{Name}, row {row}";
+
+    /// <summary>Which of the source's files a row is from, counted from 0.</summary>
+    public virtual int FileOf(int row) => 0;
+
+    /// <summary>False where a row's label was measured at another row or after it: whoever learns from the one knows the other.</summary>
+    public virtual bool IsLabelledBefore(int row, int other) => true;
+
+    /// <summary>The rows whose column holds this text; null where the source has no columns.</summary>
+    public virtual int[]? RowsWith(string column, string value) => null;
+
+    /// <summary>What some of the rows hold.</summary>
+    public virtual DataReport Report(int[] rows)
+    {
+        var counts = new long[ClassCount];
+        foreach (var row in rows)
+        {
+            counts[Labels[row]]++;
+        }
+
+        return new DataReport
+        {
+            Source = Path.GetFileName(Name),
+            Rows = rows.Length,
+            Labels = LabelKind.Numbers,
+            Classes = [.. counts.Select((count, number) => new ReportedClass($"{number}", count)).Where(found => found.Rows > 0)],
+            ClassCount = ClassCount,
+            Shape = SampleShape,
+            Scale = Scale,
+        };
+    }
+
+    /// <summary>The same rows with the classes and features of a job.</summary>
+    /// <exception cref="DatasetException">They cannot be what the job learns from.</exception>
+    public virtual RowTable By(DataDescription description) => description.Width == FeatureCount
+        ? this
+        : throw SourceFile.Fault(Name, $"its rows have {FeatureCount} values, those of the job {description.Width}; use files of one form");
+}

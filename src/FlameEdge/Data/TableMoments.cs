@@ -1,0 +1,63 @@
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data;
+
+/// <summary>The exact sums of a table's features: what a device sends instead of rows, for a common mean and deviation.</summary>
+internal static class TableMoments
+{
+    /// <summary>One for each feature; missing values do not count.</summary>
+    /// <param name="table">Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, cycles and compass points as two.</param>
+    /// <param name="rows">Which of its rows.</param>
+    /// <exception cref="Diagnostics.DatasetException">A value is infinite.</exception>
+    public static ExactMoments[] Of(RowTable table, ReadOnlySpan<int> rows)
+    {
+        var counters = new MomentsCounter[table.FeatureCount];
+        for (var feature = 0; feature < counters.Length; feature++)
+        {
+            counters[feature] = new();
+        }
+
+        var block = new double[table.RowsAtOnce * counters.Length];
+        while (!rows.IsEmpty)
+        {
+            var some = rows[..Math.Min(rows.Length, table.RowsAtOnce)];
+            table.Read(some, block);
+            for (var i = 0; i < some.Length * counters.Length; i++)
+            {
+                var feature = i % counters.Length;
+                if (double.IsInfinity(block[i]))
+                {
+                    throw SourceFile.Fault(table.Place(some[i / counters.Length]), $"{table.FeatureName(feature):shown} is too large to be averaged; scale it or correct the file");
+                }
+
+                counters[feature].Add(block[i]);
+            }
+
+            rows = rows[some.Length..];
+        }
+
+        return Array.ConvertAll(counters, counter => counter.ToMoments());
+    }
+
+    /// <summary>The table's report with these sums; categories have none, for they are not standardized.</summary>
+    /// <param name="report">What <see cref="RowTable.Report"/> gave for the same rows.</param>
+    /// <param name="table">As it was opened: its features are the report's columns.</param>
+    /// <param name="rows">Which of its rows.</param>
+    public static DataReport AddTo(DataReport report, RowTable table, ReadOnlySpan<int> rows)
+    {
+        var moments = Of(table, rows);
+        if (report.Shape is not null)
+        {
+            return report with { Moments = moments };
+        }
+
+        var (columns, at) = (new List<DescribedFeature>(), 0);
+        foreach (var column in report.Columns)
+        {
+            columns.Add(column.Kind == "category" ? column : column with { Moments = moments[at..(at + column.Width)] });
+            at += column.Width;
+        }
+
+        return report with { Columns = columns };
+    }
+}

@@ -1,0 +1,42 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement;
+using FlameEdge.Federated.HeldOut;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Hosting;
+
+/// <summary>What a process found in the datasets of a job.</summary>
+/// <param name="Reports">In the order of the plan's workers, the evaluation data last.</param>
+/// <param name="Faults">Datasets that cannot be read, with the reason.</param>
+internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnlyDictionary<DatasetId, string> Faults)
+{
+    /// <summary>Reads every dataset that a worker learns from, and the evaluation data.</summary>
+    public static async Task<DataSurvey> OfAsync(JobPlan plan, IDescribedDatasets datasets, CancellationToken cancellationToken)
+    {
+        List<SourceReport> reports = [];
+        Dictionary<DatasetId, string> faults = [];
+        List<DatasetSpec> learned = [.. plan.Workers.Select(worker => worker.Dataset).OfType<DatasetId>().Distinct().Select(id => plan.Job.Datasets[id])];
+
+        // The files of a pool also have the rows that are held out, and telemetry has no files; what is learned from, the reports sum up.
+        var isPartial = learned.Exists(dataset => dataset.HoldOut > 0 || dataset.Source is null);
+        IEnumerable<DatasetSpec> all = learned.Select(dataset => dataset with { ReportsSums = isPartial });
+        foreach (var dataset in EvaluationData.SpecOf(plan) is { } scored && !learned.Exists(other => other.Id == scored.Id) ? all.Append(scored) : all)
+        {
+            try
+            {
+                if (await datasets.SurveyAsync(dataset, cancellationToken) is { } report)
+                {
+                    var told = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;
+                    reports.Add(new SourceReport(dataset.Id.Value, CanoeClasses.AddTo(told, plan.Job)));
+                }
+            }
+            catch (DatasetException error)
+            {
+                faults.Add(dataset.Id, error.Message);
+            }
+        }
+
+        return new(reports, faults);
+    }
+}

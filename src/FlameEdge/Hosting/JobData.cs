@@ -1,0 +1,115 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Hosting;
+
+/// <summary>The data of a job whose workers all run in this process: read before the first worker starts, and described once for all.</summary>
+internal sealed class JobData(JobSetup setup)
+{
+    // A message is one line; whoever repairs three files runs the job again and sees the rest.
+    private const int FaultsShown = 3;
+
+    // Beyond it lines push the run itself off the screen.
+    private const int LinesShown = 16;
+
+    /// <summary>What the workers agreed on; null where nothing had to be agreed.</summary>
+    public DataDescription? Description { get; private set; }
+
+    /// <summary>Workers that cannot take part because of their data, with the reason.</summary>
+    public IReadOnlyDictionary<WorkerId, string> Absences { get; private set; } = new Dictionary<WorkerId, string>();
+
+    /// <summary>True where this process has all workers, and so has looked at all data.</summary>
+    public bool IsSettled { get; private set; }
+
+    /// <summary>What each dataset holds.</summary>
+    public IReadOnlyList<SourceReport> Reports { get; private set; } = [];
+
+    private bool IsDescribed { get; set; }
+
+    /// <summary>Reads all datasets of the job and makes one description of them.</summary>
+    /// <exception cref="DatasetException">The evaluation data cannot be read, or fewer workers are left than a round needs.</exception>
+    public async Task AgreeAsync(CancellationToken cancellationToken)
+    {
+        if (setup.Datasets is not { } datasets)
+        {
+            return;
+        }
+
+        IsSettled = true;
+        var store = new DescriptionStore(setup.State, (setup.Plan.Top ?? setup.Plan.Workers[0]).Id.Value);
+        if (await store.IsOlderAsync(cancellationToken))
+        {
+            IsDescribed = true;
+            return;
+        }
+
+        var survey = await DataSurvey.OfAsync(setup.Plan, datasets, cancellationToken);
+        var merged = survey.Reports.Count == 0 ? null : DescriptionMerge.Of(survey.Reports);
+        Reports = survey.Reports;
+        Exclude(survey.Faults, merged?.Refused ?? new Dictionary<string, string>(StringComparer.Ordinal));
+        if (merged is null)
+        {
+            return;
+        }
+
+        var stored = await store.ReadAsync(cancellationToken);
+        Description = stored is null ? await Scale(datasets).AddToAsync(merged.Description, survey.Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? []).ToHashSet(StringComparer.Ordinal), cancellationToken) : DescriptionStore.Parse(stored);
+        IsDescribed = true;
+        if (stored is null)
+        {
+            await store.WriteAsync(DescriptionText.Write(Description), cancellationToken);
+        }
+
+        Tell(survey, merged);
+    }
+
+    /// <summary>Loads a dataset by the common description.</summary>
+    public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        IsDescribed ? (await Scale(setup.Datasets!).LoadAsync(dataset, Description, cancellationToken)).Rows : await setup.LoadAsync(dataset, cancellationToken); // Described only where there are such datasets.
+
+    private CommonScale Scale(IDescribedDatasets datasets) => new(setup.Plan, datasets);
+
+    private void Exclude(IReadOnlyDictionary<DatasetId, string> faults, IReadOnlyDictionary<string, string> refused)
+    {
+        var job = setup.Plan.Job;
+        string? FaultOf(DatasetId id) => faults.GetValueOrDefault(id) ?? refused.GetValueOrDefault(id.Value);
+        if (job.Evaluation is { } evaluation && FaultOf(evaluation) is { } fault)
+        {
+            throw new DatasetException(fault);
+        }
+
+        var learners = setup.Plan.Workers.Where(worker => worker.Dataset is not null).ToList();
+        Absences = learners.Where(worker => FaultOf(worker.Dataset!.Value) is not null).ToDictionary(worker => worker.Id, worker => FaultOf(worker.Dataset!.Value)!); // Both were looked at by the filters.
+        if (Absences.Count > 0 && learners.Count - Absences.Count < job.Rounds.QuorumOf(learners.Count))
+        {
+            var distinct = Absences.Values.Distinct(StringComparer.Ordinal).ToList();
+            throw new DatasetException(string.Join("; ", distinct.Take(FaultsShown)) + (distinct.Count > FaultsShown ? $"; and {distinct.Count - FaultsShown} more" : string.Empty));
+        }
+    }
+
+    private void Tell(DataSurvey survey, MergedData merged)
+    {
+        var lines = survey.Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // It was set just before.
+        lines = lines.Count <= LinesShown ? lines : [.. lines.Take(LinesShown), $"and {lines.Count - LinesShown} more datasets; result.json names them all"];
+        foreach (var line in lines.Concat(merged.Warnings).Concat(Absences.Select(absence => $"{absence.Key} does not take part: {absence.Value}")))
+        {
+            setup.Observer.Say(line);
+        }
+
+        if (!DataOpenness.MayBeOpen(setup.Plan))
+        {
+            return;
+        }
+
+        foreach (var worker in setup.Plan.Workers.Where(worker => worker.Dataset is not null && !Absences.ContainsKey(worker.Id)))
+        {
+            if (survey.Reports.FirstOrDefault(report => report.From == worker.Dataset!.Value.Value) is { } own)
+            {
+                setup.Observer.Happened(worker.Id, DataEvent.Of(worker.Id, own.Report, Description));
+            }
+        }
+    }
+}

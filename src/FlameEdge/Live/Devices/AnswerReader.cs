@@ -1,0 +1,72 @@
+using FlameEdge.Live.Answers;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Finds what an answer is about: which devices, which time, which class. Not thread-safe.</summary>
+/// <param name="devices">The devices.</param>
+/// <param name="terms">What they are watched for.</param>
+internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
+{
+    // Two answers for all devices at once.
+    private const int MostWaiting = 2 * WatchedDevices.Most;
+
+    /// <summary>Answers that are to be kept.</summary>
+    public RequestQueue<GivenAnswer> Given { get; } = new(MostWaiting);
+
+    /// <summary>Takes an answer; why not, or null.</summary>
+    /// <param name="level">The device as a topic's level, or <c>all</c>.</param>
+    /// <param name="text">The answer as it was written.</param>
+    /// <param name="classes">The classes that can be meant.</param>
+    /// <param name="utc">Now.</param>
+    public string? Take(string level, string text, IReadOnlyList<string> classes, DateTimeOffset utc)
+    {
+        var meant = devices.MeantBy(level);
+        if (meant.Count == 0)
+        {
+            return devices.Unknown(level);
+        }
+
+        if (AnswerText.Read(text) is not { } written)
+        {
+            return AnswerText.Form;
+        }
+
+        var names = new ClassNames(classes);
+        var found = names.Find(written.Class) is { } index ? classes[index] : null;
+        bool? isUsual = written.Class == "usual" ? true : written.Class == "unusual" || (found is not null && terms.AlarmClasses.Contains(found)) ? false : null;
+        if (found is null && isUsual is null)
+        {
+            return classes.Count == 0
+                ? $"the dataset has no 'classes', so {ReceivedText.Quote(written.Class)} has no meaning; write usual or unusual"
+                : $"{ReceivedText.Quote(written.Class)} is none of the classes {names.All}{names.Hint(written.Class)}; write one of them, usual or unusual";
+        }
+
+        var (answers, why) = About(meant, level, written, isUsual == true, utc);
+        return answers.Count == 0 ? why
+            : Given.TryAdd([.. answers.Select(answer => answer with { Class = found, IsUsual = isUsual })]) ? null : "too many answers came at once; answer again in a moment";
+    }
+
+    private static (IReadOnlyList<GivenAnswer> Answers, string Why) About(
+        List<WatchedDevice> meant, string level, AnswerText written, bool isUsual, DateTimeOffset utc)
+    {
+        if (written.Id is { } id)
+        {
+            return (
+                [.. meant.Select(device => device.Asked(id, isUsual, utc)).OfType<GivenAnswer>()],
+                $"no question {ReceivedText.Quote(id)} is open, and the last alarm has another id; name a time with 'from' and 'to'");
+        }
+
+        if (written.HasPeriod)
+        {
+            return written.Period(utc) is { } period
+                ? (meant.ConvertAll(device => new GivenAnswer(device.Level, period.From, period.To, [])), string.Empty)
+                : ([], "'from' must be a time in the past and before 'to', both with Z or an offset, such as 2026-11-23T14:00:00Z or 2026-11-23T15:00:00+01:00");
+        }
+
+        // Of all together, those are meant that have an alarm.
+        var answered = meant.Where(device => device.Level == level || device.HasBehaviourAlarm);
+        return ([.. answered.Select(device => device.Present(isUsual, utc))],
+            "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'");
+    }
+}

@@ -1,0 +1,23 @@
+using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Numbers;
+using FlameEdge.Models;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>What a model gives: classes, or measured values.</summary>
+/// <param name="Classes">The classes that it knows.</param>
+internal sealed record ModelOutputs(IReadOnlyList<string> Classes)
+{
+    /// <summary>The measured values.</summary>
+    public IReadOnlyList<NumberLabel> Numbers { get; init; } = [];
+
+    /// <summary>How much later it predicts them; null for at once.</summary>
+    public TimeSpan? Ahead { get; init; }
+
+    /// <summary>The outputs of a model.</summary>
+    public static ModelOutputs Of(IWindowClassifier model) => model is INumberModel numbers ? new([]) { Numbers = numbers.Labels, Ahead = numbers.Ahead } : new(model.Classes);
+
+    /// <summary>Whether people see the same of both.</summary>
+    public bool IsSame(ModelOutputs other) =>
+        Classes.SequenceEqual(other.Classes) && Ahead == other.Ahead && Numbers.Select(static label => (label.Column, label.Unit)).SequenceEqual(other.Numbers.Select(static label => (label.Column, label.Unit)));
+}

@@ -1,0 +1,104 @@
+using FlameEdge.Live.Questions;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Asks people about the windows that a model is least sure of, soon after they happened: few a day, and no two alike. Not thread-safe.</summary>
+/// <param name="terms">How many questions a day may have.</param>
+/// <param name="devices">The devices.</param>
+internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
+{
+    private const int MostWindows = 30;
+    private const int IgnoredAfter = 10;
+
+    // A burst of uncertain windows makes one question, about the least certain of them.
+    private static readonly TimeSpan Burst = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Apart = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
+    private static readonly TimeSpan Week = TimeSpan.FromDays(7);
+    private readonly UncertainHours hours = new(terms.QuestionsPerDay);
+    private QuestionMemory? memory;
+    private (string Level, OpenQuestion Question, DateTimeOffset Since, double Sure)? chosen;
+    private bool isChanged;
+
+    /// <summary>Goes on where an earlier run stopped; before that nothing is asked.</summary>
+    public void Begin(QuestionMemory known) => memory = known;
+
+    /// <summary>People answer: they are asked as often as they want to be.</summary>
+    public void NoteAnswer()
+    {
+        if (memory is { Unanswered: > 0 })
+        {
+            (memory, isChanged) = (memory with { Unanswered = 0 }, true);
+        }
+    }
+
+    /// <summary>Looks at the window that a device has just sent.</summary>
+    /// <param name="device">The device.</param>
+    /// <param name="window">Its values.</param>
+    /// <param name="named">What the model makes of it.</param>
+    /// <param name="classes">What can be answered.</param>
+    /// <param name="utc">Now.</param>
+    public void Offer(WatchedDevice device, float[] window, NamedClass? named, IReadOnlyList<string> classes, DateTimeOffset utc)
+    {
+        if (terms.QuestionsPerDay == 0 || classes.Count < 2 || named is not { } guess || device.IsPaused)
+        {
+            return;
+        }
+
+        var level = Math.Min(hours.Level, chosen?.Sure ?? 1);
+        hours.Note(guess.Confidence, utc);
+        if (guess.Confidence <= level && IsTime(utc) && device.CanBeAsked(utc) && IsNew(device, window))
+        {
+            var (name, sure) = guess.Hint is { } hint ? (hint.Class, hint.Confidence) : (guess.Class, guess.Confidence);
+            var text = new LiveQuestion(string.Empty, utc, name, Math.Round(sure, 2), classes, device.Reasons);
+            chosen = (device.Level, new(text, window), chosen?.Since ?? utc, guess.Confidence);
+        }
+    }
+
+    /// <summary>Asks where a question is due; the window that it is about, for the history.</summary>
+    public (string Level, HistoryRow Row)? Ask(DateTimeOffset utc)
+    {
+        if (chosen is not { } found || memory is null || (utc - found.Since).Duration() < Burst)
+        {
+            return null;
+        }
+
+        chosen = null;
+        if (devices.At(found.Level) is not { IsPaused: false } device)
+        {
+            return null;
+        }
+
+        memory = new()
+        {
+            Number = memory.Number + 1,
+            Unanswered = memory.Unanswered + 1,
+            AskedAt = [.. memory.AskedAt.TakeLast(MostWindows - 1), utc],
+            Windows = [.. memory.Windows.TakeLast(MostWindows - 1), found.Question.Window],
+        };
+        isChanged = true;
+        device.Ask(found.Question with { Text = found.Question.Text with { Id = $"w{memory.Number}" } });
+        devices.Note(device);
+        return (found.Level, new(found.Question.Text.Time, found.Question.Window, false));
+    }
+
+    /// <summary>What must be on disk before a question is posted; null where nothing has changed.</summary>
+    public QuestionMemory? TakeMemory()
+    {
+        var changed = isChanged ? memory : null;
+        isChanged = false;
+        return changed;
+    }
+
+    // A clock that was set back must not silence this for long.
+    private bool IsTime(DateTimeOffset utc) =>
+        memory is { } known
+        && (known.AskedAt.Length == 0 || (utc - known.AskedAt[^1]).Duration() >= (known.Unanswered >= IgnoredAfter ? Week : Apart))
+        && known.AskedAt.Count(at => (utc - at).Duration() < Day) < terms.QuestionsPerDay;
+
+    // Two windows are alike where no value differs by more than it usually does. Without knowing that, nothing is asked.
+    private bool IsNew(WatchedDevice device, float[] window) =>
+        device.Usual is { Count: > 0 } usual
+        && !memory!.Windows.Any(asked => asked.Length == window.Length && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))); // not null: it is time
+}

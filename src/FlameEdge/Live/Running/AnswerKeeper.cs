@@ -1,0 +1,73 @@
+using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
+
+namespace FlameEdge.Live.Running;
+
+/// <summary>Keeps people's answers with the rows that they are about, and only then lets the monitor know.</summary>
+/// <param name="monitor">Who is answered.</param>
+/// <param name="history">What the devices showed.</param>
+/// <param name="rows">Where labelled rows are kept.</param>
+/// <param name="usual">Passes answers on to a live site.</param>
+/// <param name="host">Where it runs.</param>
+internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, PeoplesRows rows, UsualFeed usual, MonitorHost host)
+{
+    // A week of all devices takes long to read, and alarms must not wait for it.
+    private static readonly TimeSpan LongestTurn = TimeSpan.FromSeconds(1);
+
+    /// <summary>Keeps what has come since the last turn; what takes too long is left for the next one.</summary>
+    public async Task KeepAsync(CancellationToken cancellationToken)
+    {
+        var began = host.Time.GetTimestamp();
+        while (host.Time.GetElapsedTime(began) < LongestTurn && monitor.Answers.TryTake(out var answer))
+        {
+            string? why;
+            try
+            {
+                why = await KeepAsync(answer, cancellationToken);
+            }
+            catch (StateException exception)
+            {
+                why = $"it could not be kept, answer again: {exception.Message}";
+            }
+
+            if (why is not null)
+            {
+                await host.RefuseAsync(new(host.Agent, monitor.Terms.Dataset, answer.Level, LiveKind.Answer), why, cancellationToken);
+            }
+        }
+    }
+
+    private async Task<string?> KeepAsync(GivenAnswer answer, CancellationToken cancellationToken)
+    {
+        var known = await history.ReadAsync(answer.Level, answer.From, answer.To, cancellationToken);
+        var shown = monitor.Recent.With(answer.Windows.Concat(known), answer.Level, answer.From, answer.To);
+        if (shown.Count == 0)
+        {
+            return "nothing is known of the device at that time; "
+                + "the agent has every window of the last hours since its start, and one of each minute of the last 7 days";
+        }
+
+        var kept = await rows.PutAsync(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass), cancellationToken);
+        var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
+
+        // Only what was unusual becomes a mode of its own: one mode for a whole day would hold everything.
+        var meant = answer.Windows.Select(static row => row.Time).ToHashSet();
+        var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
+        monitor.Judge(answer, await ComparedAsync(answer, judged, cancellationToken), isMarked, answer.Class is null ? shown.Count : kept);
+        usual.Take(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass));
+        return null;
+    }
+
+    // What a model expects of a window may depend on earlier ones.
+    private async Task<IReadOnlyList<float[]>> ComparedAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> judged, CancellationToken cancellationToken)
+    {
+        var reach = monitor.Compared.Reach;
+        HistoryRow[] before = reach == TimeSpan.Zero || judged.Count == 0 ? []
+            : [.. (await history.ReadAsync(answer.Level, judged[0].Time - reach, judged[0].Time, cancellationToken)).Where(row => row.Time < judged[0].Time)];
+        return [.. monitor.Compared.Of([.. before, .. judged]).Skip(before.Length).Select(static row => row.Values)];
+    }
+}

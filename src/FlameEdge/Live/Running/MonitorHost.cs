@@ -1,0 +1,44 @@
+using FlameEdge.Channels;
+using FlameEdge.Live.Classifying;
+using FlameEdge.State;
+using FlameEdge.Telemetry;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Live;
+
+/// <summary>What monitors need of the agent they run in.</summary>
+public sealed record MonitorHost
+{
+    /// <summary>Who watches.</summary>
+    public required AgentId Agent { get; init; }
+
+    /// <summary>Where it tells what it sees.</summary>
+    public required ILiveBoard Board { get; init; }
+
+    /// <summary>What a restart must not lose.</summary>
+    public required IStateStore State { get; init; }
+
+    /// <summary>The only folder that models are read from.</summary>
+    public required string DataFolder { get; init; }
+
+    /// <summary>Models of jobs; null where no fleet brings any.</summary>
+    public JobModels? Models { get; init; }
+
+    /// <summary>Who learns from a dataset while it comes; null for nobody.</summary>
+    internal Func<string, IWindowLearner?> LearnerOf { get; init; } = static _ => null;
+
+    /// <summary>Opens models.</summary>
+    public required OpenClassifier Open { get; init; }
+
+    /// <summary>Whether sensors' messages can arrive at present.</summary>
+    public required Func<bool> IsListening { get; init; }
+
+    /// <summary>Tells people that what they wrote on a topic has no effect, and why.</summary>
+    public required Func<string, string, CancellationToken, Task> Refuse { get; init; }
+
+    /// <summary>Receives a line for each thing that cannot be done.</summary>
+    public required Action<string> Tell { get; init; }
+
+    /// <summary>The clock.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+}

@@ -1,0 +1,165 @@
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
+using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.History;
+using FlameEdge.Live.Numbers;
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Live.Running;
+
+/// <summary>The model that a monitor uses: opened where there is a new one, and told under <c>model</c>.</summary>
+internal sealed class MonitorModel
+{
+    // Windows that tell mean and deviation well enough.
+    private const int LeastForScale = 60;
+    private const int MostWindows = 20_000;
+    private static readonly TimeSpan Look = TimeSpan.FromSeconds(10);
+    private readonly DatasetMonitor monitor;
+    private readonly LiveHistory history;
+    private readonly PeoplesRows labelled;
+    private readonly MonitorHost host;
+    private readonly IModelWatch? watch;
+    private long? lookedAt;
+    private LiveModel told;
+    private byte[] posted = [];
+
+    /// <summary>Makes one.</summary>
+    /// <param name="monitor">Who uses it.</param>
+    /// <param name="history">Windows to take a scale from, and to judge new models on.</param>
+    /// <param name="labelled">Windows whose class people have told.</param>
+    /// <param name="host">Where it runs.</param>
+    public MonitorModel(DatasetMonitor monitor, LiveHistory history, PeoplesRows labelled, MonitorHost host)
+    {
+        (this.monitor, this.history, this.labelled, this.host) = (monitor, history, labelled, host);
+        var terms = monitor.Terms;
+        told = new() { Model = terms.Model ?? string.Empty };
+        watch = terms.Model switch
+        {
+            null => null,
+            var name when LearnedModelName.Read(name) is { } job && host.Models is { } models =>
+                new LearnerWatch(job.Job, () => host.LearnerOf(terms.Dataset), new JobModelWatch(terms.Dataset, job, models, (content, text) => host.Open(content, text, terms.Values, terms.Classes), JudgeAsync, host.Time), host.Time),
+            var file => new ModelFileWatch(host.DataFolder, file, content => host.Open(content, file, terms.Values, terms.Classes)),
+        };
+    }
+
+    /// <summary>Where the model in use is named.</summary>
+    public LiveTopic Topic => new(host.Agent, monitor.Terms.Dataset, string.Empty, LiveKind.Model);
+
+    /// <summary>Looks for a new model at times: people copy a new file over the old one while the agent runs, and jobs leave new ones.</summary>
+    public async Task LookAsync(CancellationToken cancellationToken)
+    {
+        if (lookedAt is { } last && (watch is null || host.Time.GetElapsedTime(last) < Look))
+        {
+            return;
+        }
+
+        lookedAt = host.Time.GetTimestamp();
+        if (watch is null)
+        {
+            // One of other settings may stand there.
+            await host.TryPostAsync(Topic, null, cancellationToken);
+            return;
+        }
+
+        try
+        {
+            await TakeAsync(watch, cancellationToken);
+        }
+        catch (ModelMismatchException exception)
+        {
+            host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot use its model: {exception.Message}");
+            told = told with { Refused = exception.Message };
+        }
+        catch (StateException exception)
+        {
+            host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot keep its model: {exception.Message}");
+        }
+
+        var now = watch.Describe(told).Shortened();
+        var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);
+        if (!text.AsSpan().SequenceEqual(posted))
+        {
+            posted = text;
+            await host.TryPostAsync(Topic, JsonSerializer.SerializeToUtf8Bytes(now with { Time = host.Time.GetUtcNow() }, LiveJson.Default.LiveModel), cancellationToken);
+        }
+    }
+
+    private async Task TakeAsync(IModelWatch from, CancellationToken cancellationToken)
+    {
+        if (await from.LookAsync(cancellationToken) is not { } opened)
+        {
+            return;
+        }
+
+        if (opened.NeedsScale)
+        {
+            var windows = await WindowsAsync(cancellationToken);
+            if (windows.Count < LeastForScale)
+            {
+                opened.Dispose();
+                from.Again();
+                return;
+            }
+
+            opened.ScaleBy(windows);
+        }
+
+        monitor.Use(opened);
+        told = opened is INumberModel
+            ? told with { Classes = null, Alarms = null, Refused = null }
+            : told with { Classes = opened.Classes, Alarms = [.. opened.Classes.Intersect(monitor.Terms.AlarmClasses)], Refused = null };
+    }
+
+    private async Task<string?> JudgeAsync(IWindowClassifier current, IWindowClassifier tried, CancellationToken cancellationToken)
+    {
+        var windows = await WindowsAsync(cancellationToken);
+        foreach (var model in new[] { current, tried }.Where(model => model.NeedsScale && windows.Count > 0))
+        {
+            model.ScaleBy(windows);
+        }
+
+        if (current is INumberModel used)
+        {
+            return tried is INumberModel next ? await JudgeAsync(new NumberTrial(used, next), cancellationToken) : "it names classes, and the one in use gives measured values";
+        }
+
+        var judged = await labelled.HeldAsideAsync(cancellationToken);
+        return await Task.Run(() => new TrialJudge(current, tried).Fault(judged, windows), cancellationToken);
+    }
+
+    private async Task<string?> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)
+    {
+        var (now, count) = (host.Time.GetUtcNow(), 0);
+        foreach (var level in monitor.Levels())
+        {
+            var rows = await history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
+            await Task.Run(() => trial.Take(rows, now - JobModelWatch.Trial), cancellationToken);
+            count += rows.Count;
+            if (count >= MostWindows)
+            {
+                break;
+            }
+        }
+
+        return trial.Fault();
+    }
+
+    // Of all devices, as many as tell enough.
+    private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
+    {
+        var (now, windows) = (host.Time.GetUtcNow(), new List<float[]>());
+        foreach (var level in monitor.Levels())
+        {
+            windows.AddRange((await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values));
+            if (windows.Count >= MostWindows)
+            {
+                break;
+            }
+        }
+
+        return windows;
+    }
+}

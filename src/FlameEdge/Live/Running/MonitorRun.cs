@@ -1,0 +1,161 @@
+using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.History;
+using FlameEdge.Live.Questions;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
+
+namespace FlameEdge.Live.Running;
+
+/// <summary>A monitor at work: what it finds is kept on disk, then told. Turns are taken one after the other.</summary>
+internal sealed class MonitorRun
+{
+    private const int EnoughForFit = 2000;
+    private readonly DatasetMonitor monitor;
+    private readonly MonitorHost host;
+    private readonly MonitorStore store;
+    private readonly LiveHistory history;
+    private readonly StateHistory shown;
+    private readonly MonitorModel model;
+    private readonly HistoryReplies replies;
+    private readonly AnswerKeeper answers;
+    private readonly UsualFeed usual;
+    private readonly PeoplesRows labelled;
+    private readonly QuestionStore questions;
+
+    // Devices whose memory is on disk.
+    private readonly HashSet<string> known = new(StringComparer.Ordinal);
+    private bool hasBegunToAsk;
+
+    /// <summary>Makes one.</summary>
+    /// <param name="monitor">What watches.</param>
+    /// <param name="host">Where it runs.</param>
+    public MonitorRun(DatasetMonitor monitor, MonitorHost host)
+    {
+        (this.monitor, this.host, store) = (monitor, host, new(host.State));
+        history = new(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
+        shown = new(host.State, monitor.Terms.Dataset);
+        labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
+        model = new(monitor, history, labelled, host);
+        replies = new(monitor, history, shown, host);
+        usual = new(monitor, history, host);
+        answers = new(monitor, history, labelled, usual, host);
+        questions = new(host.State, monitor.Terms.Dataset);
+    }
+
+    /// <summary>What watches.</summary>
+    public DatasetMonitor Monitor => monitor;
+
+    /// <summary>Where the model in use is named.</summary>
+    public LiveTopic ModelTopic => model.Topic;
+
+    /// <summary>Keeps and tells what is due, and lets a device learn.</summary>
+    public async Task TurnAsync(CancellationToken cancellationToken)
+    {
+        await model.LookAsync(cancellationToken);
+        await answers.KeepAsync(cancellationToken);
+        var output = monitor.TakeDue();
+        var posts = output.Posts.ToLookup(IsFree(output.Posts));
+        await PostAsync(posts[true], cancellationToken);
+        try
+        {
+            // On disk first: after a kill, the agent must know what is retained at the broker.
+            await KeepAsync(output, cancellationToken);
+            await LearnAsync(cancellationToken);
+            await usual.TurnAsync(cancellationToken);
+            await AskAsync(cancellationToken);
+        }
+        catch (StateException exception)
+        {
+            host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot store its state: {exception.Message}");
+        }
+
+        await PostAsync(posts[false], cancellationToken);
+        await replies.SendAsync(cancellationToken);
+    }
+
+    /// <summary>Keeps what is known; what was posted of devices stays.</summary>
+    /// <exception cref="StateException">The state cannot be written.</exception>
+    public Task EndAsync(CancellationToken cancellationToken)
+    {
+        monitor.Use(null);
+        return KeepAsync(monitor.TakeDue(isEnding: true), cancellationToken);
+    }
+
+    /// <summary>Rows at even distances, so that learning takes a moment however long the history is.</summary>
+    internal static IReadOnlyList<float[]> Few(IReadOnlyList<float[]> rows)
+    {
+        var step = (rows.Count / EnoughForFit) + 1;
+        return step == 1 ? rows : [.. rows.Where((_, index) => index % step == 0)];
+    }
+
+    // Every start posts the states of known devices anew, so they need not wait for the disk. Where a device has other messages, those come first.
+    private Func<LivePost, bool> IsFree(IReadOnlyList<LivePost> posts)
+    {
+        var withOthers = posts.Where(static post => post.Kind != LiveKind.State).Select(static post => post.Level).ToHashSet(StringComparer.Ordinal);
+        return post => post is { Kind: LiveKind.State, Payload: not null } && known.Contains(post.Level) && !withOthers.Contains(post.Level);
+    }
+
+    private async Task PostAsync(IEnumerable<LivePost> posts, CancellationToken cancellationToken)
+    {
+        foreach (var post in posts)
+        {
+            await host.TryPostAsync(new(host.Agent, monitor.Terms.Dataset, post.Level, post.Kind), post.Payload, cancellationToken);
+        }
+    }
+
+    private async Task LearnAsync(CancellationToken cancellationToken)
+    {
+        var now = host.Time.GetUtcNow();
+        if (monitor.FitDue() is { } level)
+        {
+            var stored = await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
+            var isYoung = stored.Count(static row => !row.IsUnusual) < UsualWatch.FewestForRange;
+
+            // In its first half hour a device has too few minutes for a range.
+            var known = isYoung ? monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
+            HistoryRow[] usual = [.. monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
+            monitor.Fit(
+                level, Few([.. (isYoung ? TimeSpread.Of(usual, UsualWatch.FewestForRange) : usual).Select(static row => row.Values)]));
+        }
+    }
+
+    private async Task AskAsync(CancellationToken cancellationToken)
+    {
+        if (!hasBegunToAsk)
+        {
+            monitor.BeginToAsk(await questions.LoadAsync(cancellationToken));
+            hasBegunToAsk = true;
+        }
+
+        if (monitor.HasUnjudgedModel)
+        {
+            monitor.JudgeModel(await labelled.HeldAsideAsync(cancellationToken));
+        }
+    }
+
+    private async Task KeepAsync(LiveOutput output, CancellationToken cancellationToken)
+    {
+        if (output.Questions is { } asked)
+        {
+            await questions.SaveAsync(asked, cancellationToken);
+        }
+
+        await store.SaveAsync(monitor.Terms.Dataset, output.Memories, cancellationToken);
+        known.UnionWith(output.Memories.Where(static entry => entry.Memory is not null).Select(static entry => entry.Level));
+        await history.AddAsync(output.Rows, cancellationToken);
+        foreach (var (level, from, to) in output.Causes)
+        {
+            await history.MarkAsync(level, from, to, isUnusual: true, cancellationToken);
+        }
+
+        await shown.AddAsync(output.Posts.Where(static post => post.Shown is not null).Select(static post => (post.Level, post.Shown!)), cancellationToken);
+        foreach (var (level, _) in output.Memories.Where(static entry => entry.Memory is null))
+        {
+            known.Remove(level);
+            await history.DropAsync(level, cancellationToken);
+            await shown.DropAsync(level, cancellationToken);
+        }
+    }
+}

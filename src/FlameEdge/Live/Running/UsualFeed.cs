@@ -1,0 +1,90 @@
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Running;
+
+/// <summary>Gives a live site each device's usual windows, and what people say about its alarms. Not thread-safe.</summary>
+/// <param name="monitor">Has the devices and their last windows.</param>
+/// <param name="history">Has their last seven days.</param>
+/// <param name="host">Where it runs.</param>
+internal sealed class UsualFeed(DatasetMonitor monitor, LiveHistory history, MonitorHost host)
+{
+    // For all devices of a dataset together. It matters only for hundreds of devices with wide windows.
+    private const int MostBytes = 16 << 20;
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+    private readonly Dictionary<string, Feeding> _fed = new(StringComparer.Ordinal);
+    private IWindowLearner? _learner;
+
+    /// <summary>
+    /// Chooses the usual windows of one device anew: at first, when their number has doubled, after an answer, and each hour.
+    /// </summary>
+    public async Task TurnAsync(CancellationToken cancellationToken)
+    {
+        var learner = host.LearnerOf(monitor.Terms.Dataset);
+        if (learner != _learner)
+        {
+            _learner = learner;
+            _fed.Clear();
+        }
+
+        if (learner is null)
+        {
+            return;
+        }
+
+        var devices = monitor.QuietWindows();
+        foreach (var gone in _fed.Keys.Except(devices.Select(static device => device.Level), StringComparer.Ordinal).ToList())
+        {
+            _fed.Remove(gone);
+            learner.SetUsual(gone, null);
+        }
+
+        if (devices.FirstOrDefault(device => IsDue(device.Level, device.Windows)) is (not null and var level, var windows))
+        {
+            var most = Math.Clamp(
+                MostBytes / (devices.Count * monitor.Terms.Values.Count * sizeof(float)), 2 * UsualWindow.Fewest, UsualWindow.Most);
+            var usual = await ChooseAsync(level, most, cancellationToken);
+            learner.SetUsual(level, usual);
+            var next = usual.Count < UsualWindow.Fewest ? UsualWindow.Fewest - usual.Count : usual.Count;
+            _fed[level] = new(host.Time.GetTimestamp(), usual.Count < most ? windows + next : long.MaxValue);
+        }
+    }
+
+    /// <summary>Takes an answer that is stored, with the windows of its time.</summary>
+    public void Take(GivenAnswer answer, IReadOnlyList<HistoryRow> rows)
+    {
+        if (_learner is not { } learner)
+        {
+            return;
+        }
+
+        float[][] windows = [.. rows.Select(static row => row.Values)];
+        if (monitor.Contradict(answer) is { } wrong)
+        {
+            learner.Judge(answer.Level, wrong, answer.IsUsual == false ? ClassJudgement.OtherFault : ClassJudgement.Usual, windows);
+        }
+
+        if (answer.Class is { } name)
+        {
+            learner.Judge(answer.Level, name, ClassJudgement.Right, windows);
+        }
+
+        _fed.Remove(answer.Level);
+    }
+
+    private bool IsDue(string level, long windows) =>
+        !_fed.TryGetValue(level, out var fed) || windows >= fed.DueWindows || host.Time.GetElapsedTime(fed.At) >= Hour;
+
+    private async Task<IReadOnlyList<UsualWindow>> ChooseAsync(string level, int most, CancellationToken cancellationToken)
+    {
+        var now = host.Time.GetUtcNow();
+        var from = now - LiveHistory.Remembered;
+        var known = monitor.Recent.With(await history.ReadAsync(level, from, now, cancellationToken), level, from, now);
+        var usual = TimeSpread.Of([.. known.Where(static row => !row.IsUnusual)], most);
+        return [.. usual.Select(row => new UsualWindow(row.Values, IsOld: now - row.Time > Hour))];
+    }
+
+    // When a device's windows were chosen, and at which count of its windows they are chosen again.
+    private sealed record Feeding(long At, long DueWindows);
+}

@@ -1,8 +1,0 @@
-namespace FlameEdge.Models.Telemetry;
-
-/// <summary>The windows that one answer has given a class.</summary>
-/// <param name="Device">The device as a topic's level.</param>
-/// <param name="Class">The class.</param>
-/// <param name="Number">The answer's number among those of its class, from 1.</param>
-/// <param name="Windows">The windows, in the order in which they came.</param>
-internal sealed record AnsweredWindows(string Device, string Class, int Number, IReadOnlyList<float[]> Windows);

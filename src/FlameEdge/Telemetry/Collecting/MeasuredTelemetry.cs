@@ -1,0 +1,70 @@
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Rows whose labels are measured values, as datasets and reports have them.</summary>
+internal static class MeasuredTelemetry
+{
+    /// <summary>The rows as they were measured, without a scale.</summary>
+    /// <param name="settings">Their dataset.</param>
+    /// <param name="rows">In the order in which they got their labels.</param>
+    public static Dataset DatasetOf(TelemetrySettings settings, IReadOnlyList<TelemetryRow> rows)
+    {
+        var terms = NumberTerms.Of(settings)!; // The labels are measured values.
+        var labels = terms.Labels;
+        return new(settings.Name, [LearnedColumns.Of(settings).All.Count], labels.Count, rows.SelectMany(static row => row.Features).ToArray(), new int[rows.Count])
+        {
+            Measured = new(rows.SelectMany(static row => row.Values!).ToArray(), []) // Rows of such datasets have them.
+            {
+                Labels = [.. labels.Select(static label => new NumberLabel(label.Column, label.Unit, label.Mean ?? 0, label.Deviation ?? 1))],
+                Last = terms.Ahead is null && terms.Lags.Count == 0 ? default : rows.SelectMany(row => row.Last ?? [.. Enumerable.Repeat(double.NaN, labels.Count)]).ToArray(),
+                LabelledBefore = terms.Ahead is null ? default : LabelledBefore(rows),
+            },
+        };
+    }
+
+    /// <summary>The labels of a report, with the sums that make their common scale where none is given.</summary>
+    /// <param name="settings">The dataset.</param>
+    /// <param name="measured">The values of its rows.</param>
+    /// <param name="rows">Which of them.</param>
+    public static DescribedLabel[] LabelsOf(TelemetrySettings settings, MeasuredLabels measured, int[] rows) => [.. NumberTerms.Of(settings)!.Labels.Select((label, at) => new DescribedLabel // As above.
+    {
+        Column = label.Column,
+        Unit = label.Unit,
+        Mean = label.Mean,
+        Deviation = label.Deviation,
+        Moments = label.Mean is null ? MomentsOf(measured, rows, at) : null,
+    })];
+
+    private static ExactMoments MomentsOf(MeasuredLabels measured, int[] rows, int label)
+    {
+        var counter = new MomentsCounter();
+        foreach (var row in rows)
+        {
+            counter.Add(measured.Values.Span[(row * measured.Width) + label]);
+        }
+
+        return counter.ToMoments();
+    }
+
+    // A row was measured when as many rows had their label as its number says, but for those that got it while it waited.
+    private static int[] LabelledBefore(IReadOnlyList<TelemetryRow> rows)
+    {
+        var before = new int[rows.Count];
+        var (first, place) = (long.MaxValue, rows.Count);
+        for (var row = rows.Count - 1; row >= 0; row--)
+        {
+            first = Math.Min(first, rows[row].Number - rows[row].Waited);
+            while (place > 0 && rows[place - 1].Number >= first)
+            {
+                place--;
+            }
+
+            before[row] = place;
+        }
+
+        return before;
+    }
+}

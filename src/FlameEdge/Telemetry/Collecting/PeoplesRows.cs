@@ -1,0 +1,125 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using FlameEdge.State;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Rows that people have given a class, on disk and apart from the reservoir: a class that comes once a year is not crowded out.</summary>
+/// <remarks>Every fifth answer of a class is held aside with all its rows, since neighbouring windows are near copies: a model that learned one would be judged on the other.</remarks>
+/// <param name="state">Where they are kept.</param>
+/// <param name="dataset">The telemetry dataset.</param>
+/// <param name="form">What a row's numbers stand for now. Rows of other settings are read by the names of their values.</param>
+internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm form)
+{
+    /// <summary>Rows of a class; fewer where rows are very long.</summary>
+    public const int MostOfClass = 200;
+
+    private const string Collection = "live_answers";
+    private const int HeldAside = 5;
+    private const int MostBytes = 4 << 20;
+
+    /// <summary>Rows to learn from.</summary>
+    public Task<IReadOnlyList<LabelledRow>> LearnedAsync(CancellationToken cancellationToken) => ReadAsync(isHeldAside: false, cancellationToken);
+
+    /// <summary>Rows that nothing learns from: they judge models.</summary>
+    public Task<IReadOnlyList<LabelledRow>> HeldAsideAsync(CancellationToken cancellationToken) => ReadAsync(isHeldAside: true, cancellationToken);
+
+    /// <summary>All answers, those of a class in their order.</summary>
+    /// <remarks>Those held aside are among them: a live site is judged on what it named before the label came.</remarks>
+    public async Task<IReadOnlyList<AnsweredWindows>> AllAsync(CancellationToken cancellationToken)
+    {
+        var stored = await LoadAsync(cancellationToken);
+        return [.. stored.Answers.Select(answer =>
+            new AnsweredWindows(answer.Device, answer.Class, answer.Number, RowsOf(answer, stored)))];
+    }
+
+    /// <summary>Keeps an answer in the place of earlier ones for the same time; durable on completion.</summary>
+    /// <param name="answer">The answer. Without a class it only takes the place of others.</param>
+    /// <param name="rows">What the device showed at that time.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>How many of the rows are kept: the answers of a class share its room.</returns>
+    public async Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> rows, CancellationToken cancellationToken)
+    {
+        var stored = await LoadAsync(cancellationToken);
+        var (from, to) = (answer.From.ToUnixTimeMilliseconds(), answer.To.ToUnixTimeMilliseconds());
+        var replaced = stored.Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant)).ToList();
+        if (answer.Class is null && replaced.Count == 0)
+        {
+            return 0;
+        }
+
+        var answers = stored.Answers.Select(earlier => replaced.Contains(earlier) ? earlier.Only([.. earlier.Times.Index().Where(row => !IsMeant(row.Item)).Select(static row => row.Index)]) : earlier)
+            .Where(static earlier => earlier.Times.Length > 0).ToList();
+        if (answer.Class is { } name)
+        {
+            var number = stored.LastNumber(name) + 1;
+
+            // What was learned must not judge, so it stays on its side.
+            var isHeldAside = replaced.Count > 0 ? replaced.TrueForAll(static earlier => earlier.IsHeldAside) : number % HeldAside == 0;
+            answers.Add(new(answer.Level, name, number, isHeldAside, form.Key(), [.. rows.Select(static row => row.Time.ToUnixTimeMilliseconds())], [.. rows.SelectMany(static row => MemoryMarshal.AsBytes(row.Values.AsSpan()).ToArray())]));
+        }
+
+        var saved = await SaveAsync(stored, answers, cancellationToken);
+        return saved.FindLast(kept => kept.Class == answer.Class)?.Times.Length ?? 0;
+
+        bool IsMeant(long time) => time >= from && time <= to;
+    }
+
+    private async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
+    {
+        var classes = answers.Select(static answer => answer.Class).Distinct().Count();
+        var most = Math.Clamp(MostBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MostOfClass);
+        answers = [.. answers.GroupBy(static answer => answer.Class, StringComparer.Ordinal).SelectMany(one => Fit([.. one], most))];
+        var forms = stored.Forms.Append(new(form.Key(), form)).DistinctBy(static entry => entry.Key).Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
+        var json = JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers);
+        await state.CommitAsync([new(Collection, dataset, json)], cancellationToken);
+        return answers;
+    }
+
+    // The answers with the most rows give some, so that each keeps a part; only then the oldest go.
+    private static IEnumerable<StoredAnswer> Fit(IReadOnlyList<StoredAnswer> answers, int most)
+    {
+        var share = most;
+        while (share > 1 && answers.Sum(answer => Math.Min(answer.Times.Length, share)) > most)
+        {
+            share--;
+        }
+
+        return answers.TakeLast(most).Select(answer => answer.Thinned(share));
+    }
+
+    private async Task<IReadOnlyList<LabelledRow>> ReadAsync(bool isHeldAside, CancellationToken cancellationToken)
+    {
+        var stored = await LoadAsync(cancellationToken);
+        var rows = new List<LabelledRow>();
+        foreach (var answer in stored.Answers.Where(answer => answer.IsHeldAside == isHeldAside))
+        {
+            rows.AddRange(RowsOf(answer, stored).Select(values => new LabelledRow(values, answer.Class)));
+        }
+
+        return rows;
+    }
+
+    private IReadOnlyList<float[]> RowsOf(StoredAnswer answer, StoredAnswers stored) =>
+        [.. Enumerable.Range(0, answer.Times.Length).Select(row => form.Read(answer.Row(row), stored.Forms[answer.Form])).OfType<float[]>()];
+
+    // What is damaged is left out: it must not stop a monitor.
+    private async Task<StoredAnswers> LoadAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await state.ReadAsync(Collection, dataset, cancellationToken) is { } json && JsonSerializer.Deserialize(json, StoredAnswerJson.Default.StoredAnswers) is { } stored
+                ? stored with { Answers = [.. stored.Answers.Where(answer => stored.Forms.TryGetValue(answer.Form, out var known) && answer.Rows.Length == answer.Times.Length * known.Values.Length * sizeof(float))] }
+                : new([], []);
+        }
+        catch (JsonException)
+        {
+            return new([], []);
+        }
+    }
+}
+
+/// <summary>A row that people have given a class.</summary>
+/// <param name="Values">Its features; NaN where a value is missing.</param>
+/// <param name="Class">The class by name.</param>
+internal sealed record LabelledRow(float[] Values, string Class);

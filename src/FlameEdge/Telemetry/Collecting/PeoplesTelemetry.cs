@@ -1,0 +1,72 @@
+using System.Runtime.InteropServices;
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.State;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Puts the rows that people have given a class beside those of a reservoir. Not thread-safe.</summary>
+/// <param name="state">Where they are kept.</param>
+/// <param name="settings">The dataset.</param>
+internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings settings)
+{
+    private readonly PeoplesRows people = new(state, settings.Name, RowForm.Of(settings));
+    private IReadOnlyList<int> counts = new int[settings.Classes.Count];
+    private long? countedAt;
+    private (IWindowLearner Learner, long At)? told;
+
+    /// <summary>A reservoir's rows after those of people. Copies of rows that people have judged are left out: their label counts, and what is held aside is not learned.</summary>
+    public async Task<TelemetryRow[]> JoinAsync(TelemetryRow[] kept, CancellationToken cancellationToken)
+    {
+        var learned = await people.LearnedAsync(cancellationToken);
+        var held = await people.HeldAsideAsync(cancellationToken);
+        if (learned.Count + held.Count == 0)
+        {
+            return kept;
+        }
+
+        var judged = learned.Concat(held).Select(static row => KeyOf(row.Values)).ToHashSet(StringComparer.Ordinal);
+        return [.. learned.Select(RowOf).OfType<TelemetryRow>(), .. kept.Where(row => !judged.Contains(KeyOf(row.Features)))];
+    }
+
+    /// <summary>How many rows of each class people have added. The disk is read after new answers only.</summary>
+    public async Task<IReadOnlyList<int>> CountAsync(IWindowObserver? observer, CancellationToken cancellationToken)
+    {
+        var answeredAt = observer?.AnsweredAt ?? 0;
+        if (countedAt == answeredAt)
+        {
+            return counts;
+        }
+
+        try
+        {
+            var labels = (await people.LearnedAsync(cancellationToken)).Select(RowOf).OfType<TelemetryRow>().CountBy(static row => row.Label).ToDictionary();
+            counts = [.. settings.Classes.Select((_, label) => labels.GetValueOrDefault(label))];
+            countedAt = answeredAt;
+        }
+        catch (StateException)
+        {
+            // Figures are no reason to stop an agent; the next ones may be right again.
+        }
+
+        return counts;
+    }
+
+    /// <summary>Hands a learner all answers. The disk is read after new answers only.</summary>
+    public async Task TellAsync(IWindowLearner learner, IWindowObserver? observer, CancellationToken cancellationToken)
+    {
+        var answeredAt = observer?.AnsweredAt ?? 0;
+        if (told == (learner, answeredAt))
+        {
+            return;
+        }
+
+        learner.Learn(await people.AllAsync(cancellationToken));
+        told = (learner, answeredAt);
+    }
+
+    private static string KeyOf(float[] values) => Convert.ToBase64String(MemoryMarshal.AsBytes(values.AsSpan()));
+
+    // A class that the dataset no longer names is left out.
+    private TelemetryRow? RowOf(LabelledRow row) => settings.Classes.IndexOf(row.Class) is >= 0 and var label ? new(row.Values, label) : null;
+}

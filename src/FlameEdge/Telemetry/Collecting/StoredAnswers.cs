@@ -1,0 +1,57 @@
+using System.Runtime.InteropServices;
+using System.Text.Json.Serialization;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>All answers for a dataset on disk.</summary>
+/// <param name="Forms">What the rows' numbers stand for, by a key.</param>
+/// <param name="Answers">The answers, the oldest first.</param>
+internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnlyList<StoredAnswer> Answers)
+{
+    /// <summary>The highest number given to an answer of each class, also if that answer was replaced. Null in older states.</summary>
+    public Dictionary<string, int>? Numbers { get; init; }
+
+    /// <summary>The highest number of a class so far. A live site would skip an answer whose number it has learned before.</summary>
+    public int LastNumber(string name) =>
+        Answers.Where(answer => answer.Class == name).Select(static answer => answer.Number)
+            .Append(Numbers?.GetValueOrDefault(name) ?? 0).Max();
+
+    /// <summary>Other answers in the place of these.</summary>
+    public StoredAnswers With(Dictionary<string, RowForm> forms, IReadOnlyList<StoredAnswer> answers)
+    {
+        var all = this with { Answers = [.. Answers, .. answers] };
+        var names = all.Answers.Select(static answer => answer.Class).Union(Numbers?.Keys.AsEnumerable() ?? [], StringComparer.Ordinal);
+        return new(forms, answers) { Numbers = names.ToDictionary(static name => name, all.LastNumber, StringComparer.Ordinal) };
+    }
+}
+
+/// <summary>An answer with its rows.</summary>
+/// <param name="Device">The device as a topic's level.</param>
+/// <param name="Class">The class.</param>
+/// <param name="Number">Its number among the answers of this class, from 1.</param>
+/// <param name="IsHeldAside">True where nothing learns from it: it judges models.</param>
+/// <param name="Form">What the rows' numbers stand for.</param>
+/// <param name="Times">The time of each row, in milliseconds since 1970.</param>
+/// <param name="Rows">The values of all rows, as little-endian floats.</param>
+internal sealed record StoredAnswer(string Device, string Class, int Number, bool IsHeldAside, string Form, long[] Times, byte[] Rows)
+{
+    private int RowBytes => Rows.Length / Math.Max(1, Times.Length);
+
+    /// <summary>The values of a row.</summary>
+    public ReadOnlySpan<float> Row(int index) => MemoryMarshal.Cast<byte, float>(Rows.AsSpan(index * RowBytes, RowBytes));
+
+    /// <summary>The answer with some of its rows.</summary>
+    public StoredAnswer Only(IReadOnlyList<int> rows) => rows.Count == Times.Length ? this : this with
+    {
+        Times = [.. rows.Select(row => Times[row])],
+        Rows = [.. rows.SelectMany(row => Rows.AsSpan(row * RowBytes, RowBytes).ToArray())],
+    };
+
+    /// <summary>The same, with at most so many rows, spread over its time.</summary>
+    public StoredAnswer Thinned(int most) => Times.Length <= most ? this : Only([.. Enumerable.Range(0, most).Select(index => (int)((long)index * Times.Length / most))]);
+}
+
+/// <summary>JSON of stored answers, generated ahead of time.</summary>
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true)]
+[JsonSerializable(typeof(StoredAnswers))]
+internal sealed partial class StoredAnswerJson : JsonSerializerContext;

@@ -1,0 +1,58 @@
+using System.Buffers.Binary;
+using System.IO.Hashing;
+using System.Text;
+using FlameEdge.Channels;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Remembers the last message of each topic, as a hash. A broker sends what it retains again at every connection, and a reading counts once.</summary>
+internal sealed class TakenReadings
+{
+    /// <summary>Topics that are remembered; retained messages of further ones are not counted at all.</summary>
+    public const int MostTopics = 1024;
+
+    private const int EntryBytes = 2 * sizeof(ulong);
+    private readonly Dictionary<ulong, ulong> last = [];
+
+    /// <summary>Notes a message; true where the broker repeats one that was taken before.</summary>
+    public bool IsRepeated(TopicMessage message)
+    {
+        var (topic, payload) = (XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(message.Topic)), XxHash3.HashToUInt64(message.Payload.Span));
+        var isKnown = last.TryGetValue(topic, out var known);
+        if (message.IsRetained && (isKnown ? known == payload : last.Count >= MostTopics))
+        {
+            return true;
+        }
+
+        if (isKnown || last.Count < MostTopics)
+        {
+            last[topic] = payload;
+        }
+
+        return false;
+    }
+
+    /// <summary>All of them, 16 bytes each.</summary>
+    public byte[] ToBytes()
+    {
+        var bytes = new byte[last.Count * EntryBytes];
+        var rest = bytes.AsSpan();
+        foreach (var (topic, payload) in last)
+        {
+            BinaryPrimitives.WriteUInt64LittleEndian(rest, topic);
+            BinaryPrimitives.WriteUInt64LittleEndian(rest[sizeof(ulong)..], payload);
+            rest = rest[EntryBytes..];
+        }
+
+        return bytes;
+    }
+
+    /// <summary>Goes on with those of an earlier run.</summary>
+    public void Restore(ReadOnlySpan<byte> bytes)
+    {
+        for (; bytes.Length >= EntryBytes && last.Count < MostTopics; bytes = bytes[EntryBytes..])
+        {
+            last[BinaryPrimitives.ReadUInt64LittleEndian(bytes)] = BinaryPrimitives.ReadUInt64LittleEndian(bytes[sizeof(ulong)..]);
+        }
+    }
+}

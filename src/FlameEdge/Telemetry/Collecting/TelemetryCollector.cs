@@ -1,0 +1,206 @@
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Models.Loading;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.State;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Topology;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Hosting.Telemetry;
+
+/// <summary>Makes datasets out of sensors' messages while the agent runs; new settings are taken without restart.</summary>
+/// <remarks>Thread-safe. Rows are written in batches of 256 or every minute, to spare flash: a kill loses those of the open batch, and the counts with them, never more.</remarks>
+/// <param name="feed">The sensors' messages.</param>
+/// <param name="state">Where rows are kept.</param>
+/// <param name="time">The clock.</param>
+/// <param name="tell">Receives a line for each kind of thing that is refused or lost, for logs and events.</param>
+public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeProvider time, Action<string> tell) : IAsyncDisposable
+{
+    /// <summary>Windows that a live site needs for the common scale. Fewer would give the scale of a moment.</summary>
+    internal const int EnoughForScale = 30;
+
+    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(250);
+    private readonly AsyncLock gate = new();
+    private readonly DatasetLoader loader = new();
+    private readonly Dictionary<string, IWindowLearner> learners = new(StringComparer.Ordinal);
+    private Running[] running = [];
+
+    /// <summary>Collects by these settings from now on. Unchanged datasets go on undisturbed; those that are no longer named stop, and their rows stay on disk.</summary>
+    /// <exception cref="StateException">The state cannot be read or written.</exception>
+    public async Task ApplyAsync(IReadOnlyList<TelemetrySettings> settings, CancellationToken cancellationToken)
+    {
+        using (await gate.EnterAsync(cancellationToken))
+        {
+            var wanted = settings.ToDictionary(TextOf, StringComparer.Ordinal);
+            foreach (var ended in running.Where(one => !wanted.ContainsKey(one.Text)))
+            {
+                await ended.Source.DisposeAsync();
+            }
+
+            var kept = running.Where(one => wanted.ContainsKey(one.Text)).ToList();
+            foreach (var (text, added) in wanted.Where(entry => kept.TrueForAll(one => one.Text != entry.Key)))
+            {
+                var source = await TelemetrySource.OpenAsync(added, state, time, tell, cancellationToken);
+                if (LearnerOf(added.Name) is { } learner)
+                {
+                    await source.FollowAsync(learner, withPast: false, cancellationToken);
+                }
+
+                source.Start(feed);
+                kept.Add(new(text, source));
+            }
+
+            running = [.. kept];
+        }
+    }
+
+    /// <summary>Lets monitors see the windows of their datasets from now on; asked by the dataset's name.</summary>
+    internal async Task ObserveAsync(Func<string, IWindowObserver?> observers, CancellationToken cancellationToken)
+    {
+        foreach (var one in running)
+        {
+            await one.Source.ObserveAsync(observers(one.Source.Settings.Name), cancellationToken);
+        }
+    }
+
+    /// <summary>Lets somebody learn from a dataset from now on, through all changes of its settings; null for nobody.</summary>
+    internal async Task FollowAsync(DatasetId dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
+    {
+        using (await gate.EnterAsync(cancellationToken))
+        {
+            lock (learners)
+            {
+                learners.Remove(dataset.Value);
+                if (learner is not null)
+                {
+                    learners[dataset.Value] = learner;
+                }
+            }
+
+            await (Find(dataset)?.FollowAsync(learner, withPast, cancellationToken) ?? Task.CompletedTask);
+        }
+    }
+
+    /// <summary>What a dataset's devices show, whatever its class. Waits, bounded, until that is enough for a scale.</summary>
+    /// <exception cref="DatasetException">No such dataset is collected here, or its devices have sent too little.</exception>
+    internal async Task<(TelemetrySettings Settings, Dataset Windows)> WindowsAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
+    {
+        var began = time.GetTimestamp();
+        while (true)
+        {
+            var source = Fitting(dataset);
+            var windows = await source.WindowsAsync(cancellationToken);
+            if (windows.Count >= EnoughForScale)
+            {
+                return (source.Settings, windows);
+            }
+
+            if (time.GetElapsedTime(began) >= patience)
+            {
+                throw new DatasetException($"dataset '{dataset.Id}' has {windows.Count} windows of telemetry after {patience.TotalSeconds:0} s, and a scale needs {EnoughForScale}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}");
+            }
+
+            await Task.Delay(Look, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Hands the dataset's learner what people have answered.</summary>
+    internal Task TellAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) => Find(dataset)?.TellAnswersAsync(cancellationToken) ?? Task.CompletedTask;
+
+    /// <summary>Who learns from a dataset; null for nobody.</summary>
+    internal IWindowLearner? LearnerOf(string dataset)
+    {
+        lock (learners)
+        {
+            return learners.GetValueOrDefault(dataset);
+        }
+    }
+
+    /// <summary>False while a dataset's subscription has failed. Missing messages then say nothing about its devices.</summary>
+    internal bool IsReading(string dataset) => Array.Find(running, one => one.Source.Settings.Name == dataset)?.Source.IsReading != false;
+
+    /// <summary>Whether a dataset of this name is collected here.</summary>
+    public bool Has(DatasetId dataset) => Find(dataset) is not null;
+
+    /// <summary>The figures of all datasets.</summary>
+    public async Task<IReadOnlyList<TelemetryStatus>> StatusAsync(CancellationToken cancellationToken) =>
+        await Task.WhenAll(running.Select(one => one.Source.StatusAsync(cancellationToken)));
+
+    /// <summary>The rows of a dataset as they are now, standardized as the job asks; later rows are in the next load. Waits, bounded, for as many as <c>reservoir.least</c>.</summary>
+    /// <exception cref="DatasetException">No such dataset is collected here, it has not enough rows in time, or the job asks of it what only files have.</exception>
+    public async Task<Dataset> LoadAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
+    {
+        var (settings, rows) = await RowsAsync(dataset, patience, cancellationToken);
+        return settings.LearnsNumbers ? loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows)) : loader.Load(dataset, rows);
+    }
+
+    /// <summary>The same rows as they were measured, with the settings that made them.</summary>
+    internal async Task<(TelemetrySettings Settings, Dataset Rows)> RowsAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
+    {
+        var source = Fitting(dataset);
+        if (!source.Settings.Label.IsGiven && !(await source.StatusAsync(cancellationToken)).IsLearnable)
+        {
+            throw new DatasetException($"dataset '{dataset.Id}' has no labels, so no job can learn from it; give it 'classes' and a 'label' in the section telemetry of the agent's configuration, or answer what its devices show");
+        }
+
+        var began = time.GetTimestamp();
+        while (true)
+        {
+            var rows = await source.SnapshotAsync(isComplete: dataset.Standardize.Kind == "none", isInOrder: dataset.HoldOut > 0, cancellationToken);
+            if (rows.Count >= source.Settings.Reservoir.Least)
+            {
+                return (source.Settings, rows);
+            }
+
+            if (time.GetElapsedTime(began) >= patience)
+            {
+                throw new DatasetException($"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}");
+            }
+
+            await Task.Delay(Look, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Stops and writes what is not on disk yet.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        using (await gate.EnterAsync(CancellationToken.None))
+        {
+            await Task.WhenAll(running.Select(one => one.Source.DisposeAsync().AsTask()));
+            running = [];
+        }
+    }
+
+    // A model of classes makes nothing of values, nor the other way round.
+    private TelemetrySource Fitting(DatasetSpec dataset)
+    {
+        var source = Find(dataset.Id) ?? throw Unknown(dataset);
+        if (dataset.PredictsNumbers == source.Settings.LearnsNumbers)
+        {
+            return source;
+        }
+
+        throw new DatasetException(dataset.PredictsNumbers
+            ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, or have the section telemetry of the agent's configuration name a measured 'label' without 'classes'"
+            : $"dataset '{dataset.Id}' has measured values as labels ({string.Join(", ", NumberTerms.Of(source.Settings)!.Labels.Select(static label => label.Column))}){(dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")} have the section telemetry of the agent's configuration name 'classes'"); // They are measured.
+    }
+
+    private static DatasetException Unknown(DatasetSpec dataset) => new($"dataset '{dataset.Id}' is not collected here; name it in the section telemetry of the agent's configuration");
+
+    private static string Advice(TelemetryStatus status, TelemetrySettings settings) => status switch
+    {
+        { Messages: 0 } => $"no message has come on {string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: check the topic, and that the sensors send",
+        { DroppedByField.Count: > 0 } => $"{status.Messages} messages have come, of which were dropped: {string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
+        _ => $"{status.Messages} messages have come: wait longer ('rounds.patience'), or lower 'reservoir.least'",
+    };
+
+    private static string TextOf(TelemetrySettings settings) => JsonSerializer.Serialize(settings, TelemetryJson.Default.TelemetrySettings);
+
+    private TelemetrySource? Find(DatasetId dataset) => running.FirstOrDefault(one => one.Source.Settings.Name == dataset.Value)?.Source;
+
+    private sealed record Running(string Text, TelemetrySource Source);
+}

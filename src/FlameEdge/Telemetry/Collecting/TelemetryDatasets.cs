@@ -1,0 +1,96 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Loading;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Hosting.Telemetry;
+
+/// <summary>Datasets of which some are collected from sensors and the others are files.</summary>
+/// <param name="collector">What collects; null where nothing is collected.</param>
+/// <param name="patience">How long rows are waited for.</param>
+/// <param name="files">Reads the others.</param>
+public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan patience, IDescribedDatasets files) : IDescribedDatasets, IFollowedDatasets
+{
+    private readonly DatasetLoader loader = new();
+
+    /// <inheritdoc/>
+    public async Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken)
+    {
+        if (!IsCollected(dataset))
+        {
+            return await files.SurveyAsync(dataset, cancellationToken);
+        }
+
+        // There is one: it collects the dataset.
+        var (settings, rows) = dataset.IsLive ? await collector!.WindowsAsync(dataset, patience, cancellationToken) : await collector!.RowsAsync(dataset, patience, cancellationToken);
+        return TelemetryReports.Of(dataset, settings, rows);
+    }
+
+    /// <inheritdoc/>
+    public async Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken)
+    {
+        if (!IsCollected(dataset))
+        {
+            return await files.LoadAsync(dataset, description, cancellationToken);
+        }
+
+        var (settings, rows) = await collector!.RowsAsync(dataset, patience, cancellationToken); // As above.
+        description ??= settings.LearnsNumbers ? TelemetryReports.DescriptionOf(dataset, settings, rows) : null;
+        return new(description is null ? loader.Load(dataset, rows) : loader.Load(dataset, Arrange(rows, settings, description), description), []);
+    }
+
+    /// <inheritdoc/>
+    public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
+        files.CompleteAsync(dataset, description, cancellationToken);
+
+    /// <inheritdoc/>
+    Task IFollowedDatasets.FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) => IsCollected(dataset)
+        ? collector!.FollowAsync(dataset.Id, learner, withPast, cancellationToken)
+        : throw new DatasetException($"dataset '{dataset.Id}' is not telemetry of this agent, and only that is live; name it in the section telemetry of the agent's configuration");
+
+    /// <inheritdoc/>
+    Task IFollowedDatasets.TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) => collector?.TellAnswersAsync(dataset.Id, cancellationToken) ?? Task.CompletedTask;
+
+    private bool IsCollected(DatasetSpec dataset) => dataset.Source is null && collector?.Has(dataset.Id) == true;
+
+    // The rows in the common order of features and classes; a feature that is not measured here is missing.
+    private static Dataset Arrange(Dataset rows, TelemetrySettings settings, DataDescription description)
+    {
+        if (description.Measured is null == settings.LearnsNumbers)
+        {
+            throw new DatasetException($"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; use the same 'classes' and 'label' in the settings of all devices");
+        }
+
+        string[] names = [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)];
+        int[] columns = [.. description.Features.Select(feature => Array.IndexOf(names, feature.Input))];
+        int[] classes = [.. settings.Classes.Select(name => IndexOf(description.Classes, name))];
+        if (classes.Contains(-1))
+        {
+            throw new DatasetException($"telemetry '{settings.Name}' has the class '{settings.Classes[Array.IndexOf(classes, -1)]}'; the job's classes are {string.Join(", ", description.Classes)}. Use the same list in the settings of all devices.");
+        }
+
+        if (columns.Length == names.Length && classes.Length == description.Count && columns.Index().All(pair => pair.Item == pair.Index) && classes.Index().All(pair => pair.Item == pair.Index))
+        {
+            return rows;
+        }
+
+        var features = new float[checked(rows.Count * columns.Length)];
+        for (var at = 0; at < features.Length; at++)
+        {
+            var column = columns[at % columns.Length];
+            features[at] = column < 0 ? float.NaN : rows.Features.Span[(at / columns.Length * names.Length) + column];
+        }
+
+        return new(rows.Name, [columns.Length], description.Count, features, Array.ConvertAll(rows.Labels.ToArray(), label => settings.LearnsNumbers ? label : classes[label])) { Measured = rows.Measured };
+    }
+
+    private static int IndexOf(IReadOnlyList<string> classes, string name)
+    {
+        var exact = classes.Index().Where(pair => pair.Item == name).Select(pair => pair.Index).DefaultIfEmpty(-1).First();
+        return exact >= 0 ? exact : classes.Index().Where(pair => pair.Item.Equals(name, StringComparison.OrdinalIgnoreCase)).Select(pair => pair.Index).DefaultIfEmpty(-1).First();
+    }
+}

@@ -1,0 +1,42 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>What the numbers of stored rows stand for.</summary>
+/// <param name="Features">The name of each value.</param>
+/// <param name="Classes">The name of each label; a single one that says what is measured, where labels are values.</param>
+/// <param name="Sampling">How windows were cut and rows chosen; rows of another sampling cannot be compared.</param>
+internal sealed record TelemetryForm(string[] Features, string[] Classes, string Sampling)
+{
+    /// <summary>The form of rows that these settings make.</summary>
+    public static TelemetryForm Of(TelemetrySettings settings) => new(
+        [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)],
+        NumberTerms.Of(settings) is { } numbers ? [TextOf(numbers)] : [.. settings.Classes],
+        string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}"));
+
+    /// <summary>True where a row means the same in both, value by value.</summary>
+    public bool Matches(TelemetryForm other) => Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
+
+    /// <summary>True where rows of this form can be read as rows of the other.</summary>
+    public bool CanBecome(TelemetryForm other) => Sampling == other.Sampling && Features.Intersect(other.Features).Any() && Classes.Intersect(other.Classes).Any();
+
+    /// <summary>Reads rows of this form as rows of the other, by names. What a row lacks is a missing value; rows without any value and rows of a class that the other has not are left out.</summary>
+    public IEnumerable<(int Place, TelemetryRow Row)> Convert(IEnumerable<(int Place, TelemetryRow Row)> rows, TelemetryForm other)
+    {
+        int[] columns = [.. other.Features.Select(name => Array.IndexOf(Features, name))];
+        int[] labels = [.. Classes.Select(name => Array.IndexOf(other.Classes, name))];
+        return from entry in rows
+               where labels[entry.Row.Label] >= 0
+               let features = Array.ConvertAll(columns, column => column < 0 ? float.NaN : entry.Row.Features[column])
+               where !Array.TrueForAll(features, float.IsNaN)
+               select (entry.Place, entry.Row with { Features = features, Label = labels[entry.Row.Label] });
+    }
+
+    /// <summary>Counts by class in the order of the other form; a count for all classes together stays.</summary>
+    public long[] Convert(long[] seen, TelemetryForm other) =>
+        seen.Length != Classes.Length || seen.Length == 1 ? seen : [.. other.Classes.Select(name => Array.IndexOf(Classes, name) is var at and >= 0 ? seen[at] : 0)];
+
+    // No class can have such a name.
+    private static string TextOf(NumberTerms numbers) => $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
+}

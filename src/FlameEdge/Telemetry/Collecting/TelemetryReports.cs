@@ -1,0 +1,50 @@
+using FlameEdge.Data;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>What the workers of a job tell each other of rows that are telemetry.</summary>
+internal static class TelemetryReports
+{
+    /// <summary>The report of a dataset.</summary>
+    /// <param name="dataset">What the job asks of it.</param>
+    /// <param name="settings">What made the rows.</param>
+    /// <param name="rows">All that are there.</param>
+    public static DataReport Of(DatasetSpec dataset, TelemetrySettings settings, Dataset rows)
+    {
+        var chosen = ChosenRows.Of(dataset, HeldRows.Of(rows));
+        var counts = new long[settings.Classes.Count];
+        foreach (var row in dataset.IsLive || settings.LearnsNumbers ? [] : chosen.Rows) // Windows that come have no class yet.
+        {
+            counts[rows.Labels.Span[row]]++;
+        }
+
+        var report = new DataReport
+        {
+            Source = $"telemetry '{settings.Name}'",
+            Rows = chosen.Rows.Length,
+            HeldOut = dataset.IsScored ? 0 : chosen.HeldOut,
+            IsScored = dataset.IsScored,
+            Classes = [.. settings.Classes.Select((name, index) => new ReportedClass(name, counts[index]))],
+            NamedClasses = settings.LearnsNumbers ? null : settings.Classes,
+            Columns = LearnedColumns.Of(settings).All,
+            Standardize = dataset.Standardize.Kind,
+            Window = settings.Window.Samples is { } samples ? new(samples, settings.RateHz)
+                : settings is { Window.Seconds: { } seconds, RateHz: { } rate } ? new((int)Math.Round(seconds * rate), rate) : null,
+        };
+        report = !settings.LearnsNumbers ? report : report with
+        {
+            Labels = LabelKind.Measured,
+            Measured = MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows), // Such rows have values.
+            Ahead = NumberTerms.Of(settings)?.Ahead?.TotalSeconds,
+        };
+        return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, chosen.Table, chosen.Rows) : report;
+    }
+
+    /// <summary>The description of a dataset that is learned from alone.</summary>
+    public static DataDescription DescriptionOf(DatasetSpec dataset, TelemetrySettings settings, Dataset rows) =>
+        DataDescription.Of([Of(dataset with { IsScored = false, ReportsSums = true }, settings, rows)]);
+}

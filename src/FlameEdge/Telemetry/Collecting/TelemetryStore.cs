@@ -1,0 +1,151 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.State;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>A reservoir on disk: a head with the counts, and a document per row. Only what changed is written, and rarely: flash wears out.</summary>
+internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settings)
+{
+    private const string Collection = "telemetry";
+    private readonly Dictionary<int, TelemetryRow> changed = [];
+    private readonly TelemetryForm form = TelemetryForm.Of(settings);
+
+    // 0 where labels are classes.
+    private readonly int _labels = NumberTerms.Of(settings)?.Labels.Count ?? 0;
+
+    /// <summary>Rows that are not on disk yet.</summary>
+    public int UnsavedCount => changed.Count;
+
+    /// <summary>Fills a reservoir with what an earlier run kept, and notes the readings it had taken. Rows are read by the names of their features and classes.</summary>
+    /// <returns>How many rows were deleted, because their windows, features or classes are of other settings.</returns>
+    public async Task<int> LoadAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
+    {
+        if (await state.ReadAsync(Collection, HeadKey, cancellationToken) is not { } json)
+        {
+            return 0;
+        }
+
+        var head = JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryHead);
+        var documents = await RowsAsync(cancellationToken);
+
+        // Heads of version 6f28c15 name no features and classes, so they are compared as a whole.
+        var stored = head?.Form ?? (head?.Meaning == Meaning() ? form : null);
+        if (head is null || stored?.CanBecome(form) != true)
+        {
+            await state.CommitAsync([new StateChange(Collection, HeadKey, null), .. documents.Select(row => new StateChange(Collection, row.Key, null))], cancellationToken);
+            return documents.Count;
+        }
+
+        taken.Restore(head.Taken);
+        var rows = documents.Select(row => Read(row, stored)).OfType<(int Place, TelemetryRow Row)>().ToList();
+        if (stored.Matches(form))
+        {
+            reservoir.Restore(head.Seen, rows);
+            if (head.Form is null)
+            {
+                await state.CommitAsync([Head(head.Seen, taken)], cancellationToken);
+            }
+
+            return 0;
+        }
+
+        reservoir.Restore(stored.Convert(head.Seen, form), reservoir.Places(stored.Convert(rows, form)));
+        await RewriteAsync(documents, reservoir, taken, cancellationToken);
+        return documents.Count - reservoir.Count;
+    }
+
+    /// <summary>Notes a change.</summary>
+    public void Put(int place, TelemetryRow row) => changed[place] = row;
+
+    /// <summary>Writes all changes with the counts they belong to, together or not at all.</summary>
+    public async Task SaveAsync(IReadOnlyList<long> seen, TakenReadings taken, CancellationToken cancellationToken)
+    {
+        if (changed.Count == 0)
+        {
+            return;
+        }
+
+        await state.CommitAsync([Head(seen, taken), .. changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(entry.Value)))], cancellationToken);
+        changed.Clear();
+    }
+
+    private string HeadKey => settings.Name;
+
+    private string KeyOf(int place) => string.Create(CultureInfo.InvariantCulture, $"{settings.Name}.{place}");
+
+    private StateChange Head(IReadOnlyList<long> seen, TakenReadings taken) =>
+        new(Collection, HeadKey, JsonSerializer.SerializeToUtf8Bytes(new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), form), TelemetryStoreJson.Default.TelemetryHead));
+
+    // All rows change their form together: a kill leaves the old ones or the new ones.
+    private async Task RewriteAsync(IReadOnlyList<KeyValuePair<string, byte[]>> documents, TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
+    {
+        var rows = reservoir.Placed.ToDictionary(entry => KeyOf(entry.Place), entry => entry.Row, StringComparer.Ordinal);
+        await state.CommitAsync(
+            [
+                Head(reservoir.Seen, taken),
+                .. documents.Where(document => !rows.ContainsKey(document.Key)).Select(document => new StateChange(Collection, document.Key, null)),
+                .. rows.Select(row => new StateChange(Collection, row.Key, Write(row.Value))),
+            ],
+            cancellationToken);
+    }
+
+    private async Task<IReadOnlyList<KeyValuePair<string, byte[]>>> RowsAsync(CancellationToken cancellationToken) =>
+        [.. (await state.ListAsync(Collection, cancellationToken)).Where(entry => entry.Key.StartsWith($"{settings.Name}.", StringComparison.Ordinal))];
+
+    // What a number in a row stands for, as version 6f28c15 writes and reads it.
+    private string Meaning() =>
+        $"{string.Join(',', form.Features)}|{string.Join(',', form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
+
+    private (int Place, TelemetryRow Row)? Read(KeyValuePair<string, byte[]> document, TelemetryForm stored)
+    {
+        var row = JsonSerializer.Deserialize(document.Value, TelemetryStoreJson.Default.TelemetryDocument);
+        return row is not null && row.Label >= 0 && row.Label < stored.Classes.Length && row.Features.Length == stored.Features.Length * sizeof(float) && (_labels == 0 || (row.Values?.Length / sizeof(double)) is { } values && (values == _labels || values == 2 * _labels))
+            ? (int.Parse(document.Key.AsSpan(settings.Name.Length + 1), CultureInfo.InvariantCulture), WithValues(new TelemetryRow(MemoryMarshal.Cast<byte, float>(row.Features).ToArray(), row.Label) { Number = row.Number }, row))
+            : null;
+    }
+
+    private TelemetryRow WithValues(TelemetryRow row, TelemetryDocument stored)
+    {
+        if (_labels == 0)
+        {
+            return row;
+        }
+
+        var values = MemoryMarshal.Cast<byte, double>(stored.Values);
+        return row with { Values = values[.._labels].ToArray(), Last = values.Length > _labels ? values[_labels..].ToArray() : null, Waited = stored.Waited };
+    }
+
+    // JSON of floats would be four times as long.
+    private static byte[] Write(TelemetryRow row) =>
+        JsonSerializer.SerializeToUtf8Bytes(new TelemetryDocument(row.Label, MemoryMarshal.AsBytes(row.Features.AsSpan()).ToArray(), row.Number)
+        {
+            Values = row.Values is { } values ? MemoryMarshal.AsBytes<double>([.. values, .. row.Last ?? []]).ToArray() : null,
+            Waited = row.Waited,
+        }, TelemetryStoreJson.Default.TelemetryDocument);
+}
+
+/// <summary>What a stored reservoir's rows mean, how many were offered, which readings they are made of, and the names of their values; older heads lack the last two.</summary>
+internal sealed record TelemetryHead(string Meaning, long[] Seen, byte[]? Taken = null, TelemetryForm? Form = null);
+
+/// <summary>A stored row; the features are little-endian floats. Older ones lack the number.</summary>
+internal sealed record TelemetryDocument(int Label, byte[] Features, long Number = 0)
+{
+    /// <summary>The measured values that are its labels, and the last known ones behind them, as little-endian doubles; null where labels are classes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public byte[]? Values { get; init; }
+
+    /// <summary>How many rows got their label while it waited for its own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Waited { get; init; }
+}
+
+/// <summary>JSON of stored reservoirs, generated ahead of time.</summary>
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(TelemetryHead))]
+[JsonSerializable(typeof(TelemetryDocument))]
+internal sealed partial class TelemetryStoreJson : JsonSerializerContext;

@@ -1,0 +1,93 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Finds the class of each window: the one that its device shows at present, by its messages or the label topic, else the one that a rule gives.</summary>
+internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
+{
+    private readonly ClassNames names = new(settings.Classes);
+    private readonly Dictionary<string, int> present = new(StringComparer.Ordinal);
+    private readonly int[] ruleFields = [.. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field))];
+
+    /// <summary>The class that a text means; null for none, which is counted and reported.</summary>
+    /// <param name="text">What came.</param>
+    /// <param name="field">The label's field; empty for the label topic.</param>
+    /// <param name="topic">Where it came.</param>
+    public int? Read(string text, string field, string topic)
+    {
+        if (names.Find(text) is not { } label)
+        {
+            drops.Add("unknown label", field, $"the label {ReceivedText.Quote(text)} on {topic} is none of the classes {names.All}{names.Hint(text)}; correct it, or add it to 'classes'");
+            return null;
+        }
+
+        if (!names.IsExact(text, label))
+        {
+            drops.Warn("label in other case", $"the label {ReceivedText.Quote(text)} on {topic} counts as the class '{settings.Classes[label]}', which differs in upper and lower case only; write both alike");
+        }
+
+        return label;
+    }
+
+    /// <summary>Sets or forgets the class that a device shows; true where it has changed.</summary>
+    public bool Set(string device, int? label)
+    {
+        var known = present.TryGetValue(device, out var former);
+        if (known ? former == label : label is null || present.Count == TelemetryIntake.MostDevices)
+        {
+            return false;
+        }
+
+        present.Remove(device);
+        if (label is { } changed)
+        {
+            present[device] = changed;
+        }
+
+        return true;
+    }
+
+    /// <summary>The class of a window; null for none, which is counted and reported.</summary>
+    /// <param name="window">[fields][samples]</param>
+    /// <param name="device">Whose it is.</param>
+    public int? Of(double[][] window, string device)
+    {
+        if (!settings.Label.IsGiven || settings.LearnsNumbers)
+        {
+            return null; // It is watched, or learned from without classes.
+        }
+
+        if (present.TryGetValue(device, out var shown))
+        {
+            return shown;
+        }
+
+        foreach (var (rule, field) in settings.Label.Rules.Zip(ruleFields))
+        {
+            var mean = WindowFeatures.MeanOf(window[field]);
+            if (double.IsNaN(mean))
+            {
+                drops.Add("no label", rule.Field, $"a window has no value of '{rule.Field}', so its rule cannot decide the class");
+                return null;
+            }
+
+            if (mean > (rule.Above ?? double.NegativeInfinity) && mean < (rule.Below ?? double.PositiveInfinity))
+            {
+                return settings.Classes.IndexOf(rule.Class);
+            }
+        }
+
+        if (settings.Label.Otherwise is { } otherwise)
+        {
+            return settings.Classes.IndexOf(otherwise);
+        }
+
+        drops.Add("no label", settings.Label.Field ?? string.Empty, settings.Label switch
+        {
+            { Topic: { } topic } => $"a window has no class, since none has come on {topic}; publish one there, retained, or give 'label.otherwise'",
+            { Field: { } name } => $"a window has no class, since '{name}' is missing or null in its messages; give 'label.otherwise' to keep such windows",
+            _ => "no rule holds for a window; give 'label.otherwise' to keep such windows",
+        });
+        return null;
+    }
+}

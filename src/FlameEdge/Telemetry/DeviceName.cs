@@ -1,0 +1,30 @@
+using System.IO.Hashing;
+using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Devices' names as levels of topics.</summary>
+internal static class DeviceName
+{
+    private const int HashDigits = 4;
+
+    /// <summary>The name itself where it is safe; else the nearest safe one and four digits of a hash, so that <c>Press 1</c> and <c>press-1</c> stay two devices. The only device of a dataset is <c>all</c>.</summary>
+    public static string LevelOf(string device)
+    {
+        if (device.Length == 0)
+        {
+            return LiveTopic.All;
+        }
+
+        if (device != LiveTopic.All && SafeName.IsSafe(device))
+        {
+            return device;
+        }
+
+        var hash = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(device)))[..HashDigits];
+        var near = SafeName.From(device) ?? "device";
+        return $"{near[..Math.Min(near.Length, SafeName.MaxLength - HashDigits - 1)].TrimEnd('-')}-{hash}";
+    }
+}

@@ -1,0 +1,15 @@
+namespace FlameEdge.Telemetry;
+
+/// <summary>What people say a device showed at some time.</summary>
+/// <param name="Level">The device as a topic's level.</param>
+/// <param name="From">Since when.</param>
+/// <param name="To">Until when.</param>
+/// <param name="Windows">Windows of that time that the history may lack.</param>
+internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOffset To, IReadOnlyList<HistoryRow> Windows)
+{
+    /// <summary>The class that it showed; null for none.</summary>
+    public string? Class { get; init; }
+
+    /// <summary>True for usual behaviour, false for unusual; null where the class says nothing about that.</summary>
+    public bool? IsUsual { get; init; }
+}

@@ -1,0 +1,22 @@
+namespace FlameEdge.Telemetry;
+
+/// <summary>Sees what comes of a telemetry dataset's devices, labelled or not. Called from the collecting loop: quick, and never throws.</summary>
+internal interface IWindowObserver
+{
+    /// <summary>Another number after each answer of people that is kept.</summary>
+    long AnsweredAt => 0;
+
+    /// <summary>A device has sent something that could be read.</summary>
+    void Hear(string device);
+
+    /// <summary>A window is complete.</summary>
+    /// <param name="device">The topic's level that names it; empty where all messages are of one device.</param>
+    /// <param name="features">Its features, for the observer to keep.</param>
+    void Take(string device, float[] features);
+
+    /// <summary>The same for a dataset whose labels are measured values.</summary>
+    /// <param name="device">The device.</param>
+    /// <param name="features">The window's features.</param>
+    /// <param name="values">What was measured in it: [labels], NaN where a value is missing.</param>
+    void Take(string device, float[] features, double[] values) => Take(device, features);
+}

@@ -1,0 +1,39 @@
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>What jobs learn from in a row. Of classes that is all that a window shows; of measured values it is what is known when a label is not.</summary>
+internal sealed class LearnedColumns
+{
+    private readonly int[] _ofWindow;
+    private readonly int[] _ofValues;
+
+    private LearnedColumns(TelemetrySettings settings)
+    {
+        string[] names = [.. WindowFeatures.NamesOf(settings)];
+        var (terms, each) = (NumberTerms.Of(settings), names.Length / Math.Max(1, settings.Fields.Count)); // Checks ask before they refuse.
+        bool IsLabel(string field) => terms?.Labels.Any(label => label.Column == field) == true;
+        _ofWindow = [.. Enumerable.Range(0, names.Length).Where(at => terms?.Ahead is not null || !IsLabel(settings.Fields[at / each]))];
+        _ofValues = terms?.Ahead is null ? [] : [.. Enumerable.Range(0, terms.Labels.Count).Where(at => !names.Contains($"{terms.Labels[at].Column} mean"))];
+        All =
+        [
+            .. _ofWindow.Select(at => new DescribedFeature { Column = names[at] }),
+            .. _ofValues.Select(at => new DescribedFeature { Column = terms!.Labels[at].Column }), // There are none without terms.
+            .. (terms?.Lags ?? []).SelectMany(lag => terms!.Labels.Select(label => new DescribedFeature { Column = label.Column, Kind = "lag", Offset = lag.TotalSeconds })),
+        ];
+    }
+
+    /// <summary>The columns, in the order of a row's values.</summary>
+    public IReadOnlyList<DescribedFeature> All { get; }
+
+    /// <summary>The columns of the rows that these settings make.</summary>
+    public static LearnedColumns Of(TelemetrySettings settings) => new(settings);
+
+    /// <summary>A row of a window whose label is a measured value.</summary>
+    /// <param name="window">All that it shows.</param>
+    /// <param name="values">Its own measured values: [labels].</param>
+    /// <param name="older">Those of each lag: [lags][labels].</param>
+    public float[] Join(float[] window, double[] values, double[][] older) =>
+        [.. _ofWindow.Select(at => window[at]), .. _ofValues.Select(at => (float)values[at]), .. older.SelectMany(static lag => lag).Select(static value => (float)value)];
+}

@@ -1,0 +1,18 @@
+namespace FlameEdge.Telemetry;
+
+/// <summary>What a model makes of a window.</summary>
+/// <param name="Class">The class.</param>
+/// <param name="Confidence">How sure the model is, from 0 to 1.</param>
+/// <param name="From">The neighbour whose model says so; null for the device's own.</param>
+/// <param name="IsGuess">True where no label has shown yet that this neighbour is right here.</param>
+internal readonly record struct NamedClass(string Class, double Confidence, string? From = null, bool IsGuess = false)
+{
+    /// <summary>A class that is new here, and that a neighbour's model sees in the window; null for none.</summary>
+    public NeighbourHint? Hint { get; init; }
+
+    /// <summary>Set while the class is known from a neighbour only, and no label here has confirmed it.</summary>
+    public Resemblance? Resemblance { get; init; }
+
+    /// <summary>What a model of the device's own says.</summary>
+    public static implicit operator NamedClass((string Class, double Confidence) named) => new(named.Class, named.Confidence);
+}

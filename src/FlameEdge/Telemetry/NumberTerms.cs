@@ -1,0 +1,23 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>The measured values that jobs learn from a dataset.</summary>
+/// <param name="Labels">The fields, with their units, and their scale where it is given.</param>
+/// <param name="Ahead">How much later than its row a value is measured; null for at once.</param>
+/// <param name="Lags">Ages of values that are features too, ascending.</param>
+internal sealed record NumberTerms(IReadOnlyList<LabelSpec> Labels, TimeSpan? Ahead, IReadOnlyList<TimeSpan> Lags)
+{
+    /// <summary>What sound settings say; null where labels are classes, or there are none.</summary>
+    public static NumberTerms? Of(TelemetrySettings settings) => !settings.LearnsNumbers ? null : new(
+        settings.Label is { Field: { } field } label
+            ? [new() { Column = field, Unit = label.Unit, Mean = label.Mean, Deviation = label.Deviation }]
+            : [.. settings.Label.Fields.Select((name, at) => new LabelSpec { Column = name, Unit = settings.Label.Units.ElementAtOrDefault(at) })],
+        TimeOf(settings.Ahead),
+        [.. settings.Lags.Select(TimeOf).OfType<TimeSpan>().Distinct().Order()]);
+
+    /// <summary>A time such as <c>15m</c>; null where it is none.</summary>
+    public static TimeSpan? TimeOf(string? text) => text is not null && Durations.TryParse(text.Replace(" ", "", StringComparison.Ordinal), out var time) ? time : null;
+}

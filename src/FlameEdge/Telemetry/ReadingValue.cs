@@ -1,0 +1,53 @@
+using System.Globalization;
+using System.Text.Json;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Numbers and times as devices write them. NaN stands for a missing value, null for what is neither a number nor missing.</summary>
+internal static class ReadingValue
+{
+    /// <summary>What a warning advises for a value that is no number.</summary>
+    public const string Remedy = "send a number, true or false, or null for a missing value";
+
+    // A four-digit year and a dash: 01/02/2026 could be two dates, and is refused.
+    private const int YearDigits = 4;
+
+    /// <summary>The number in a text: 21.5, true or on (1), false or off (0); NaN for an empty text, null, nan and n/a.</summary>
+    public static double? Of(string text) => text.Trim() switch
+    {
+        var number when double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) => Fitting(value),
+        var word => word.ToLowerInvariant() switch
+        {
+            "true" or "on" => 1,
+            "false" or "off" => 0,
+            "" or "null" or "n/a" or "na" or "none" or "unavailable" or "unknown" => double.NaN,
+            _ => null,
+        },
+    };
+
+    /// <summary>The number in a JSON value.</summary>
+    public static double? Of(JsonElement element) => element.ValueKind switch
+    {
+        JsonValueKind.Number => element.TryGetDouble(out var value) ? Fitting(value) : null,
+        JsonValueKind.String => Of(element.GetString()!), // not null: it is a string
+        JsonValueKind.True => 1,
+        JsonValueKind.False => 0,
+        JsonValueKind.Null => double.NaN,
+        _ => null,
+    };
+
+    /// <summary>Seconds of a time: a number of <paramref name="unitSeconds"/> each, or ISO 8601, which is in UTC where it names no offset.</summary>
+    public static double? SecondsOf(string text, double unitSeconds)
+    {
+        var time = text.Trim();
+        if (time.Length > YearDigits && time[YearDigits] == '-' && time.AsSpan(0, YearDigits).IndexOfAnyExceptInRange('0', '9') < 0)
+        {
+            return DateTimeOffset.TryParse(time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var moment) ? (moment - DateTimeOffset.UnixEpoch).TotalSeconds : null;
+        }
+
+        return Of(time) * unitSeconds;
+    }
+
+    // What does not fit a float would be infinite in the row.
+    private static double? Fitting(double value) => double.IsNaN(value) || Math.Abs(value) <= float.MaxValue ? value : null;
+}

@@ -1,0 +1,33 @@
+using System.IO.Hashing;
+using System.Text;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>What the numbers of a row stand for.</summary>
+/// <param name="Values">Their names.</param>
+/// <param name="Sampling">How windows are cut: the same value of another window is another thing.</param>
+internal sealed record RowForm(string[] Values, string Sampling)
+{
+    /// <summary>The form of rows that these settings make.</summary>
+    public static RowForm Of(TelemetrySettings settings) =>
+        new([.. WindowFeatures.NamesOf(settings)], SamplingOf(settings.RateHz, WindowBuffer.LengthsOf(settings).Samples));
+
+    /// <summary>What two forms have alike where their windows are cut alike.</summary>
+    public static string SamplingOf(double? rateHz, int samples) => FormattableString.Invariant($"{rateHz}|{samples}");
+
+    /// <summary>The same for the same form only.</summary>
+    public string Key() => Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes($"{string.Join('\n', Values)}\n{Sampling}")));
+
+    /// <summary>Reads a row of another form, value by value; null where none of them is known there. What it lacks is missing.</summary>
+    public float[]? Read(ReadOnlySpan<float> row, RowForm other)
+    {
+        var read = new float[Values.Length];
+        for (var value = 0; value < read.Length; value++)
+        {
+            read[value] = Array.IndexOf(other.Values, Values[value]) is >= 0 and var at ? row[at] : float.NaN;
+        }
+
+        return Sampling != other.Sampling || Array.TrueForAll(read, float.IsNaN) ? null : read;
+    }
+}

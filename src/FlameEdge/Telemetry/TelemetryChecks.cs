@@ -1,0 +1,124 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Checks the settings of a telemetry dataset.</summary>
+internal static class TelemetryChecks
+{
+    /// <summary>Fields and columns of a dataset.</summary>
+    public const int MaximumFields = 64;
+
+    private const int MaximumSamples = 65_536;
+    private const long MaximumReservoirBytes = 64L << 20;
+
+    /// <summary>Everything that is wrong: the key below the item, and why.</summary>
+    public static IEnumerable<(string Key, string Why)> Of(TelemetrySettings settings)
+    {
+        // The reader lets null through where a list or a map holds texts.
+        if (Array.Exists<IEnumerable<string?>>([settings.Fields, settings.Columns, settings.Features, settings.Classes, settings.Topics.Values, settings.Label.Fields, settings.Label.Units, settings.Lags], static texts => texts.Any(static text => text is null)) || settings.Label.Rules.Exists(static rule => rule is null))
+        {
+            yield return ("*", "a list or 'topics' holds null; write a text, or leave it out");
+            yield break;
+        }
+
+        foreach (var (where, keys, type) in new (string, Dictionary<string, JsonElement>?, JsonTypeInfo)[]
+        {
+            ("", settings.Unknown, TelemetryJson.Default.TelemetrySettings),
+            ("window.", settings.Window.Unknown, TelemetryJson.Default.TelemetryWindow),
+            ("label.", settings.Label.Unknown, TelemetryJson.Default.TelemetryLabel),
+            ("reservoir.", settings.Reservoir.Unknown, TelemetryJson.Default.TelemetryReservoirSettings),
+        })
+        {
+            foreach (var key in keys?.Keys ?? Enumerable.Empty<string>())
+            {
+                var known = type.Properties.Where(static property => !property.IsExtensionData).Select(static property => property.Name);
+                yield return ($"{where}{key}", NearestName.Of(key, known) is { } near ? $"there is no such key; did you mean '{near}'?" : "there is no such key");
+            }
+        }
+
+        foreach (var (key, isSound, why) in General(settings).Concat(Topics(settings)).Concat(Windows(settings)).Concat(settings.LearnsNumbers ? NumberTermsChecks.Of(settings) : Labels(settings).Concat(NumberTermsChecks.OfClasses(settings))).Concat(Bounds(settings)))
+        {
+            if (!isSound)
+            {
+                yield return (key, why);
+            }
+        }
+    }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> General(TelemetrySettings settings)
+    {
+        yield return ("name", SafeName.IsSafe(settings.Name), $"it must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}");
+        yield return ("format", settings.Format is "json" or "csv", "it must be json or csv");
+        yield return ("fields", settings.Fields.Count is > 0 and <= MaximumFields && settings.Fields.TrueForAll(IsName) && settings.Fields.Distinct().Count() == settings.Fields.Count, $"name 1 to {MaximumFields} different fields");
+        yield return ("columns", settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0, "a csv names its columns in order, a json has none");
+        yield return ("fields", settings.Format != "csv" || Read(settings).All(settings.Columns.Contains), "every field, time, label and rule of a csv is one of its columns");
+        yield return ("timeUnitSeconds", settings.TimeUnitSeconds is > 0 and <= 86_400, "it must be above 0, such as 0.001 for milliseconds");
+        yield return ("rateHz", settings.RateHz is null or (>= 0.0001 and <= 1e6), "it must be from 0.0001 to 1000000");
+        yield return ("maximumRate", settings.MaximumRate is > 0 and <= 10_000, "it must be above 0 and at most 10000 messages a second");
+    }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> Topics(TelemetrySettings settings)
+    {
+        var isShared = settings.Filter.Length > 0;
+        var problem = isShared || Read(settings).Any() || settings.Topics.Count == 0 ? TopicFilter.Problem(settings.Filter) : null;
+        yield return ("filter", problem is null, isShared ? problem ?? string.Empty : $"name the topic that brings {string.Join(", ", Read(settings).DefaultIfEmpty("the fields"))}, or give each field one under 'topics'");
+        foreach (var (field, topic) in settings.Topics)
+        {
+            yield return ($"topics.{field}", settings.NumberFields.Contains(field), "it must be one of the fields, or the field of a rule or of measured values");
+            yield return ($"topics.{field}", TopicFilter.Problem(topic) is null, TopicFilter.Problem(topic) ?? string.Empty);
+        }
+
+        var levels = settings.Topics.Values.Concat(isShared ? [settings.Filter] : []).Select(static filter => filter.Split('/').Length).DefaultIfEmpty().Min();
+        yield return ("deviceLevel", settings.DeviceLevel is null || (settings.DeviceLevel >= 0 && settings.DeviceLevel < levels), "it counts the levels of the topics from 0");
+    }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> Windows(TelemetrySettings settings)
+    {
+        var window = settings.Window;
+        yield return ("window", (window.Samples is null) != (window.Seconds is null), "give samples, or seconds");
+        yield return ("window.seconds", window.Seconds is null || (window.Seconds > 0 && settings.RateHz is not null), "it must be above 0, and rateHz be given");
+        if ((window.Samples is null) == (window.Seconds is null) || (window.Seconds is not null && settings.RateHz is null))
+        {
+            yield break;
+        }
+
+        var (samples, step) = WindowBuffer.LengthsOf(settings);
+        yield return (window.Samples is null ? "window.seconds" : "window.samples", samples is >= 1 and <= MaximumSamples, $"a window has 1 to {MaximumSamples} samples");
+        yield return ("window.step", step is >= 1 && step <= samples, "it must be at least one sample and at most the window");
+        yield return ("features", settings.Features.Count + settings.Bands.Count > 0 && settings.Features.TrueForAll(WindowFeatures.Known.Contains) && settings.Features.Distinct().Count() == settings.Features.Count, $"name some of {string.Join(", ", WindowFeatures.Known)}, each once");
+        yield return ("bands", settings.Bands.Count == 0 || samples >= 2, "a spectrum needs a window of at least 2 samples");
+        yield return ("bands", settings.Bands.Count == 0 || (settings.Bands.Count is >= 2 and <= 65 && settings.RateHz is { } rate && settings.Bands[0] >= 0 && settings.Bands[^1] <= rate / 2 && settings.Bands.Zip(settings.Bands.Skip(1)).All(pair => pair.First < pair.Second)), "two or more rising limits in Hz, at most half of rateHz, which must be given");
+    }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> Labels(TelemetrySettings settings)
+    {
+        var label = settings.Label;
+        var isUnlabelled = settings.Classes.Count == 0 && !label.IsGiven && label.Otherwise is null;
+        var sources = new[] { label.Topic is not null, label.Field is not null, label.Rules.Count > 0 }.Count(static isGiven => isGiven);
+        yield return ("classes", isUnlabelled || (settings.Classes.Count is >= 2 and <= 1000 && settings.Classes.TrueForAll(IsName) && settings.Classes.Distinct().Count() == settings.Classes.Count), "name two or more different classes, or leave out classes and label: then monitors watch the dataset, and no job learns from it");
+        yield return ("label", sources == 1 || (sources == 0 && label.Otherwise is null), "give a topic, a field of the messages, or rules");
+        yield return ("label.field", label.Field is null || IsName(label.Field), "name a field of the messages, such as status");
+        yield return ("label.topic", label.Topic is null || TopicFilter.Problem(label.Topic) is null, label.Topic is null ? string.Empty : TopicFilter.Problem(label.Topic) ?? string.Empty);
+        yield return ("label.rules", label.Rules.Count <= 64 && label.Rules.TrueForAll(rule => rule.Unknown is null && IsName(rule.Field) && double.IsFinite(rule.Above ?? rule.Below ?? double.NaN) && double.IsFinite(rule.Below ?? 0) && settings.Classes.Contains(rule.Class)), "a rule has field, above or below, and one of the classes, and nothing else");
+        yield return ("label.otherwise", label.Otherwise is null || settings.Classes.Contains(label.Otherwise), "it must be one of the classes");
+    }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> Bounds(TelemetrySettings settings)
+    {
+        var reservoir = settings.Reservoir;
+        yield return ("reservoir.capacity", reservoir.Capacity is >= 1 and <= 100_000 && (long)reservoir.Capacity * WindowFeatures.CountOf(settings) * sizeof(float) <= MaximumReservoirBytes, "it must be from 1 to 100000 rows and at most 64 MB of features");
+        yield return ("reservoir.capacity", !reservoir.Balanced || reservoir.Capacity >= settings.Classes.Count, "a balanced reservoir has at least one row per class");
+        yield return ("reservoir.least", reservoir.Least >= 1 && reservoir.Least <= reservoir.Capacity, "it must be from 1 to the capacity");
+    }
+
+    /// <summary>All fields that are read from the messages on the filter's topics.</summary>
+    private static IEnumerable<string> Read(TelemetrySettings settings) =>
+        settings.NumberFields.Where(field => !settings.Topics.ContainsKey(field)).Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
+
+    /// <summary>True for what can be the name of a field or class.</summary>
+    public static bool IsName(string name) => name.Length is > 0 and <= 100 && !name.Any(char.IsControl);
+}

@@ -1,0 +1,119 @@
+using FlameEdge.Models;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>A fair sample of a stream of rows, of bounded size: each row seen so far is in it with the same chance. The same stream and seed keep the same rows.</summary>
+/// <remarks>Not thread-safe. Balanced, each class has an equal part of the places and is sampled by itself.</remarks>
+/// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985: random sampling with a reservoir, algorithm R</seealso>
+internal sealed class TelemetryReservoir
+{
+    private readonly TelemetryReservoirSettings settings;
+    private readonly TelemetryRow?[] rows;
+    private readonly long[] seen;
+    private readonly int[] counts;
+
+    public TelemetryReservoir(TelemetryReservoirSettings settings, int classCount)
+    {
+        this.settings = settings;
+        rows = new TelemetryRow?[settings.Capacity];
+        seen = new long[settings.Balanced ? classCount : 1];
+        counts = new int[classCount];
+    }
+
+    /// <summary>Rows offered so far, by class where the reservoir is balanced.</summary>
+    public IReadOnlyList<long> Seen => seen;
+
+    /// <summary>Rows it holds, in the order of their places.</summary>
+    public IEnumerable<TelemetryRow> Rows => rows.OfType<TelemetryRow>();
+
+    /// <summary>The same, each with its place.</summary>
+    public IEnumerable<(int Place, TelemetryRow Row)> Placed => rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // not null: asked just now
+
+    /// <summary>Number of rows it holds.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>The same by class.</summary>
+    public IReadOnlyList<int> Counts => counts;
+
+    /// <summary>Offers a row; the place it took, with its number, or null where it is not kept.</summary>
+    public (int Place, TelemetryRow Row)? Offer(TelemetryRow row)
+    {
+        var part = settings.Balanced ? row.Label : 0;
+        var (start, length) = PartOf(part);
+        var number = seen[part]++;
+
+        // The draw depends on the row's number alone, so that a restart goes on with the same choices.
+        var place = number < length ? number : (long)(new PortableRandom(settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
+        if (place >= length)
+        {
+            return null;
+        }
+
+        row = row with { Number = number };
+        Put(start + (int)place, row);
+        return (start + (int)place, row);
+    }
+
+    /// <summary>Goes on where an earlier run stopped.</summary>
+    public void Restore(IReadOnlyList<long> counts, IEnumerable<(int Place, TelemetryRow Row)> kept)
+    {
+        for (var part = 0; part < seen.Length && part < counts.Count; part++)
+        {
+            seen[part] = counts[part];
+        }
+
+        foreach (var (place, row) in kept.Where(entry => entry.Place >= 0 && entry.Place < rows.Length))
+        {
+            Put(place, row);
+        }
+    }
+
+    /// <summary>Gives rows places where classes have come or gone: the parts of a balanced reservoir have moved, and where one has shrunk, chance decides which rows stay.</summary>
+    public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) => !settings.Balanced ? kept :
+        from entry in kept
+        group entry by entry.Row.Label into one
+        let part = PartOf(one.Key)
+        from placed in one.OrderBy(entry => new PortableRandom(settings.Seed, (ulong)one.Key, (ulong)entry.Place).NextDouble()).Take(part.Length)
+            .OrderBy(entry => entry.Row.Number).ThenBy(entry => entry.Place).Index()
+        select (part.Start + placed.Index, placed.Item.Row);
+
+    private void Put(int place, TelemetryRow row)
+    {
+        if (rows[place] is { } former)
+        {
+            counts[former.Label]--;
+        }
+        else
+        {
+            Count++;
+        }
+
+        counts[row.Label]++;
+        rows[place] = row;
+    }
+
+    private (int Start, int Length) PartOf(int part)
+    {
+        var start = (int)((long)settings.Capacity * part / seen.Length);
+        return (start, (int)((long)settings.Capacity * (part + 1) / seen.Length) - start);
+    }
+}
+
+/// <summary>A window's features and label.</summary>
+/// <param name="Features">[features]</param>
+/// <param name="Label">The class's index; 0 where the label is a measured value.</param>
+internal sealed record TelemetryRow(float[] Features, int Label)
+{
+    /// <summary>How many rows its reservoir was offered before, of its class where it is balanced; 0 for rows that version 6f28c15 stored.</summary>
+    public long Number { get; init; }
+
+    /// <summary>Measured values that are its labels: [labels]; null where the label is a class.</summary>
+    public double[]? Values { get; init; }
+
+    /// <summary>The newest measured values that were known with it; null where labels are known only afterwards.</summary>
+    public double[]? Last { get; init; }
+
+    /// <summary>How many of the rows before it got their label after it was measured.</summary>
+    public long Waited { get; init; }
+}

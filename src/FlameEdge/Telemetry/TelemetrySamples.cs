@@ -1,0 +1,11 @@
+namespace FlameEdge.Telemetry;
+
+/// <summary>Samples that one device took one after the other, all under one label.</summary>
+/// <param name="TimeSeconds">When the first was taken, by the sensor's clock; null where the message has no time.</param>
+/// <param name="Fields">[fields][samples], as long as each other; NaN where a value is missing.</param>
+/// <param name="Label">The text of the message's label field; null where it has none.</param>
+internal sealed record TelemetrySamples(double? TimeSeconds, double[][] Fields, string? Label = null)
+{
+    /// <summary>Samples of every field.</summary>
+    public int Count => Fields[0].Length;
+}

@@ -1,0 +1,42 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Knows what comes on which topic: labels, messages with several fields, or the value of one.</summary>
+internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<string> fields)
+{
+    // Comparing a topic with every filter takes longer than reading a small message.
+    private const int MostRemembered = 1024;
+    private readonly Dictionary<string, TopicRoute> known = new(StringComparer.Ordinal);
+
+    /// <summary>What to subscribe to. Labels come in the same stream: one counts for what comes after it.</summary>
+    public IReadOnlyList<string> Filters { get; } =
+        [.. new[] { settings.Filter }.Concat(settings.Topics.Values).Append(settings.Label.Topic).OfType<string>().Where(static filter => filter.Length > 0).Distinct()];
+
+    /// <summary>What a topic brings.</summary>
+    public TopicRoute Of(string topic)
+    {
+        if (!known.TryGetValue(topic, out var route))
+        {
+            route = new(
+                settings.Label.Topic is { } label && TopicFilter.Matches(label, topic),
+                settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
+                [.. Enumerable.Range(0, fields.Count).Where(field => settings.Topics.TryGetValue(fields[field], out var own) && TopicFilter.Matches(own, topic))]);
+            if (known.Count == MostRemembered)
+            {
+                known.Clear();
+            }
+
+            known[topic] = route;
+        }
+
+        return route;
+    }
+}
+
+/// <summary>What a topic brings.</summary>
+/// <param name="IsLabel">Names of classes.</param>
+/// <param name="IsShared">Messages with several fields.</param>
+/// <param name="Own">The fields whose own topic it is, by their index.</param>
+internal sealed record TopicRoute(bool IsLabel, bool IsShared, IReadOnlyList<int> Own);

@@ -1,0 +1,13 @@
+namespace FlameEdge.Telemetry;
+
+/// <summary>A window that shows a device as it usually is: no alarm and no answer says otherwise.</summary>
+/// <param name="Values">Its features; NaN where a value is missing.</param>
+/// <param name="IsOld">True if it is older than an hour. A younger one may be the beginning of a fault.</param>
+internal readonly record struct UsualWindow(float[] Values, bool IsOld)
+{
+    /// <summary>With fewer of them a device has no scale of its own.</summary>
+    public const int Fewest = 25;
+
+    /// <summary>A device needs no more of them.</summary>
+    public const int Most = 240;
+}

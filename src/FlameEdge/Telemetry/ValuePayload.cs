@@ -1,0 +1,34 @@
+using System.Text;
+using System.Text.Json;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Reads the messages of a topic that carries one field: <c>21.5</c>, <c>ON</c>, or a JSON object with the field in it.</summary>
+internal sealed class ValuePayload(string field)
+{
+    private const int LongestNumber = 64;
+    private static readonly JsonReaderOptions Bounds = new() { MaxDepth = 16, AllowTrailingCommas = true };
+    private readonly JsonPath path = new(field);
+
+    /// <summary>The value; NaN for a missing one, null for what is no value.</summary>
+    public double? Read(ReadOnlySpan<byte> payload) =>
+        payload[0] == (byte)'{' ? InObject(payload) : payload.Length <= LongestNumber ? ReadingValue.Of(Encoding.UTF8.GetString(payload).Trim('"')) : null;
+
+    /// <summary>Explains what is no value.</summary>
+    public string Fault(ReadOnlySpan<byte> payload) => $"{ReceivedText.Quote(payload)} arrived for field '{field}', which is neither a number nor an object with '{field}'; {ReadingValue.Remedy}";
+
+    private double? InObject(ReadOnlySpan<byte> payload)
+    {
+        try
+        {
+            var reader = new Utf8JsonReader(payload, Bounds);
+            using var document = JsonDocument.ParseValue(ref reader);
+            return path.Find(document.RootElement) is { } element ? ReadingValue.Of(element) : null;
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
+        {
+            // Invalid UTF-8 within a name surfaces as the second and third.
+            return null;
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Topology;
+
+/// <summary>The words that job files know without any program of the user's own, by family.</summary>
+internal static class BuiltInKinds
+{
+    public const string Selector = "selector", Robust = "robust", Optimizer = "optimizer", Format = "format", Codec = "codec", Runtime = "runtime";
+
+    // A test compares them with what the readers accept.
+    private static readonly Dictionary<string, IReadOnlyCollection<string>> Words = new(StringComparer.Ordinal)
+    {
+        [Selector] =
+        [
+            SelectorSpec.All, SelectorSpec.Random, SelectorSpec.PowerOfChoice, SelectorSpec.Oort, SelectorSpec.Deadline,
+            SelectorSpec.Budget, SelectorSpec.Poisson, "default",
+        ],
+        [Robust] = ["norm-clipping", "median", "trimmed-mean", "krum", "multi-krum", "bulyan", "geometric-median"],
+        [Optimizer] =
+        [
+            "fedavg", "fedavgm", "fedadagrad", "fedadam", "fedyogi", OptimizerSpec.FedProx, OptimizerSpec.FedDyn, OptimizerSpec.Scaffold,
+            OptimizerSpec.FedNova, OptimizerSpec.FedGft,
+
+            // These belong under training, and users write them here by mistake.
+            "sgd", "adam", "adamw",
+        ],
+        [Format] = ["csv", "idx", "vibration"],
+        [Codec] = [.. Enum.GetValues<ValueKind>().Select(CodecSpec.NameOf), "top-k", "delta"],
+        [Runtime] = ["onnx", "torch"],
+    };
+
+    /// <summary>The words of a family; none of an unknown one.</summary>
+    public static IReadOnlyCollection<string> Of(string family) => Words.GetValueOrDefault(family) ?? [];
+
+    /// <summary>The kind of a program's own that a node names; null for a word that is built in, or that nobody knows.</summary>
+    public static OwnKind? OwnOf(string family, SpecNode? node, string element, KindCatalog kinds, SpecProblems problems) =>
+        (node is SpecMapping mapping ? mapping["kind"] : node) is SpecScalar { IsNull: false, Text: { Length: > 0 } word } && !Of(family).Contains(word.Trim(), StringComparer.OrdinalIgnoreCase)
+            ? kinds.Read(family, word, new(element, node!, problems)) // There is one where there is a word.
+            : null;
+}
