@@ -47,7 +47,7 @@ internal static class OwnRows
         }
     }
 
-    private static RowTable Checked(OwnKind kind, SourceSpec source, Dataset? rows) => rows switch
+    private static HeldRows Checked(OwnKind kind, SourceSpec source, Dataset? rows) => rows switch
     {
         null => throw Fault(kind, source, $"gave no dataset; correct the program that adds it"),
         { HasNumbers: true } =>
