@@ -2,6 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
+using FlameEdge.Channels;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Testing;
@@ -25,12 +26,7 @@ public sealed class ReleasedTelemetryTests : IDisposable
         var expected = await DocumentsAsync("after");
         var before = await DocumentsAsync("before");
         var told = new List<string>();
-        var feed = new TestFeed();
-        foreach (var message in Later)
-        {
-            feed.Publish(message[0], message[1]);
-        }
-
+        var feed = new TestFeed { Recorded = [.. Later.Select(static line => new TopicMessage(line[0], Encoding.UTF8.GetBytes(line[1])))] };
         var measured = Later.Count(static message => !message[0].EndsWith("/label", StringComparison.Ordinal));
         await using (var store = await OpenAsync("before"))
         await using (var collector = new TelemetryCollector(feed, store, TimeProvider.System, told.Add))

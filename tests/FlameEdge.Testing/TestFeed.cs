@@ -11,6 +11,9 @@ public sealed class TestFeed : ITopicFeed
 {
     private readonly Channel<TopicMessage> _messages = Channel.CreateUnbounded<TopicMessage>();
 
+    /// <summary>Messages that every subscription receives first. With these alone, the feed may have several readers.</summary>
+    public IReadOnlyList<TopicMessage> Recorded { get; init; } = [];
+
     /// <summary>What a subscription throws at its start or its next message; null for nothing.</summary>
     public Exception? Fault { get; set; }
 
@@ -24,6 +27,11 @@ public sealed class TestFeed : ITopicFeed
     public async IAsyncEnumerable<TopicMessage> WatchAsync(
         IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        foreach (var message in Recorded.Where(message => filters.Any(filter => TopicFilter.Matches(filter, message.Topic))))
+        {
+            yield return message;
+        }
+
         do
         {
             if (Fault is { } fault)
