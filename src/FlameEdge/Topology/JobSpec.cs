@@ -81,7 +81,7 @@ public sealed record JobSpec
     }
 
     /// <summary>How a role's workers learn: the role's own settings above the job's. Settings of a user's program that are not ours are left to it.</summary>
-    public TrainingSpec TrainingOf(RoleName role) => Reading.SettingsReader.Above(Training, Graph.Roles.First(spec => spec.Name == role).Settings);
+    public TrainingSpec TrainingOf(RoleName role) => TrainingReader.Above(Training, Graph.Roles.First(spec => spec.Name == role).Settings);
 }
 
 /// <summary>The model that a job learns: one of the built-in kinds, or an ONNX file.</summary>

@@ -49,7 +49,7 @@ public partial class FolderOrderTests
 
         Assert.Empty(broken);
 
-        static int LayerOf(string folder) => Array.FindIndex(LayeringTests.Layers, layer => layer.Contains(folder));
+        static int LayerOf(string folder) => Array.FindIndex(CoreLayers.All, layer => layer.Contains(folder));
     }
 
     [Theory]

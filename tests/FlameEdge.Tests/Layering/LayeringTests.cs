@@ -38,22 +38,6 @@ public partial class LayeringTests
         ["Microsoft.AspNetCore"] = "FlameEdge.View",
     };
 
-    // A folder of the core uses lower ones only; those of one line are strangers.
-    internal static readonly string[][] Layers =
-    [
-        ["Diagnostics", "Files"],
-        ["Waiting"],
-        ["Topology", "Parameters"],
-        ["Rounds"],
-        ["Channels", "Models", "State"],
-        ["Data"],
-        ["Telemetry"],
-        ["Tasklets"],
-        ["Federated", "Collaborative"],
-        ["Control", "Live"],
-        ["Hosting"],
-    ];
-
     // Public types that lie in the folder that owns them and keep the namespace of their first release.
     private static readonly Dictionary<string, string> OtherNamespaces = new(StringComparer.Ordinal)
     {
@@ -81,6 +65,7 @@ public partial class LayeringTests
         ["Telemetry/WindowFeatures.cs"] = "Models.Telemetry",
         ["Topology/Checks/JobReader.cs"] = "Topology.Reading",
         ["Topology/Durations.cs"] = "Topology.Reading",
+        ["Topology/JobKeys.cs"] = "Topology.Reading",
         ["Topology/NearestName.cs"] = "Topology.Reading",
         ["Topology/SafeName.cs"] = "Topology.Reading",
         ["Topology/SpecNode.cs"] = "Topology.Reading",
@@ -153,15 +138,15 @@ public partial class LayeringTests
 
     [Fact]
     public void Every_folder_of_the_core_has_its_layer() =>
-        Assert.Empty(Directory.EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge")).Select(path => Path.GetFileName(path)).Except(["bin", "obj", .. Layers.SelectMany(layer => layer)]));
+        Assert.Empty(Directory.EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge")).Select(path => Path.GetFileName(path)).Except(["bin", "obj", .. CoreLayers.All.SelectMany(layer => layer)]));
 
     [Fact]
     public void A_folder_of_the_core_uses_lower_ones_only()
     {
         var broken = new List<string>();
-        foreach (var (rank, folder) in Layers.SelectMany((layer, rank) => layer.Select(folder => (rank, folder))).Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder))))
+        foreach (var (rank, folder) in CoreLayers.All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder))).Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder))))
         {
-            string[] forbidden = [.. Layers.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
+            string[] forbidden = [.. CoreLayers.All.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
             var lines = SourceTree.Lines("FlameEdge", folder).Where(line => !NamesKeptNamespace(line.Text));
             broken.AddRange(lines.Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}"));
         }

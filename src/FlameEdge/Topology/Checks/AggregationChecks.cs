@@ -32,7 +32,7 @@ internal static class AggregationChecks
     }
 
     private static IEnumerable<(string Where, TrainingSpec Training)> Trainings(JobDraft job) =>
-        job.Roles.Where(role => role.IsDataConsumer).Select(role => (role.ToString(), SettingsReader.Above(job.Training, role.Settings)));
+        job.Roles.Where(role => role.IsDataConsumer).Select(role => (role.ToString(), TrainingReader.Above(job.Training, role.Settings)));
 
     private static void CheckTraining(GraphIndex graph, OptimizerSpec spec, SpecNode at, string where, TrainingSpec training)
     {

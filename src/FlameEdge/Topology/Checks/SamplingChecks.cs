@@ -27,7 +27,7 @@ internal static class SamplingChecks
             yield return $"{kind} is for clients of an aggregator, and {role} fetches no model; remove sampler";
         }
 
-        if (SettingsReader.Above(graph.Job.Training, role.Settings).Steps is not null)
+        if (TrainingReader.Above(graph.Job.Training, role.Settings).Steps is not null)
         {
             yield return $"{kind} shortens training by leaving rows out, and {role} counts training.steps however few they are; use training.epochs";
         }

@@ -31,7 +31,7 @@ internal sealed class FlameModelSpec
         SelectorSpec = SelectorOf(Selector?.Value, spec);
         if (spec.Mapping("hyperparameters") is { } hyperparameters)
         {
-            Training = SettingsReader.Training(Only(hyperparameters, TrainingKeys), Training, "hyperparameters", problems, kinds: new());
+            Training = TrainingReader.Training(Only(hyperparameters, TrainingKeys), Training, "hyperparameters", problems, kinds: new());
             Rounds = new() { Count = new Fields(Only(hyperparameters, "rounds"), "hyperparameters", ["rounds"], problems).Whole("rounds", 1) ?? 1 };
         }
     }

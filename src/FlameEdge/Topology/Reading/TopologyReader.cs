@@ -115,7 +115,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         var known = new SpecMapping(node.Position, node.Entries.Where(entry => isOwn ? JobKeys.Training.Contains(entry.Key.Text) : !more.Contains(entry.Key.Text)));
 
         // Bound once to be checked; the text is kept, because it only replaces what it names.
-        SettingsReader.Training(known, new(), $"settings of role '{role}'", problems, kinds: draft.Kinds);
+        TrainingReader.Training(known, new(), $"settings of role '{role}'", problems, kinds: draft.Kinds);
         foreach (var (key, value) in node.Entries.Except(known.Entries).Where(entry => entry.Value is not SpecScalar && !SpecMapping.IsComment(entry.Key.Text)))
         {
             problems.Add(value, $"settings of role '{role}': {key.Text} is {value.Kind}, but must be a single value");

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
+using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Topology.Reading;
+namespace FlameEdge.Topology;
 
 /// <summary>The values of one mapping by their meaning. Unknown keys and values of the wrong kind are reported, with the element they belong to.</summary>
 internal sealed class Fields

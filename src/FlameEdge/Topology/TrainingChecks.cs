@@ -1,4 +1,6 @@
-namespace FlameEdge.Topology.Reading;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Topology;
 
 /// <summary>Finds training settings that have no meaning beside the others: better a refusal than a number that nobody reads.</summary>
 internal static class TrainingChecks

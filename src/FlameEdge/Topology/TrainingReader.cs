@@ -1,0 +1,66 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Topology;
+
+/// <summary>Reads the training settings of a job, and those of a role above them.</summary>
+internal static class TrainingReader
+{
+    private const string All = "all";
+    private static readonly string[] s_losses = ["cross-entropy", "binary-cross-entropy", "mean-squared", "huber"];
+    private static readonly string[] s_optimizers = ["sgd", "adam", "adamw"];
+
+    /// <summary>What holds where a job learns measured values. One faulty reading pulls less with this loss than with squares.</summary>
+    public static TrainingSpec OfNumbers { get; } = new() { PredictsNumbers = true, Loss = LossKind.Huber, HuberDelta = 0.1 };
+
+    /// <param name="node">The settings; null for those of <paramref name="basis"/>.</param>
+    /// <param name="basis">What holds where nothing is said.</param>
+    /// <param name="element">What messages call the settings.</param>
+    /// <param name="problems">Where faults are reported.</param>
+    /// <param name="isWhole">True where these are all settings, so that what has no meaning beside the others can be told.</param>
+    /// <param name="kinds">Engines of the program's own; null for settings that have been read before.</param>
+    public static TrainingSpec Training(SpecMapping? node, TrainingSpec basis, string element, SpecProblems problems, bool isWhole = false, KindCatalog? kinds = null)
+    {
+        if (node is null)
+        {
+            return basis;
+        }
+
+        var fields = new Fields(node, element, JobKeys.Training, problems);
+        var training = new TrainingSpec
+        {
+            Runtime = Runtime(fields, kinds) ?? basis.Runtime,
+            PredictsNumbers = basis.PredictsNumbers,
+            Loss = fields.OneOf("loss", s_losses) is { } loss ? (LossKind)Array.IndexOf(s_losses, loss) : basis.Loss,
+            HuberDelta = fields.Number("huberDelta", value => value > 0, "a number above 0") ?? basis.HuberDelta,
+            Optimizer = fields.OneOf("optimizer", s_optimizers) is { } optimizer ? (OptimizerKind)Array.IndexOf(s_optimizers, optimizer) : basis.Optimizer,
+            Nesterov = fields["nesterov"] is null ? basis.Nesterov : fields.Flag("nesterov"),
+            Beta1 = fields.Number("beta1", value => value is >= 0 and < 1, "a number from 0 to below 1") ?? basis.Beta1,
+            Beta2 = fields.Number("beta2", value => value is >= 0 and < 1, "a number from 0 to below 1") ?? basis.Beta2,
+            Epsilon = fields.Number("epsilon", value => value > 0, "a number above 0") ?? basis.Epsilon,
+            ClipNorm = fields.Number("clipNorm", value => value > 0, "a number above 0") ?? basis.ClipNorm,
+            Proximal = fields.Number("proximal", value => value >= 0, "a number of at least 0") ?? basis.Proximal,
+            LearningRate = fields.Number("learningRate", value => value > 0, "a number above 0") ?? basis.LearningRate,
+            Momentum = fields.Number("momentum", value => value is >= 0 and < 1, "a number from 0 to below 1") ?? basis.Momentum,
+            WeightDecay = fields.Number("weightDecay", value => value >= 0, "a number of at least 0") ?? basis.WeightDecay,
+            Epochs = fields.Whole("epochs", 1) ?? basis.Epochs,
+            Steps = fields.Whole("steps", 1) ?? basis.Steps,
+            BatchSize = fields.Is("batchSize", All) ? null : fields.Whole("batchSize", 1) ?? basis.BatchSize,
+            Threads = fields.Whole("threads", 1, 1024) ?? basis.Threads,
+        };
+        TrainingChecks.Check(fields, training, isWhole);
+        return training;
+    }
+
+    /// <summary>Settings by name, as a role keeps them, above <paramref name="basis"/>.</summary>
+    public static TrainingSpec Above(TrainingSpec basis, IReadOnlyDictionary<string, string> settings)
+    {
+        var position = new SpecPosition("settings");
+        var ours = settings.Where(setting => JobKeys.Training.Contains(setting.Key))
+            .Select(setting => new SpecEntry(new(position, setting.Key), new SpecScalar(position, setting.Value)));
+        return Training(new SpecMapping(position, ours), basis, "settings", new());
+    }
+
+    private static string? Runtime(Fields fields, KindCatalog? kinds) => kinds is null || BuiltInKinds.OwnOf(BuiltInKinds.Runtime, fields["runtime"], fields.Element, kinds, fields.Problems) is not null
+        ? fields.Text("runtime")
+        : fields.OneOf("runtime", [.. BuiltInKinds.Of(BuiltInKinds.Runtime), .. kinds.Names(BuiltInKinds.Runtime)]);
+}
