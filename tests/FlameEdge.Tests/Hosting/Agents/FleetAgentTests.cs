@@ -7,6 +7,7 @@ using FlameEdge.Hosting;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
@@ -31,6 +32,20 @@ public sealed class FleetAgentTests : IAsyncLifetime
 
         Assert.Equal((1, 1), (bench.Runs.Started("trainer_0"), bench.Runs.Started("aggregator_0")));
         Assert.Equal(AgentCondition.Busy, bench.Said()!.State);
+    }
+
+    [Fact]
+    public async Task What_a_full_queue_drops_is_published_in_the_metrics()
+    {
+        var queue = Queues.DropOldest<int>(1, "published");
+        Assert.All([1, 2, 3], item => queue.Writer.TryWrite(item));
+
+        await bench.StartAsync();
+
+        var topic = BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Metrics);
+        await bench.UntilAsync(() => bench.Board.Posted.Any(notice => notice.Topic == topic), "no metrics were posted");
+        var metrics = FleetJson.Read(bench.Board.Posted.First(notice => notice.Topic == topic).Json.Span, FleetJson.Default.AgentMetrics);
+        Assert.Equal(2, metrics?.QueueDrops?["published"]);
     }
 
     [Fact]

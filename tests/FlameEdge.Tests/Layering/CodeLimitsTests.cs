@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+
+namespace FlameEdge.Tests.Layering;
+
+/// <summary>Waiting is written once, in the folder <c>Waiting</c>, and methods stay short.</summary>
+public sealed class CodeLimitsTests
+{
+    private const int LongestMethod = 80;
+
+    private static IEnumerable<string> Sources => SourceTree.Files(Path.Combine(SourceTree.Root, "src"), "*.cs");
+
+    [Theory]
+    [InlineData("CreateLinkedTokenSource", 25)]
+    [InlineData(@"^\s+private (readonly )?SemaphoreSlim |var \w+ = new SemaphoreSlim", 6)]
+    [InlineData(@"SuppressThrowing|ContinueWith\(|_ = [\w.]+(Async|\.Run)\(", 3)]
+    public void Few_places_wait_by_hand(string pattern, int most)
+    {
+        var places = Sources.Where(path => Path.GetFileName(Path.GetDirectoryName(path)) != "Waiting")
+            .SelectMany(path => File.ReadLines(path).Select((line, index) => (Line: line, Place: $"{Path.GetFileName(path)}:{index + 1}")))
+            .Where(line => Regex.IsMatch(line.Line, pattern, RegexOptions.ExplicitCapture, SourceTree.RegexBound))
+            .Select(line => line.Place)
+            .ToList();
+
+        Assert.True(places.Count is > 0 && places.Count <= most, string.Join('\n', places));
+    }
+
+    [Fact]
+    public void No_method_has_more_than_80_lines() => Assert.Empty(Sources.SelectMany(path => LongMethods(path, File.ReadAllLines(path))));
+
+    [Theory]
+    [InlineData(LongestMethod, 0)]
+    [InlineData(LongestMethod + 1, 1)]
+    public void A_method_is_measured_from_its_name_to_its_last_brace(int length, int found)
+    {
+        string[] lines = ["    void Run(", "        int count)", "    {", .. Enumerable.Repeat("        Step();", length - 4), "    }"];
+
+        Assert.Equal(found, LongMethods("test", lines).Count());
+    }
+
+    // It relies on the formatting that the analyzers enforce: a member of a type begins and ends after four spaces.
+    private static IEnumerable<string> LongMethods(string path, string[] lines)
+    {
+        var start = 0;
+        foreach (var (index, line) in lines.Index())
+        {
+            if (line is [' ', ' ', ' ', ' ', var first, ..] && char.IsAsciiLetter(first))
+            {
+                start = index;
+            }
+            else if (line == "    }" && index - start + 1 > LongestMethod && !IsType(lines[start]))
+            {
+                yield return $"{path}:{start + 1}";
+            }
+        }
+
+        static bool IsType(string line) => line.Split('(')[0].Split(' ').Any(word => word is "class" or "struct" or "record");
+    }
+}
