@@ -108,7 +108,9 @@ public sealed class FlameEdgeBuilder : IKindOwner
 
     /// <summary>Gives the agents of this host a dataset that your code reads. Jobs name it like one in a file.</summary>
     /// <param name="name">Its name: 1 to 36 of a-z, 0-9 and dashes.</param>
-    /// <param name="rows">Finds the method that reads the rows. It starts on the thread pool. Its token is cancelled when its worker stops.</param>
+    /// <param name="rows">
+    /// Finds the method that reads the rows. It starts on the thread pool. Its token is cancelled when its worker stops.
+    /// </param>
     public FlameEdgeBuilder AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
     {
         ArgumentNullException.ThrowIfNull(rows);

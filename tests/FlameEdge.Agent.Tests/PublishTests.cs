@@ -16,7 +16,8 @@ public class PublishTests
     public async Task It_holds_the_program_and_its_library_and_no_warning_was_printed() =>
         CheckFolder(await NativeProgram.AgentAsync(), LargestAgent, "flame-edge-agent", "libonnxruntime.so");
 
-    // The sample is the operator's tool with a role of its own: plots and their drawing library included. Compiling it takes as long as the agent: ./test long publish-profiles has this done.
+    // The sample is the operator's tool with a role of its own: plots and their drawing library included.
+    // Compiling it takes as long as the agent: ./test long publish-profiles has this done.
     [Fact(Explicit = true)]
     public async Task A_program_of_a_users_own_publishes_as_well_and_finishes_its_job()
     {

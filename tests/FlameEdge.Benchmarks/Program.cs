@@ -28,12 +28,14 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   canoe-regression STREAMS DATA DATASET        a number in place of classes (canoe-regression)
 //   codecs DATA FOLDER                           accuracy against bytes for each codec (codec-curves)
 //   crowd BROKER FIRST COUNT FOLDER              many agents in one process (fleet-figures)
-//   engines [REPEATS [SECONDS [STEPS]]]          the two engines side by side (engine-figures); engine …: one of their processes (docs/performance.md)
+//   engines [REPEATS [SECONDS [STEPS]]]          the two engines side by side (engine-figures);
+// engine …: one of their processes (docs/performance.md)
 //   kernels [REPEATS]                            the parameter kernels beside the machine's memory (kernel-figures)
 //   line-hub BROKER, line-device BROKER BYTES    a model there and back (line-figures)
 //   live-detector DATA                           faults that the detector of unusual behaviour finds (live-figures)
 //   live-answers BROKER COUNT                    the time until an agent says what a device shows (live-figures)
-//   live-exchanges COUNT                         answers and models that outlive kills (live-figures); live-exchanging FOLDER TIME MODEL: the process that is killed
+//   live-exchanges COUNT                         answers and models that outlive kills (live-figures);
+// live-exchanging FOLDER TIME MODEL: the process that is killed
 //   live-load BROKER PROCESS RATE SECONDS        messages that an agent with monitors reads (live-figures)
 //   live-spoiled                                 spoiled models that take over (live-figures)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)

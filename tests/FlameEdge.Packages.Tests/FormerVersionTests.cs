@@ -2,7 +2,10 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Packages.Tests;
 
-/// <summary>Projects that have packages of 0.1.0, in which <c>FlameEdge</c> was the core. ./test long packages runs them: they build the released version first.</summary>
+/// <summary>
+/// Projects that have packages of 0.1.0, in which <c>FlameEdge</c> was the core. ./test long packages runs them: they build the released
+/// version first.
+/// </summary>
 public sealed class FormerVersionTests(PackedFolder packed) : IDisposable
 {
     private const string Released = "0.1.0";

@@ -46,7 +46,8 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
     [Fact]
     public async Task A_monitor_takes_commands_and_labels_and_tells_its_history()
     {
-        await fleet.RunAsync("fleet", "config", "edge-1", "--set", $"telemetry={Sensors}", "--set", """monitors=[{"dataset":"pumps","silentAfter":"1h"}]""");
+        await fleet.RunAsync(
+            "fleet", "config", "edge-1", "--set", $"telemetry={Sensors}", "--set", """monitors=[{"dataset":"pumps","silentAfter":"1h"}]""");
         await using var sensor = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("sensor"));
         await using var client = new FlameEdgeClient(fleet.Url);
         var found = FirstAsync(client, static device => device.Dataset == "pumps" && device.Id != "all");

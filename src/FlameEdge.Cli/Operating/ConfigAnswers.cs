@@ -23,7 +23,8 @@ internal static class ConfigAnswers
         using var deadline = new Deadline(patience, TimeProvider.System, cancellationToken);
         try
         {
-            await foreach (var notice in answers.Count == hashes.Count ? AsyncEnumerable.Empty<Bulletin>() : session.WatchAsync([BulletinTopic.AnyOfFleet(BulletinKind.State)], deadline.Token))
+            await foreach (var notice in answers.Count == hashes.Count ? AsyncEnumerable.Empty<Bulletin>()
+                : session.WatchAsync([BulletinTopic.AnyOfFleet(BulletinKind.State)], deadline.Token))
             {
                 if (notice.Topic.Agent is { } agent && hashes.TryGetValue(agent.Value, out var hash) && FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState)?.Config is { } report && report.Hash == hash)
                 {

@@ -19,7 +19,8 @@ internal static class DrainReport
         using var deadline = new Deadline(Patience, TimeProvider.System, cancellationToken);
         try
         {
-            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.State), deadline.Token))
+            await foreach (var notice in session.Bulletin.WatchAsync(
+                BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.State), deadline.Token))
             {
                 state = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState) ?? state;
                 if (state is { Work.Count: 0, WorkCount: null })

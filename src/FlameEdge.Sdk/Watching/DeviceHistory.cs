@@ -60,7 +60,9 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             return [.. parts.Values];
         }
 
-        throw new ChannelException($"agent '{device.Agent}' did not answer within {timeout.TotalSeconds:0.#} s; does it run, and does it monitor '{device.Device}' of '{device.Dataset}'?") { Fault = ChannelFault.TimedOut };
+        var why = $"agent '{device.Agent}' did not answer within {timeout.TotalSeconds:0.#} s; does it run, "
+            + $"and does it monitor '{device.Device}' of '{device.Dataset}'?";
+        throw new ChannelException(why) { Fault = ChannelFault.TimedOut };
 
         async Task ListenAsync(CancellationToken token)
         {

@@ -53,7 +53,8 @@ public static class JobFingerprint
 
     private static void AddModelAndData(JobSpec job, Action<string> add)
     {
-        add($"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}");
+        add($"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|"
+            + $"{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}");
         foreach (var dataset in job.Datasets.Values.Where(dataset => dataset.HoldOut > 0).OrderBy(dataset => dataset.Id.Value, StringComparer.Ordinal))
         {
             add($"{dataset.Id}|holdOut={dataset.HoldOut:R}");
@@ -63,7 +64,8 @@ public static class JobFingerprint
         {
             foreach (var (id, source) in job.Datasets.OrderBy(pair => pair.Key.Value, StringComparer.Ordinal).Select(pair => (pair.Key, pair.Value.Source)))
             {
-                add($"{id}|numbers={string.Join(',', source?.Numbers.Select(label => $"{label.Column} {label.Unit} {label.Mean:R} {label.Deviation:R}") ?? [])}|{source?.Ahead}|{string.Join(',', source?.Lags ?? [])}");
+                var labels = source?.Numbers.Select(label => $"{label.Column} {label.Unit} {label.Mean:R} {label.Deviation:R}") ?? [];
+                add($"{id}|numbers={string.Join(',', labels)}|{source?.Ahead}|{string.Join(',', source?.Lags ?? [])}");
             }
         }
     }
@@ -96,8 +98,10 @@ public static class JobFingerprint
         foreach (var role in job.Graph.Roles)
         {
             var training = job.TrainingOf(role.Name);
-            add($"{role.Name}|{role.Program}|{training.Epochs}|{training.Steps}|{training.BatchSize}|{training.Loss}|{training.HuberDelta}");
-            add($"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}");
+            add($"{role.Name}|{role.Program}|{training.Epochs}|{training.Steps}|{training.BatchSize}|{training.Loss}|"
+                + $"{training.HuberDelta}");
+            add($"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|"
+                + $"{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}");
             foreach (var (name, value) in role.Settings.Where(setting => !JobKeys.Training.Contains(setting.Key)).OrderBy(setting => setting.Key, StringComparer.Ordinal))
             {
                 add($"{name}={value}");
@@ -106,8 +110,10 @@ public static class JobFingerprint
 
         if (job.Canoe is { Preset: not "common" } or { Numbers.Count: > 0 } or { Stream: not null } or { Classes.Count: > 0 } or { Inputs: not null } or { Units: not null })
         {
-            add($"{job.Canoe.Preset}|{job.Canoe.Inputs}|{string.Join(',', job.Canoe.Classes)}|{Path.GetFileName(job.Canoe.Stream)}|{string.Join(',', job.Canoe.Units ?? [])}|{job.Canoe.WarmUp}");
-            add(string.Join(',', job.Canoe.Numbers.OrderBy(number => number.Key, StringComparer.Ordinal).Select(number => $"{number.Key}={number.Value:R}")));
+            add($"{job.Canoe.Preset}|{job.Canoe.Inputs}|{string.Join(',', job.Canoe.Classes)}|{Path.GetFileName(job.Canoe.Stream)}|"
+                + $"{string.Join(',', job.Canoe.Units ?? [])}|{job.Canoe.WarmUp}");
+            add(string.Join(',', job.Canoe.Numbers.OrderBy(number => number.Key, StringComparer.Ordinal)
+                .Select(number => $"{number.Key}={number.Value:R}")));
         }
     }
 }

@@ -18,7 +18,8 @@ internal static class TrainingReader
     /// <param name="problems">Where faults are reported.</param>
     /// <param name="isWhole">True where these are all settings, so that what has no meaning beside the others can be told.</param>
     /// <param name="kinds">Engines of the program's own; null for settings that have been read before.</param>
-    public static TrainingSpec Training(SpecMapping? node, TrainingSpec basis, string element, SpecProblems problems, bool isWhole = false, KindCatalog? kinds = null)
+    public static TrainingSpec Training(
+        SpecMapping? node, TrainingSpec basis, string element, SpecProblems problems, bool isWhole = false, KindCatalog? kinds = null)
     {
         if (node is null)
         {
@@ -32,7 +33,8 @@ internal static class TrainingReader
             PredictsNumbers = basis.PredictsNumbers,
             Loss = fields.OneOf("loss", s_losses) is { } loss ? (LossKind)Array.IndexOf(s_losses, loss) : basis.Loss,
             HuberDelta = fields.Number("huberDelta", value => value > 0, "a number above 0") ?? basis.HuberDelta,
-            Optimizer = fields.OneOf("optimizer", s_optimizers) is { } optimizer ? (OptimizerKind)Array.IndexOf(s_optimizers, optimizer) : basis.Optimizer,
+            Optimizer = fields.OneOf("optimizer", s_optimizers) is { } optimizer ? (OptimizerKind)Array.IndexOf(s_optimizers, optimizer)
+                : basis.Optimizer,
             Nesterov = fields["nesterov"] is null ? basis.Nesterov : fields.Flag("nesterov"),
             Beta1 = fields.Number("beta1", value => value is >= 0 and < 1, "a number from 0 to below 1") ?? basis.Beta1,
             Beta2 = fields.Number("beta2", value => value is >= 0 and < 1, "a number from 0 to below 1") ?? basis.Beta2,
@@ -60,7 +62,8 @@ internal static class TrainingReader
         return Training(new SpecMapping(position, ours), basis, "settings", new());
     }
 
-    private static string? Runtime(Fields fields, KindCatalog? kinds) => kinds is null || BuiltInKinds.OwnOf(BuiltInKinds.Runtime, fields["runtime"], fields.Element, kinds, fields.Problems) is not null
+    private static string? Runtime(Fields fields, KindCatalog? kinds) =>
+        kinds is null || BuiltInKinds.OwnOf(BuiltInKinds.Runtime, fields["runtime"], fields.Element, kinds, fields.Problems) is not null
         ? fields.Text("runtime")
         : fields.OneOf("runtime", [.. BuiltInKinds.Of(BuiltInKinds.Runtime), .. kinds.Names(BuiltInKinds.Runtime)]);
 }

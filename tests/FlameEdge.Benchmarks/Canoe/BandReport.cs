@@ -3,7 +3,9 @@ using FlameEdge.Collaborative.Bench;
 
 namespace FlameEdge.Benchmarks.Canoe;
 
-/// <summary>Runs every stored stream and writes, as Markdown, where the figures stand in the reference's bands (./test long canoe-bands).</summary>
+/// <summary>
+/// Runs every stored stream and writes, as Markdown, where the figures stand in the reference's bands (./test long canoe-bands).
+/// </summary>
 internal static class BandReport
 {
     private static readonly string[] s_badShares = ["20", "50", "100"];

@@ -4,7 +4,10 @@ using FlameEdge.Collaborative.Bench;
 
 namespace FlameEdge.Benchmarks.Canoe;
 
-/// <summary>PM2.5 itself in place of its bands: how soon a station is good again with a neighbour's region, beside the station alone at its own best rate (./test long canoe-regression).</summary>
+/// <summary>
+/// PM2.5 itself in place of its bands: how soon a station is good again with a neighbour's region, beside the station alone at its own best
+/// rate (./test long canoe-regression).
+/// </summary>
 internal static class RegressionReport
 {
     private static readonly float[] s_rates = [0.005f, 0.01f, 0.02f, 0.05f];

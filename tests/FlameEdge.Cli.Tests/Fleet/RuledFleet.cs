@@ -139,10 +139,14 @@ internal sealed class RuledFleet : IAsyncDisposable
         forger = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(Url), BrokerProfile = profile, Prefix = "outside", CaFile = isSigned ? folder["identity", "ca.pem"] : null }, new("forger"));
         watching = WatchAsync();
         Directory.CreateDirectory(folder["data"]);
-        Controller = FlameEdgeHost.RunAsync(["controller", "--name", "boss", "--broker", Url, "--state", folder["boss"], "--policy", folder["policy.json"], .. Profile("--broker-profile"), .. Files("boss")], null, null, output, output, stopping.Token);
+        Controller = FlameEdgeHost.RunAsync(
+            ["controller", "--name", "boss", "--broker", Url, "--state", folder["boss"], "--policy", folder["policy.json"],
+            .. Profile("--broker-profile"), .. Files("boss")], null, null, output, output, stopping.Token);
         string[] trust = isSigned ? ["--set", $"broker.caFile={folder["identity", "ca.pem"]}"] : [];
         string[] adapted = profile is null ? [] : ["--set", $"broker.profile={profile}"];
-        agent = AgentHost.RunAsync(["serve", "--name", "press-1", "--broker", Url, "--state", folder["press-1"], "--data", folder["data"], "--set", $"policy={folder["policy.json"]}", .. adapted, .. trust], null, null, output, output, stopping.Token);
+        agent = AgentHost.RunAsync(
+            ["serve", "--name", "press-1", "--broker", Url, "--state", folder["press-1"], "--data", folder["data"], "--set",
+            $"policy={folder["policy.json"]}", .. adapted, .. trust], null, null, output, output, stopping.Token);
         await HearAsync("fleet/press-1/task", "\"boss\"");
     }
 

@@ -223,7 +223,8 @@ public sealed class BadLineTests : IAsyncLifetime
 
     private Task<MqttSession> ConnectAsync(string name = "press-1", Action<MqttOptions>? configure = null)
     {
-        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"), ConnectTimeout = TimeSpan.FromMinutes(5), StartTimeout = TimeSpan.FromMinutes(10), KeepAlive = TimeSpan.FromMinutes(10) };
+        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"), ConnectTimeout = TimeSpan.FromMinutes(5),
+            StartTimeout = TimeSpan.FromMinutes(10), KeepAlive = TimeSpan.FromMinutes(10) };
         configure?.Invoke(options);
         return clock.SkipPausesAsync(LongestPause, MqttSession.ConnectAsync(options, new AgentId(name), clock, log, Never));
     }

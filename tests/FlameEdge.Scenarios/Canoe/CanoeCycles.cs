@@ -6,7 +6,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Canoe;
 
-/// <summary>The long form, ./test long canoe-kills: every labelled point in a run of its own, two victims at once, then everybody at random moments, and a table of what came out.</summary>
+/// <summary>
+/// The long form, ./test long canoe-kills: every labelled point in a run of its own, two victims at once, then everybody at random moments,
+/// and a table of what came out.
+/// </summary>
 [Trait("canoe-kill", "cycles")]
 public class CanoeCycles
 {

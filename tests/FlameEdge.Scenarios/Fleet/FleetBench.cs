@@ -158,11 +158,13 @@ internal sealed class FleetBench : IAsyncDisposable
     }
 
     /// <summary>Waits until a controller says that the job has committed a round.</summary>
-    public Task RoundAsync(string job, int round) => UntilAsync(() => jobs.TryGetValue(job, out var status) && (status.Round >= round || IsOver(status)), $"round {round} of {job}");
+    public Task RoundAsync(string job, int round) =>
+        UntilAsync(() => jobs.TryGetValue(job, out var status) && (status.Round >= round || IsOver(status)), $"round {round} of {job}");
 
     /// <summary>Waits until agents have said that they are ready or at work.</summary>
     public Task ReadyAsync(params string[] names) => UntilAsync(
-        () => names.All(name => agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy), $"{string.Join(", ", names)} to be ready");
+        () => names.All(name => agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy),
+            $"{string.Join(", ", names)} to be ready");
 
     /// <summary>Waits for whatever can be read off the last states.</summary>
     public Task UntilAsync(Func<IReadOnlyDictionary<string, JobStatus>, IReadOnlyDictionary<string, AgentState>, bool> isMet, string what) =>

@@ -4,7 +4,9 @@ using FlameEdge.Scenarios.Kill;
 
 namespace FlameEdge.Scenarios.Fleet;
 
-/// <summary>The long form, started by <c>./test long fleet-kills</c>: every part of a fleet dies at random moments, at least so many times each.</summary>
+/// <summary>
+/// The long form, started by <c>./test long fleet-kills</c>: every part of a fleet dies at random moments, at least so many times each.
+/// </summary>
 [Trait("kill", "fleet-cycles")]
 public class FleetKillCycles
 {

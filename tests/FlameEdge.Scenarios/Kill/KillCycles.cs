@@ -3,7 +3,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Kill;
 
-/// <summary>The long form, started by <c>./test long kill-cycles</c>: the whole matrix of labelled points, then kills at random, a broker among them, until enough.</summary>
+/// <summary>
+/// The long form, started by <c>./test long kill-cycles</c>: the whole matrix of labelled points, then kills at random, a broker among
+/// them, until enough.
+/// </summary>
 [Trait("kill", "cycles")]
 public class KillCycles
 {

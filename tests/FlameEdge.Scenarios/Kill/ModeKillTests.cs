@@ -80,7 +80,10 @@ public class ModeKillTests
         Assert.Equal(["middle_0", "middle_0", "middle_0", "middle_0"], fleet.Result.Rounds[^1].Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null }).Select(verdict => verdict.Via));
     }
 
-    /// <summary>The long form, started by <c>./test long mode-kills</c>: every mode's points, then kills at random until there are enough. With <c>--quick</c> one run has all points of a mode.</summary>
+    /// <summary>
+    /// The long form, started by <c>./test long mode-kills</c>: every mode's points, then kills at random until there are enough.
+    /// With <c>--quick</c> one run has all points of a mode.
+    /// </summary>
     [Fact(Explicit = true)]
     [Trait("kill", "modes")]
     public async Task Every_mode_survives_kills_at_its_points_and_at_random()

@@ -116,7 +116,8 @@ public class AsynchronousStepsTests
         var rounds = Rounds with { Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 2 };
         var engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(Plan(2, rounds, ("buffer", "2"))) { Engine = engine }.RunAsync(_clock));
+        var error = await Assert.ThrowsAsync<JobFailedException>(
+            () => new InMemoryJob(Plan(2, rounds, ("buffer", "2"))) { Engine = engine }.RunAsync(_clock));
 
         Assert.Contains("2 rounds in a row ended before 2 updates had come", error.Message);
     }

@@ -169,7 +169,8 @@ public class RingJobTests
         var plan = TestJobs.Ring(3, Rounds with { Deadline = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromSeconds(1) }, Training);
         var observer = new RecordingObserver();
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(plan) { Workers = [plan.Workers[0].Id, plan.Workers[1].Id], Observer = observer }.RunAsync(_clock));
+        var error = await Assert.ThrowsAsync<JobFailedException>(
+            () => new InMemoryJob(plan) { Workers = [plan.Workers[0].Id, plan.Workers[1].Id], Observer = observer }.RunAsync(_clock));
 
         Assert.Contains("2 of 3 members of its ring ready", error.Message);
         Assert.Equal("failed", observer.End!.State);

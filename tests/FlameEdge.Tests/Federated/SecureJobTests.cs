@@ -68,7 +68,8 @@ public class SecureJobTests
     {
         var engine = new SoftmaxEngine { OnTrained = (data, values) => values[0] = data == "d-1" ? float.NaN : values[0] };
 
-        var observer = await Job(5, false, Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(3), Quorum = 1 }, isSecure: true, engine).RunAsync(_clock);
+        var observer = await Job(
+            5, false, Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(3), Quorum = 1 }, isSecure: true, engine).RunAsync(_clock);
 
         Assert.Equal(4, observer.Rounds[0].Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted));
         Assert.DoesNotContain(observer.End!.Model.Values.ToArray(), value => !float.IsFinite(value));

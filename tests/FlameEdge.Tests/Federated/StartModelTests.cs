@@ -78,7 +78,9 @@ public class StartModelTests
         var vain = TestJobs.Flat(2, Plan.Job.Rounds with { Count = 1, Deadline = TimeSpan.FromMilliseconds(300) }, Plan.Job.Training);
         var broken = new SoftmaxEngine { OnTrain = (_, token) => Assert.True(token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20))) };
 
-        await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(vain) { State = state, Datasets = files, Engine = broken, Start = new StartModel(snapshot) }.RunAsync(_clock));
+        await Assert.ThrowsAsync<JobFailedException>(
+            () => new InMemoryJob(vain) { State = state, Datasets = files, Engine = broken, Start = new StartModel(snapshot) }
+            .RunAsync(_clock));
         var resumed = await new InMemoryJob(Plan) { State = state, Datasets = files }.RunAsync(_clock);
 
         Assert.Equal(first.Rounds[^1].Model, resumed.Rounds[0].Base);

@@ -217,8 +217,10 @@ public class SynchronousRoundsTests
         var original = await new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine }.RunAsync(_clock);
         var script = new ReplayScript(new JobResult { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 4, Model = "m", Rounds = original.End!.Rounds });
 
-        var replayed = await new InMemoryJob(TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, Training)) { Replay = script }.RunAsync(_clock);
-        var free = await new InMemoryJob(TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, Training)).RunAsync(_clock);
+        var replayed = await new InMemoryJob(
+            TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, Training)) { Replay = script }.RunAsync(_clock);
+        var free = await new InMemoryJob(TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, Training))
+            .RunAsync(_clock);
 
         Assert.Equal(original.Rounds.Select(round => round.Model), replayed.Rounds.Select(round => round.Model));
         Assert.NotEqual(original.Rounds[0].Model, free.Rounds[0].Model);

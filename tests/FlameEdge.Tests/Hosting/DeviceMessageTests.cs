@@ -164,7 +164,8 @@ public sealed class DeviceMessageTests
     private void Send(string topic, params string[] payloads) => Array.ForEach(payloads, payload => feed.Publish(topic, payload));
 
     /// <summary>As a broker does after each subscription.</summary>
-    private void Repeat(params string[] topics) => Array.ForEach(topics, topic => feed.Publish(new(topic, """{"temp":"7"}"""u8.ToArray()) { IsRetained = true }));
+    private void Repeat(params string[] topics) =>
+        Array.ForEach(topics, topic => feed.Publish(new(topic, """{"temp":"7"}"""u8.ToArray()) { IsRetained = true }));
 
     private static async Task FeaturesAsync(TelemetryCollector collector, params float[] expected)
     {

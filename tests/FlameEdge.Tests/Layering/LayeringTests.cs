@@ -138,17 +138,20 @@ public partial class LayeringTests
 
     [Fact]
     public void Every_folder_of_the_core_has_its_layer() =>
-        Assert.Empty(Directory.EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge")).Select(path => Path.GetFileName(path)).Except(["bin", "obj", .. CoreLayers.All.SelectMany(layer => layer)]));
+        Assert.Empty(Directory.EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge"))
+            .Select(path => Path.GetFileName(path)).Except(["bin", "obj", .. CoreLayers.All.SelectMany(layer => layer)]));
 
     [Fact]
     public void A_folder_of_the_core_uses_lower_ones_only()
     {
         var broken = new List<string>();
-        foreach (var (rank, folder) in CoreLayers.All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder))).Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder))))
+        foreach (var (rank, folder) in CoreLayers.All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder)))
+            .Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder))))
         {
             string[] forbidden = [.. CoreLayers.All.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
             var lines = SourceTree.Lines("FlameEdge", folder).Where(line => !NamesKeptNamespace(line.Text));
-            broken.AddRange(lines.Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}"));
+            broken.AddRange(lines.Where(line => Used(line.Text).Any(forbidden.Contains))
+                .Select(line => $"{line.Place}: {line.Text.Trim()}"));
         }
 
         Assert.Empty(broken);

@@ -41,7 +41,8 @@ public sealed class ComputeGateTests
         release.Set();
         await running;
 
-        Assert.True(await gate.RunAsync(2, () => true, TestContext.Current.CancellationToken).WaitAsync(Eventually.Limit, TestContext.Current.CancellationToken));
+        Assert.True(await gate.RunAsync(2, () => true, TestContext.Current.CancellationToken)
+            .WaitAsync(Eventually.Limit, TestContext.Current.CancellationToken));
     }
 
     private static void InterlockedMax(ref int most, int seen)

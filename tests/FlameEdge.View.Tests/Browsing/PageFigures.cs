@@ -6,7 +6,9 @@ using static FlameEdge.View.Tests.Browsing.WatchedFleet;
 
 namespace FlameEdge.View.Tests.Browsing;
 
-/// <summary>What the page costs with 1 000 devices, and how soon it shows what is lost. ./test long view-figures runs it on a quiet machine.</summary>
+/// <summary>
+/// What the page costs with 1 000 devices, and how soon it shows what is lost. ./test long view-figures runs it on a quiet machine.
+/// </summary>
 public class PageFigures(Chromium chromium)
 {
     private const int Devices = 1000;

@@ -241,7 +241,8 @@ public sealed class ContentExchange : IAsyncDisposable
                 var difference = known is null ? null : Differences?.Invoke(hash, known);
                 var head = Encoding.ASCII.GetBytes(hash);
                 var answer = difference is not null ? new Message { Kind = Difference, Head = head, Body = new ReadOnlySequence<byte>(difference) }
-                    : await find(hash, cancellationToken) is { } content ? new Message { Kind = Content, Head = head, Body = new ReadOnlySequence<byte>(content) }
+                    : await find(hash, cancellationToken) is { } content
+                        ? new Message { Kind = Content, Head = head, Body = new ReadOnlySequence<byte>(content) }
                     : new Message { Kind = Absent, Head = head };
                 await channel.SendAsync(to, answer, cancellationToken);
             }

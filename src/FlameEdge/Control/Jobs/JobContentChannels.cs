@@ -20,7 +20,8 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
     private readonly ConcurrentDictionary<(string Job, string Agent), string> last = [];
 
     // Fetches read this while the controller's loop changes it.
-    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> exchanges = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> exchanges =
+        new(StringComparer.Ordinal);
 
     /// <summary>Opens, places anew and closes, so that exactly these agents are met for exactly these jobs.</summary>
     public async Task OpenAsync(IReadOnlyDictionary<string, HashSet<string>> wanted, long epoch, CancellationToken cancellationToken)
@@ -69,7 +70,8 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 
         using var former = last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
         var known = former is null ? null : new KnownContent(name!, former.Bytes);
-        var content = await open.Exchange.FetchAsync(ContentEndpoint.WorkerOf(new AgentId(agent)), hash, known, options.FetchTimeout, cancellationToken);
+        var content = await open.Exchange.FetchAsync(
+            ContentEndpoint.WorkerOf(new AgentId(agent)), hash, known, options.FetchTimeout, cancellationToken);
         last[(job, agent)] = await blobs.PutAsync(content, cancellationToken);
     }
 

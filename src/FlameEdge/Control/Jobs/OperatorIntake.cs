@@ -50,9 +50,12 @@ internal sealed class OperatorIntake(ControllerCore core)
             return NoticeIntake.Unreadable;
         }
 
-        core.Roster.Replace((config.Replaced ?? new Dictionary<string, string>(StringComparer.Ordinal)).Where(pair => SafeName.IsSafe(pair.Key) && SafeName.IsSafe(pair.Value) && pair.Key != pair.Value).ToDictionary(StringComparer.Ordinal), now);
+        var replaced = (config.Replaced ?? new Dictionary<string, string>(StringComparer.Ordinal))
+            .Where(pair => SafeName.IsSafe(pair.Key) && SafeName.IsSafe(pair.Value) && pair.Key != pair.Value);
+        core.Roster.Replace(replaced.ToDictionary(StringComparer.Ordinal), now);
         core.Roster.Drain(config.Draining.Where(SafeName.IsSafe));
-        core.Roster.Retire((config.Forgotten ?? new Dictionary<string, bool>(StringComparer.Ordinal)).Where(agent => SafeName.IsSafe(agent.Key)).ToDictionary(StringComparer.Ordinal), now);
+        core.Roster.Retire((config.Forgotten ?? new Dictionary<string, bool>(StringComparer.Ordinal))
+            .Where(agent => SafeName.IsSafe(agent.Key)).ToDictionary(StringComparer.Ordinal), now);
         return null;
     }
 

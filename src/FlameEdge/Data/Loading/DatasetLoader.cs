@@ -172,7 +172,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     }
 
     private RowTable Open(SourceSpec source, string? partColumn) =>
-        source.Format == "csv" ? Data.Csv.CsvRows.Open(Checked(source), partColumn, (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec)) : OpenReleased(source, partColumn);
+        source.Format == "csv"
+            ? Data.Csv.CsvRows.Open(Checked(source), partColumn, (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec))
+            : OpenReleased(source, partColumn);
 
     private RowTable OpenReleased(SourceSpec source, string? partColumn) => Checked(source).Format switch
     {
@@ -187,10 +189,12 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         double.IsFinite(source.Scale) ? source : throw new DatasetException($"the scale {source.Scale} is not valid; give a finite number");
 
     private Data.Csv.CsvTable ReadCsv(DataFolder folder, string path, Data.Csv.CsvColumns columns, CsvSpec spec) =>
-        _cache.Get($"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}", () => Data.Csv.CsvTable.Read(folder, path, columns, spec), table => table.Bytes);
+        _cache.Get($"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}",
+            () => Data.Csv.CsvTable.Read(folder, path, columns, spec), table => table.Bytes);
 
     private Data.Released.CsvTable ReadReleasedCsv(DataFolder folder, string path, Data.Released.CsvColumns columns) =>
-        _cache.Get($"csv {columns.Key} {SourceFile.Stamp(folder, path)}", () => Data.Released.CsvTable.Read(folder, path, columns), table => table.Bytes);
+        _cache.Get($"csv {columns.Key} {SourceFile.Stamp(folder, path)}", () => Data.Released.CsvTable.Read(folder, path, columns),
+            table => table.Bytes);
 
     private IdxFile ReadIdx(DataFolder folder, string path) =>
         _cache.Get($"idx {SourceFile.Stamp(folder, path)}", () => IdxFile.Read(folder, path), file => file.Bytes.Length);

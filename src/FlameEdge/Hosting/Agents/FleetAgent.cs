@@ -117,7 +117,8 @@ public sealed partial class FleetAgent : IDisposable
     }
 
     private Task FetchModelsAsync(CancellationToken cancellationToken) =>
-        setup.Models is { } models ? new ModelFetch(core, tasks, models).RunAsync(cancellationToken) : Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        setup.Models is { } models ? new ModelFetch(core, tasks, models).RunAsync(cancellationToken)
+            : Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
 
     // Tasks are counted for each name: under a new one they begin at 1.
     private RememberedAgent Named(RememberedAgent known) =>
@@ -189,7 +190,8 @@ public sealed partial class FleetAgent : IDisposable
         while (true)
         {
             Interlocked.Exchange(ref lastTurn, time.GetTimestamp());
-            if (core.MustReadTask && setup.Contact.IsConnected && setup.Contact.Silence < tasks.Jobs.Select(job => job.Lease).Append(RereadBound).Min())
+            if (core.MustReadTask && setup.Contact.IsConnected
+                && setup.Contact.Silence < tasks.Jobs.Select(job => job.Lease).Append(RereadBound).Min())
             {
                 await ReadTaskAnewAsync(cancellationToken);
             }

@@ -76,7 +76,8 @@ public static class JobReader
             SamplerNode = job["sampler"],
             Backend = job.Scalar("backend") is { } backend ? LocatedName.Of(Fields.Settle(backend, Vocabulary.Own.Backends)) : null,
             Model = SettingsReader.Model(job.Mapping("model"), folder, problems),
-            Training = TrainingReader.Training(job.Mapping("training"), predictsNumbers ? TrainingReader.OfNumbers : new(), "training", problems, isWhole: true, kinds: kinds),
+            Training = TrainingReader.Training(job.Mapping("training"), predictsNumbers ? TrainingReader.OfNumbers
+                : new(), "training", problems, isWhole: true, kinds: kinds),
             Rounds = SettingsReader.Rounds(rounds, problems),
             QuorumNode = rounds?["quorum"],
             Fleet = FleetReader.Fleet(job.Mapping("fleet"), problems),

@@ -37,7 +37,8 @@ internal static class NumberChecks
             yield return ("training", "the cross-entropies are losses of classes; use loss: huber or mean-squared");
         }
 
-        foreach (var role in graph.Roles.Where(role => role.Settings.ContainsKey("loss") && TrainingReader.Above(job.Training, role.Settings).Loss is LossKind.CrossEntropy or LossKind.BinaryCrossEntropy))
+        foreach (var role in graph.Roles.Where(role => role.Settings.ContainsKey("loss")
+            && TrainingReader.Above(job.Training, role.Settings).Loss is LossKind.CrossEntropy or LossKind.BinaryCrossEntropy))
         {
             yield return ("topology", $"{role}: the cross-entropies are losses of classes; use loss: huber or mean-squared");
         }

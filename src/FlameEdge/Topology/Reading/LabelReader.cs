@@ -76,7 +76,8 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             Add(label["mean"] ?? label["deviation"] ?? item, "the label's scale has two figures: give both 'mean' and 'deviation', or neither");
         }
 
-        return label.Required("column", "name the label's column")?.Text is { } name ? new() { Column = name, Unit = unit, Mean = mean, Deviation = deviation } : null;
+        return label.Required("column", "name the label's column")?.Text is { } name
+            ? new() { Column = name, Unit = unit, Mean = mean, Deviation = deviation } : null;
     }
 
     // Where a later value is learned, the present one is known.

@@ -59,7 +59,8 @@ public class ContentExchangeTests
 
     private async Task<ContentExchange> OpenAsync(ChannelEndpoint end, byte[]? content, Func<string, string, byte[]?>? differences = null)
     {
-        var exchange = new ContentExchange(await backend.OpenAsync(end, CancellationToken.None), clock, (_, _) => new(content is null ? null : (ReadOnlyMemory<byte>?)content)) { Differences = differences };
+        var exchange = new ContentExchange(await backend.OpenAsync(end, CancellationToken.None), clock,
+            (_, _) => new(content is null ? null : (ReadOnlyMemory<byte>?)content)) { Differences = differences };
         await exchange.JoinAsync(CancellationToken.None);
         return exchange;
     }

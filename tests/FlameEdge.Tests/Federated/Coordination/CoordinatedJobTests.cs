@@ -139,7 +139,8 @@ public class CoordinatedJobTests
     {
         var plan = CoordinatedJobs.Plan(2, 2, Rounds with { Patience = TimeSpan.FromMilliseconds(400) }, Training);
 
-        var error = await Assert.ThrowsAsync<Diagnostics.JobFailedException>(() => new InMemoryJob(plan) { Workers = Others(plan) }.RunAsync(_clock));
+        var error = await Assert.ThrowsAsync<Diagnostics.JobFailedException>(
+            () => new InMemoryJob(plan) { Workers = Others(plan) }.RunAsync(_clock));
 
         Assert.Contains("aggregator_0 received no plan from its coordinator within 0 s. Start it", error.Message);
     }

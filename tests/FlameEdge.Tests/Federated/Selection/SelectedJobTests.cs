@@ -129,7 +129,8 @@ public class SelectedJobTests
     public async Task Who_is_too_slow_for_the_deadline_is_passed_over_once_that_is_known()
     {
         var engine = new SoftmaxEngine { OnTrain = (data, token) => _clock.Compute(TimeSpan.FromSeconds(data == "d-1" ? 0.7 : 0), token) };
-        var observer = await Job(3, new() { Kind = SelectorSpec.Deadline, Count = 2, Within = TimeSpan.FromSeconds(0.5) }, engine, rounds: Rounds with { Count = 6 }).RunAsync(_clock);
+        var observer = await Job(3, new() { Kind = SelectorSpec.Deadline, Count = 2, Within = TimeSpan.FromSeconds(0.5) }, engine,
+            rounds: Rounds with { Count = 6 }).RunAsync(_clock);
 
         Assert.InRange(observer.Rounds.Count(round => round.Verdicts[1].Verdict == Verdict.Counted), 1, 1);
     }

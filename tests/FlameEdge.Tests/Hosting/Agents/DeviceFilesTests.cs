@@ -76,9 +76,11 @@ public sealed class DeviceFilesTests : IAsyncLifetime
         var fault = new ModelMismatchException($"net.onnx: there is no operator '{Secret}'");
 
         var log = _bench.Log.CreateLogger("agent");
-        Assert.Equal("the model file 'other.onnx' cannot be used in this job; the log of the device says why", new DataFaults(access, "/var/data/other.onnx", log).ReasonOf(fault));
+        Assert.Equal("the model file 'other.onnx' cannot be used in this job; the log of the device says why",
+            new DataFaults(access, "/var/data/other.onnx", log).ReasonOf(fault));
         Assert.Equal(fault.Message, new DataFaults(access, "/var/jobs/study/files/0a1b2c.onnx", log).ReasonOf(fault));
-        Assert.Equal("KeyNotFoundException; the log of the device has the details", new DataFaults(access, null, log).ReasonOf(new KeyNotFoundException(Secret)));
+        Assert.Equal("KeyNotFoundException; the log of the device has the details",
+            new DataFaults(access, null, log).ReasonOf(new KeyNotFoundException(Secret)));
     }
 
     private void WriteFiles()

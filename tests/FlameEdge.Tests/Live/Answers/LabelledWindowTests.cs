@@ -141,7 +141,8 @@ public sealed class LabelledWindowTests
     private Task<IReadOnlyList<LabelledRow>> RowsAsync() =>
         new PeoplesRows(_played.State, "presses", _played.Monitor.Terms.Form).LearnedAsync(CancellationToken.None);
 
-    private LiveState State() => JsonSerializer.Deserialize(_played.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
+    private LiveState State() =>
+        JsonSerializer.Deserialize(_played.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
 
     private sealed class ByLevel : IWindowClassifier
     {

@@ -120,7 +120,8 @@ public class JobModelTests
         await watched.Models.KeepAsync(file, CancellationToken.None);
     }
 
-    private static LiveModel Told(PlayedRun watched) => JsonSerializer.Deserialize(watched.Board.Retained[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
+    private static LiveModel Told(PlayedRun watched) =>
+        JsonSerializer.Deserialize(watched.Board.Retained[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
 
     private Task OfferAsync(byte[] file) => OfferAsync(run, file);
 

@@ -164,7 +164,8 @@ public sealed class MonitoredNumbersTests
         Assert.True(terms.IsSame(FlameEdge.Live.Devices.MonitorTerms.Of(new() { Dataset = "presses" }, dataset)));
     }
 
-    private static LiveState State(PlayedRun run) => JsonSerializer.Deserialize(run.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
+    private static LiveState State(PlayedRun run) =>
+        JsonSerializer.Deserialize(run.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
 
     private static (double? Value, double? Expected) Power(PlayedRun run) => State(run).Numbers!["power"] is { } power ? (power.Value, power.Expected) : default;
 

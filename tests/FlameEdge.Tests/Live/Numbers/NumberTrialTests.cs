@@ -72,5 +72,6 @@ public sealed class NumberTrialTests
         await run.Models.KeepAsync(file, CancellationToken.None);
     }
 
-    private static LiveModel Told(PlayedRun run) => JsonSerializer.Deserialize(run.Board.Retained[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
+    private static LiveModel Told(PlayedRun run) =>
+        JsonSerializer.Deserialize(run.Board.Retained[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
 }
