@@ -70,8 +70,16 @@ public sealed class FleetJsonTests
         },
         {
             FleetJson.Default.AgentMetrics,
-            new AgentMetrics { Agent = "gw1", Incarnation = 3, BytesToday = 4, MemoryBytes = 5, Processor = 0.5, TemperatureCelsius = 40.5, Workers = new Dictionary<string, int> { ["running"] = 1 }, Telemetry = Collected, Devices = new Dictionary<string, int> { ["alarm"] = 2 }, Alarms = new Dictionary<string, int> { ["silent"] = 2 }, Windows = new Dictionary<string, long> { ["motor"] = 7 } },
-            """{"agent":"gw1","incarnation":3,"bytesToday":4,"memoryBytes":5,"processor":0.5,"temperatureCelsius":40.5,"workers":{"running":1},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"devices":{"alarm":2},"alarms":{"silent":2},"windows":{"motor":7}}""",
+            new AgentMetrics
+            {
+                Agent = "gw1", Incarnation = 3, BytesToday = 4, MemoryBytes = 5, Processor = 0.5, TemperatureCelsius = 40.5,
+                Workers = new Dictionary<string, int> { ["running"] = 1 }, Telemetry = Collected,
+                Devices = new Dictionary<string, int> { ["alarm"] = 2 }, Alarms = new Dictionary<string, int> { ["silent"] = 2 },
+                Windows = new Dictionary<string, long> { ["motor"] = 7 }, QueueDrops = new Dictionary<string, long> { ["notices"] = 6 },
+            },
+            """{"agent":"gw1","incarnation":3,"bytesToday":4,"memoryBytes":5,"processor":0.5,"temperatureCelsius":40.5,"workers":"""
+            + """{"running":1},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"devices":"""
+            + """{"alarm":2},"alarms":{"silent":2},"windows":{"motor":7},"queueDrops":{"notices":6}}""",
             """{"agent":"gw1","incarnation":3,"bytesToday":4,"workers":{}}"""
         },
         {
