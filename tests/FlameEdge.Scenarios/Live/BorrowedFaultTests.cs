@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Models;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Live;
@@ -30,9 +31,13 @@ public sealed class BorrowedFaultTests
         // The job starts before any dataset has a label.
         await plant.SubmitAsync();
         await MarkMinuteAsync(plant, "ok", Machines[..3]);
-        await plant.UntilAsync("presses/gw-2/event", static news => $"{news["event"]}" == "waiting", Second);
-        var (_, shown, _) = await plant.Fleet.CallAsync("job", "show", "presses");
-        Assert.Contains("gw-2 needs labels of bearing and coolant", shown, StringComparison.Ordinal);
+
+        // The site has reported other needs before it got the labels.
+        const string Need = "gw-2 needs labels of bearing and coolant";
+        await plant.UntilAsync("presses/gw-2/event", static news => $"{news["reason"]}".Contains(Need, StringComparison.Ordinal), Second);
+        await Eventually.ValueAsync(
+            async () => (await plant.Fleet.CallAsync("job", "show", "presses")).Output,
+            static shown => shown.Contains(Need, StringComparison.Ordinal));
 
         _worn.Add("cnc-1");
         await MarkMinuteAsync(plant, "bearing", Machines[..1]);
