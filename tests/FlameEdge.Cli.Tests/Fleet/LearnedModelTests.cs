@@ -53,7 +53,12 @@ public sealed class LearnedModelTests(LiveFleet fleet) : IClassFixture<LiveFleet
         Assert.StartsWith($"{job}@", models["edge-2"].Model, StringComparison.Ordinal);
 
         await session.PublishAsync($"plant/{job}-1/flow", "{\"flow\":43}"u8.ToArray(), retain: false, bound.Token);
-        var state = await session.Live.WatchAsync(new("edge-2"), [LiveKind.State], bound.Token).FirstAsync(message => message.Topic.Device == $"{job}-1", bound.Token);
-        Assert.Contains("\"class\":\"blocked\"", Encoding.UTF8.GetString(state.Payload.Span), StringComparison.Ordinal);
+
+        // The monitor may publish a state of the new device before its first window is complete.
+        var state = await session.Live.WatchAsync(new("edge-2"), [LiveKind.State], bound.Token)
+            .Where(message => message.Topic.Device == $"{job}-1")
+            .Select(static message => Encoding.UTF8.GetString(message.Payload.Span))
+            .FirstAsync(static text => text.Contains("\"class\":", StringComparison.Ordinal), bound.Token);
+        Assert.Contains("\"class\":\"blocked\"", state, StringComparison.Ordinal);
     }
 }
