@@ -31,13 +31,16 @@ internal sealed class AccessBench : IAsyncDisposable
             (plan.WillTopic, plan.WillPayload) = (last.Topic, System.Text.Encoding.UTF8.GetBytes(last.Text));
         }
 
-        await IgnoringAsync(() => bench.client.ConnectAsync(plan));
+        // With a token, the client ignores the short timeout of its options, which a busy broker may miss.
+        await IgnoringAsync(() => bench.client.ConnectAsync(plan, TestContext.Current.CancellationToken));
         return bench;
     }
 
     public bool IsConnected => client.IsConnected;
 
-    public async Task SubscribeAsync(string filter) => await IgnoringAsync(() => client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce));
+    public async Task SubscribeAsync(string filter) =>
+        await IgnoringAsync(
+            () => client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce, TestContext.Current.CancellationToken));
 
     public async Task PublishAsync(string topic, string text, bool retain = false) => await IgnoringAsync(() => client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
 
