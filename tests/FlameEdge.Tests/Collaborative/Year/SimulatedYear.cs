@@ -16,6 +16,9 @@ internal sealed class SimulatedYear : IAsyncDisposable
     /// <summary>Days of a month, and after which a site starts again.</summary>
     private const int Month = 30;
     private const int Uptime = 11;
+
+    // A new site's memory grows by a fifth in its first week. Later months are compared with the days after that.
+    private const int FillingDays = 10;
     private readonly int sites;
     private readonly int days;
     private readonly ulong seed;
@@ -85,6 +88,11 @@ internal sealed class SimulatedYear : IAsyncDisposable
             }
 
             Pass();
+            if (day == FillingDays)
+            {
+                memories.Clear();
+            }
+
             Measure(day / Month);
             if ((day + 1) % Month == 0)
             {
