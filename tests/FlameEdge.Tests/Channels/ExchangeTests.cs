@@ -3,6 +3,7 @@ using CsCheck;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Transfer;
 using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Tests.Channels;
@@ -138,6 +139,9 @@ public sealed class ExchangeTests
 
         var sending = trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(bytes, 1) with { Until = durable.Task }, CancellationToken.None);
         await network.RunAsync(network.PassAsync(TimeSpan.FromSeconds(30)));
+
+        // On a busy machine the network's time passes faster than the packets are sent.
+        await network.RunAsync(Eventually.HoldsAsync(() => network.BytesFrom(Fleet.Trainer(0)) >= bytes - Small.ChunkBytes));
         var (early, before) = (aggregator.Messages.Count(), network.BytesFrom(Fleet.Trainer(0)));
         durable.SetResult();
         await network.RunAsync(sending);
