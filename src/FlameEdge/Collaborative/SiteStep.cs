@@ -4,7 +4,7 @@ using FlameEdge.Collaborative.Directory;
 namespace FlameEdge.Collaborative;
 
 /// <summary>What came of a batch.</summary>
-/// <param name="Alarm">True where the drift detector fired.</param>
+/// <param name="Alarm">True if the drift detector fired.</param>
 /// <param name="Requests">What to send to the directory.</param>
 /// <param name="Verdicts">What was decided on packets.</param>
 public sealed record SiteStep(bool Alarm, IReadOnlyList<KnowledgeRequest> Requests, IReadOnlyList<Verdict> Verdicts)

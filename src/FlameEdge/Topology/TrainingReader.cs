@@ -16,7 +16,7 @@ internal static class TrainingReader
     /// <param name="basis">What holds where nothing is said.</param>
     /// <param name="element">What messages call the settings.</param>
     /// <param name="problems">Where faults are reported.</param>
-    /// <param name="isWhole">True where these are all settings, so that what has no meaning beside the others can be told.</param>
+    /// <param name="isWhole">True if these are all settings. Then a setting without effect is reported.</param>
     /// <param name="kinds">Engines of the program's own; null for settings that have been read before.</param>
     public static TrainingSpec Training(
         SpecMapping? node, TrainingSpec basis, string element, SpecProblems problems, bool isWhole = false, KindCatalog? kinds = null)

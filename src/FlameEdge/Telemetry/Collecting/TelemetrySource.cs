@@ -48,14 +48,14 @@ internal sealed class TelemetrySource : IAsyncDisposable
     /// <summary>False while its subscription has failed.</summary>
     public bool IsReading => faults.IsReading;
 
-    /// <summary>Lets somebody see all windows from now on; null for nobody.</summary>
+    /// <summary>Sets the observer of all later windows. Null removes it.</summary>
     public async Task ObserveAsync(IWindowObserver? observer, CancellationToken cancellationToken)
     {
         using var held = await gate.EnterAsync(cancellationToken);
         intake.Observer = observer;
     }
 
-    /// <summary>Lets somebody learn from all windows from now on; null for nobody.</summary>
+    /// <summary>Sets the learner of all later windows. Null removes it.</summary>
     /// <param name="learner">Who learns.</param>
     /// <param name="withPast">Whether he learns first what is kept.</param>
     /// <param name="cancellationToken">Gives up.</param>
@@ -78,7 +78,8 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         using var held = await gate.EnterAsync(cancellationToken);
         IReadOnlyList<float[]> windows = [.. numbers is null ? reservoir.Rows.Select(static row => row.Features) : [], .. intake.Latest()];
-        return new(settings.Name, [WindowFeatures.CountOf(settings)], Math.Max(1, settings.Classes.Count), windows.SelectMany(static window => window).ToArray(), new int[windows.Count]);
+        return new(settings.Name, [WindowFeatures.CountOf(settings)], Math.Max(1, settings.Classes.Count),
+            windows.SelectMany(static window => window).ToArray(), new int[windows.Count]);
     }
 
     /// <summary>Hands the learner the answers that it lacks.</summary>
@@ -92,12 +93,14 @@ internal sealed class TelemetrySource : IAsyncDisposable
     }
 
     /// <summary>A source that goes on with the rows an earlier run kept.</summary>
-    public static async Task<TelemetrySource> OpenAsync(TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell, CancellationToken cancellationToken)
+    public static async Task<TelemetrySource> OpenAsync(
+        TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell, CancellationToken cancellationToken)
     {
         var source = new TelemetrySource(settings, state, time, tell);
         if (await source.store.LoadAsync(source.reservoir, source.intake.Taken, cancellationToken) is > 0 and var count)
         {
-            tell($"telemetry '{settings.Name}': {count} rows of other settings were deleted; {(source.reservoir.Count == 0 ? "it starts afresh" : $"{source.reservoir.Count} are kept")}");
+            var rest = source.reservoir.Count == 0 ? "it starts afresh" : $"{source.reservoir.Count} are kept";
+            tell($"telemetry '{settings.Name}': {count} rows of other settings were deleted; {rest}");
         }
 
         return source;
