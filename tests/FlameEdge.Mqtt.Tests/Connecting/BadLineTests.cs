@@ -20,6 +20,7 @@ public sealed class BadLineTests : IAsyncLifetime
 
     private readonly TestLog log = new();
     private readonly TestClock clock = new();
+    private readonly List<MqttSession> sessions = [];
     private Mosquitto? broker;
     private LineProxy? line;
 
@@ -33,12 +34,19 @@ public sealed class BadLineTests : IAsyncLifetime
         line = new LineProxy(() => broker.Port);
     }
 
-    public async ValueTask DisposeAsync() => await DisposeBrokerAsync();
+    public async ValueTask DisposeAsync()
+    {
+        // A session that ends waits for a connection to take its leave, so the clock must go on.
+        var ending = Task.WhenAll(sessions.Select(static session => session.DisposeAsync().AsTask()));
+        await clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => ending.IsCompleted);
+        await ending;
+        await DisposeBrokerAsync();
+    }
 
     [Fact]
     public async Task A_message_whose_acknowledgement_is_lost_is_sent_again()
     {
-        await using var session = await ConnectAsync();
+        var session = await ConnectAsync();
         var acknowledged = Line.Count(PacketType.PubAck);
         Line.Drop(PacketType.PubAck);
 
@@ -58,8 +66,8 @@ public sealed class BadLineTests : IAsyncLifetime
     [Fact]
     public async Task A_notice_that_is_refused_over_a_quota_is_posted_again()
     {
-        await using var session = await ConnectAsync();
-        await using var reader = await ConnectAsync("reader");
+        var session = await ConnectAsync();
+        await ConnectAsync("reader");
         Line.Answer(PacketType.PubAck, reason: 0x97);
         await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
         var posted = Line.Count(PacketType.PubAck);
@@ -73,7 +81,7 @@ public sealed class BadLineTests : IAsyncLifetime
     [Fact]
     public async Task A_filter_that_is_refused_after_a_reconnect_keeps_neither_the_connection_nor_the_others_away()
     {
-        await using var session = await ConnectAsync();
+        var session = await ConnectAsync();
         var subscribed = Line.Count(PacketType.SubAck) + 2;
         var births = session.Bulletin.WatchAsync(Birth, Never).GetAsyncEnumerator(Never);
         var states = session.Bulletin.WatchAsync(State, Never).GetAsyncEnumerator(Never);
@@ -104,7 +112,7 @@ public sealed class BadLineTests : IAsyncLifetime
     {
         Line.Answer(PacketType.ConnAck, reason: 0x89, times: 2);
 
-        await using var session = await ConnectAsync();
+        var session = await ConnectAsync();
 
         Assert.True(session.IsConnected);
     }
@@ -115,7 +123,7 @@ public sealed class BadLineTests : IAsyncLifetime
         await DisposeBrokerAsync();
         broker = await Mosquitto.StartAsync(new MosquittoSetup { More = ["max_keepalive 100"] });
         line = new LineProxy(() => broker.Port);
-        await using var session = await ConnectAsync(configure: static options => options.KeepAlive = TimeSpan.FromHours(1));
+        var session = await ConnectAsync(configure: static options => options.KeepAlive = TimeSpan.FromHours(1));
 
         for (var answers = 0; answers < 2; answers++)
         {
@@ -135,7 +143,7 @@ public sealed class BadLineTests : IAsyncLifetime
     [InlineData("3.1.1")]
     public async Task A_retained_message_of_21_MB_under_a_telemetry_filter_does_not_end_the_connection(string protocol)
     {
-        await using var session = await ConnectAsync(configure: options => options.Protocol = protocol);
+        var session = await ConnectAsync(configure: options => options.Protocol = protocol);
         await session.PublishAsync("plant/camera", new byte[21_000_000], retain: true, Never);
         var connects = Line.Connects;
 
@@ -156,7 +164,7 @@ public sealed class BadLineTests : IAsyncLifetime
     [Fact]
     public async Task An_agents_state_says_lost_while_its_connection_is_broken_and_what_the_agent_says_afterwards()
     {
-        await using var session = await ConnectAsync(configure: static options => options.PostsState = true);
+        var session = await ConnectAsync(configure: static options => options.PostsState = true);
         await session.Bulletin.PostAsync(State, """{"state":"ready"}"""u8.ToArray(), Never);
         await using var reader = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker!.Port}") }, new AgentId("reader"), cancellationToken: Never);
         var states = new ConcurrentQueue<string>();
@@ -188,16 +196,13 @@ public sealed class BadLineTests : IAsyncLifetime
     [Fact]
     public async Task The_last_loss_has_a_reason_and_a_time()
     {
-        await using var session = await ConnectAsync();
+        var session = await ConnectAsync();
 
         Line.End();
         await Eventually.HoldsAsync(() => session.LastLoss is not null);
 
         Assert.Equal(new ConnectionLoss(session.LastLoss!.Time, "the broker closed it"), session.LastLoss);
         Assert.InRange(session.LastLoss.Time, clock.Start, clock.GetUtcNow());
-
-        // A session that ends waits for a connection to take its leave.
-        await clock.SkipPausesAsync(LongestPause, () => log.Lines.Any(line => line.Contains("is back", StringComparison.Ordinal)));
     }
 
     private async Task DisposeBrokerAsync()
@@ -221,11 +226,12 @@ public sealed class BadLineTests : IAsyncLifetime
         }
     }
 
-    private Task<MqttSession> ConnectAsync(string name = "press-1", Action<MqttOptions>? configure = null)
+    private async Task<MqttSession> ConnectAsync(string name = "press-1", Action<MqttOptions>? configure = null)
     {
         var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"), ConnectTimeout = TimeSpan.FromMinutes(5),
             StartTimeout = TimeSpan.FromMinutes(10), KeepAlive = TimeSpan.FromMinutes(10) };
         configure?.Invoke(options);
-        return clock.SkipPausesAsync(LongestPause, MqttSession.ConnectAsync(options, new AgentId(name), clock, log, Never));
+        sessions.Add(await clock.SkipPausesAsync(LongestPause, MqttSession.ConnectAsync(options, new AgentId(name), clock, log, Never)));
+        return sessions[^1];
     }
 }
