@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using MQTTnet;
 using MQTTnet.Formatter;
@@ -30,7 +31,7 @@ public sealed class BrokerStartTests
         probe.Stop();
         var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{port}"), StartTimeout = TimeSpan.FromSeconds(1) };
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => MqttSession.ConnectAsync(options, new AgentId("alone")).WaitAsync(TimeSpan.FromSeconds(10)));
+        var failure = await FailureAsync(options);
 
         Assert.Equal(ChannelFault.BrokerUnreachable, failure.Fault);
         Assert.StartsWith($"cannot reach the broker at 127.0.0.1:{port} within 1 s (Connection refused)", failure.Message, StringComparison.Ordinal);
@@ -49,7 +50,7 @@ public sealed class BrokerStartTests
             ConnectTimeout = TimeSpan.FromMilliseconds(300),
         };
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => MqttSession.ConnectAsync(options, new AgentId("alone")).WaitAsync(TimeSpan.FromSeconds(10)));
+        var failure = await FailureAsync(options);
 
         Assert.Equal(ChannelFault.BrokerUnreachable, failure.Fault);
         Assert.True(failure.Message.Contains("no answer", StringComparison.Ordinal), failure.ToString());
@@ -67,5 +68,15 @@ public sealed class BrokerStartTests
 
         Assert.Equal(MqttClientConnectResultCode.Success, answer.ResultCode);
         Assert.StartsWith("guest-", answer.AssignedClientIdentifier, StringComparison.Ordinal);
+    }
+
+    // The clock passes every timer that is shorter than the start's bound, so the bound ends only after failed attempts.
+    private static async Task<ChannelException> FailureAsync(MqttOptions options)
+    {
+        var clock = new TestClock();
+        var start = MqttSession.ConnectAsync(options, new AgentId("alone"), clock);
+        var failure = await Assert.ThrowsAsync<ChannelException>(() => clock.SkipPausesAsync(options.StartTimeout * 0.99, start));
+        Assert.InRange(clock.Elapsed, options.StartTimeout, 2 * options.StartTimeout);
+        return failure;
     }
 }

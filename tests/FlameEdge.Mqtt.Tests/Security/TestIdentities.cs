@@ -52,8 +52,8 @@ internal sealed class TestIdentities : IDisposable
             CaFile = CaFile,
             CertificateFile = files?.Certificate,
             KeyFile = files?.Key,
-            StartTimeout = TimeSpan.FromSeconds(2),
-            ConnectTimeout = TimeSpan.FromSeconds(2),
+            StartTimeout = Eventually.Limit,
+            ConnectTimeout = Eventually.Limit,
             ReconnectAfter = TimeSpan.FromMilliseconds(50),
         };
     }

@@ -212,7 +212,12 @@ public sealed class TlsTests : IAsyncLifetime
 
     private static async Task IsRefused(MqttOptions options, string message)
     {
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => MqttSession.ConnectAsync(options, new AgentId("alpha")).WaitAsync(Seat.Bound));
+        // A broker that only hangs up is tried again until the start is given up. This clock passes the pauses, and nothing else.
+        var clock = new TestClock(TimeProvider.System.GetUtcNow());
+        options.StartTimeout = TimeSpan.FromSeconds(2);
+        var start = MqttSession.ConnectAsync(options, new AgentId("alpha"), clock);
+
+        var failure = await Assert.ThrowsAsync<ChannelException>(() => clock.SkipPausesAsync(TimeSpan.FromSeconds(1.99), start));
 
         Assert.Equal(ChannelFault.BrokerUnreachable, failure.Fault);
         Assert.True(failure.Message.Contains(message, StringComparison.Ordinal), failure.ToString());
