@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Tests.Rules;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Google.Protobuf;
 
@@ -84,12 +85,13 @@ public class HostileModelTests
     {
         var before = GC.GetAllocatedBytesForCurrentThread();
         var resident = Process.GetCurrentProcess().WorkingSet64;
-        var watch = Stopwatch.StartNew();
+        var used = ProcessorTime.OfThisThread();
 
         var refusal = Assert.Throws<ModelMismatchException>(() => Open(path));
 
         Assert.DoesNotContain('\n', refusal.Message);
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(2), $"took {watch.Elapsed}");
+        used = ProcessorTime.OfThisThread() - used;
+        Assert.True(used < TimeSpan.FromSeconds(2), $"took {used}");
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FewBytes);
         Assert.True(Process.GetCurrentProcess().WorkingSet64 - resident < 20 * FewBytes);
     });

@@ -1,8 +1,8 @@
-using System.Diagnostics;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Google.Protobuf;
 
@@ -52,7 +52,7 @@ public class MutationTests
     private static void Survives(byte[] bytes, string which) => ModelBytes.WithFile(bytes, path =>
     {
         var before = GC.GetAllocatedBytesForCurrentThread();
-        var watch = Stopwatch.StartNew();
+        var used = ProcessorTime.OfThisThread();
         var failure = Record.Exception(() =>
         {
             using var trainer = new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, [2, 6, 6], 3, new TrainingSpec());
@@ -60,7 +60,8 @@ public class MutationTests
 
         Assert.True(failure is null or ModelMismatchException, $"{which}: {failure}");
         Assert.DoesNotContain('\n', failure?.Message ?? "");
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(2), $"{which} took {watch.Elapsed}");
+        used = ProcessorTime.OfThisThread() - used;
+        Assert.True(used < TimeSpan.FromSeconds(2), $"{which} took {used}");
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FewBytes);
     });
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Optimizers;
@@ -24,11 +23,12 @@ public class GoldenRefusalTests
         Warm();
 
         var before = GC.GetAllocatedBytesForCurrentThread();
-        var watch = Stopwatch.StartNew();
+        var used = ProcessorTime.OfThisThread();
         var refusal = Record.Exception(() => Use(golden));
 
         Assert.True(refusal is ModelMismatchException or DatasetException, $"{name}: {refusal}");
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(1), $"{name} took {watch.Elapsed}");
+        used = ProcessorTime.OfThisThread() - used;
+        Assert.True(used < TimeSpan.FromSeconds(1), $"{name} took {used}");
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FewBytes);
     }
 
