@@ -40,7 +40,6 @@ internal sealed class ControllerBench : IAsyncDisposable
             Session = $"s{sessions++}",
             Settling = TimeSpan.FromMilliseconds(30),
             StopGrace = TimeSpan.FromMilliseconds(300),
-            FetchTimeout = TimeSpan.FromSeconds(1),
         };
         Controller = new Controller(Board, new MemoryChannelBackend(Hub), State, options, TimeProvider.System, NullLogger<Controller>.Instance);
         Running = Controller.RunAsync(stopping.Token);
