@@ -118,10 +118,7 @@ public class AsynchronousTreeTests
         var job = new InMemoryJob(plan)
         {
             Around = inner => new SlowLinks(
-                inner, (to, kind) => to.Value == "middle_2" && kind == MessageKind.Update ? TimeSpan.FromMilliseconds(400) : TimeSpan.Zero)
-            {
-                Clock = _clock,
-            },
+                inner, _clock, (to, kind) => TimeSpan.FromMilliseconds(to.Value == "middle_2" && kind == MessageKind.Update ? 400 : 0)),
             Engine = new SoftmaxEngine { OnTrain = (_, token) => _clock.Compute(TimeSpan.FromMilliseconds(20), token) },
         };
 

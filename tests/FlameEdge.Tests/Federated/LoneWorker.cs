@@ -12,7 +12,14 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>What one worker of a plan has around it on its channel <c>param</c>, without the others.</summary>
 internal static class LoneWorker
 {
-    public static async Task<RoleContext> ContextAsync(MemoryChannelBackend backend, JobPlan plan, WorkerId id, RoleName other, MemoryStateStore state, long incarnation = 1)
+    public static async Task<RoleContext> ContextAsync(
+        MemoryChannelBackend backend,
+        JobPlan plan,
+        WorkerId id,
+        RoleName other,
+        MemoryStateStore state,
+        long incarnation = 1,
+        TimeProvider? time = null)
     {
         var worker = plan.Find(id)!; // Of the plan.
         var channel = await backend.OpenAsync(
@@ -39,7 +46,7 @@ internal static class LoneWorker
             Training = plan.Job.Training,
             LoadAsync = (dataset, _) => Task.FromResult(TestJobs.Rows(dataset)),
             State = state,
-            Time = TimeProvider.System,
+            Time = time ?? TimeProvider.System,
             Observer = new RecordingObserver(),
             Logger = NullLogger.Instance,
         };

@@ -43,10 +43,7 @@ public class CoordinatedJobTests
         var job = new InMemoryJob(CoordinatedJobs.Plan(6, 2, Rounds with { Count = 5 }, Training))
         {
             Around = inner => new SlowLinks(
-                inner, (to, kind) => to.Value == "middle_1" && kind == MessageKind.Update ? TimeSpan.FromMilliseconds(300) : TimeSpan.Zero)
-            {
-                Clock = _clock,
-            },
+                inner, _clock, (to, kind) => TimeSpan.FromMilliseconds(to.Value == "middle_1" && kind == MessageKind.Update ? 300 : 0)),
         };
 
         var observer = await job.RunAsync(_clock);
@@ -110,20 +107,20 @@ public class CoordinatedJobTests
                 if (round.Round == 3)
                 {
                     death.Cancel();
-                    second.Task.Wait(TimeSpan.FromSeconds(10));
+                    second.Task.Wait(Eventually.Limit);
                 }
             },
         };
-        var first = new InMemoryJob(plan) { Workers = [CoordinatedJobs.Coordinator], Hub = hub, State = state }.RunAsync(death.Token);
-        var others = new InMemoryJob(plan) { Workers = Others(plan), Hub = hub, Observer = observer }.RunAsync(TestContext.Current.CancellationToken);
+        var first = Coordinator().RunAsync(death.Token);
+        var others = new InMemoryJob(plan) { Workers = Others(plan), Hub = hub, Observer = observer }.RunAsync(_clock);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         var before = await KeptAsync(state);
 
         state = hasItsDisk ? state : new MemoryStateStore();
-        var again = new InMemoryJob(plan) { Workers = [CoordinatedJobs.Coordinator], Hub = hub, State = state }.RunAsync(TestContext.Current.CancellationToken);
+        var again = Coordinator().RunAsync(TestContext.Current.CancellationToken);
         second.SetResult();
         await others;
-        await again;
+        await _clock.RunAsync(again);
 
         var after = await KeptAsync(state);
         Assert.Equal("completed", observer.End!.State);
@@ -132,6 +129,8 @@ public class CoordinatedJobTests
         Assert.True(hasItsDisk ? after.Plan >= before.Plan : after.Plan > before.Plan);
         Assert.InRange(observer.Rounds.Sum(round => round.Seconds), 0, 4);
         Assert.All(observer.Rounds, round => Assert.Equal(160, round.Samples));
+
+        InMemoryJob Coordinator() => new(plan) { Workers = [CoordinatedJobs.Coordinator], Hub = hub, State = state, Time = _clock };
     }
 
     [Fact]

@@ -6,11 +6,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Coordination;
 
 /// <summary>A backend on which some workers have a slow link: whatever is sent to one takes its time, one message after the other. What they tell of themselves may take its time as well.</summary>
-internal sealed class SlowLinks(IChannelBackend inner, Func<WorkerId, MessageKind, TimeSpan> delayOf, Func<WorkerId, PeerCard, TimeSpan>? joinDelayOf = null) : IChannelBackend
+internal sealed class SlowLinks(
+    IChannelBackend inner,
+    VirtualClock clock,
+    Func<WorkerId, MessageKind, TimeSpan> delayOf,
+    Func<WorkerId, PeerCard, TimeSpan>? joinDelayOf = null) : IChannelBackend
 {
     private readonly ConcurrentDictionary<WorkerId, SemaphoreSlim> links = new();
-
-    public VirtualClock? Clock { get; init; }
 
     public string Name => inner.Name;
 
@@ -62,8 +64,7 @@ internal sealed class SlowLinks(IChannelBackend inner, Func<WorkerId, MessageKin
         public ValueTask DisposeAsync() => inner.DisposeAsync();
     }
 
-    // A test that blocks threads of the pool cannot use a virtual clock. Its links are slow in real time.
-    private Task TravelAsync(TimeSpan delay, CancellationToken token) => Task.Delay(delay, Clock ?? TimeProvider.System, token);
+    private Task TravelAsync(TimeSpan delay, CancellationToken token) => Task.Delay(delay, clock, token);
 
     private TimeSpan DelayOf(WorkerId to, MessageKind kind) => delayOf(to, kind);
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Federated;
@@ -8,11 +7,13 @@ using FlameEdge.Federated.Replicas;
 using FlameEdge.Parameters;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Replicas;
 
 /// <summary>What becomes of one update when its replica dies: nobody else may ever have it.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class ReplicaChooserTests : IAsyncLifetime
 {
     private static readonly WorkerId Trainer = new("trainer_0");
@@ -21,6 +22,7 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
     private readonly MemoryStateStore state = new();
     private readonly Dictionary<WorkerId, ChannelInbox> inboxes = [];
     private readonly Dictionary<WorkerId, ReplicaMembers> shares = [];
+    private readonly VirtualClock clock = new();
     private ReplicaChooser? chooser;
 
     public async ValueTask InitializeAsync()
@@ -28,7 +30,7 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
         foreach (var id in new[] { ReplicatedJobs.Middle(0), ReplicatedJobs.Middle(1) })
         {
             var context = await ContextAsync(id);
-            inboxes[id] = new ChannelInbox(context.Channels[new("param")], TimeProvider.System);
+            inboxes[id] = new ChannelInbox(context.Channels[new("param")], clock);
             shares[id] = ReplicaMembers.For(context, inboxes[id])!;
             await shares[id].OpenAsync(CancellationToken.None);
         }
@@ -122,9 +124,10 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
 
         async Task<TimeSpan> TimeOfAsync(int round, IEnumerable<WorkerId> members)
         {
-            var start = Stopwatch.GetTimestamp();
-            Assert.Equal(members, await shares[first].MembersAsync(Round(round), [Trainer], _ => { }, TestContext.Current.CancellationToken));
-            return Stopwatch.GetElapsedTime(start);
+            var start = clock.Elapsed;
+            var choosing = shares[first].MembersAsync(Round(round), [Trainer], _ => { }, TestContext.Current.CancellationToken);
+            Assert.Equal(members, await clock.RunAsync(choosing));
+            return clock.Elapsed - start;
         }
     }
 
@@ -168,5 +171,6 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
 
     private long incarnation;
 
-    private Task<RoleContext> ContextAsync(WorkerId id) => LoneWorker.ContextAsync(backend, plan, id, new(id == Trainer ? "middle" : "trainer"), state, ++incarnation);
+    private Task<RoleContext> ContextAsync(WorkerId id) =>
+        LoneWorker.ContextAsync(backend, plan, id, new(id == Trainer ? "middle" : "trainer"), state, ++incarnation, clock);
 }

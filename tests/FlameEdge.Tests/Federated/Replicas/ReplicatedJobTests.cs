@@ -10,17 +10,20 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Replicas;
 
 /// <summary>Whole jobs whose trainers share themselves out over like aggregators, without a coordinator.</summary>
+[Collection(VirtualClock.Alone)]
 public class ReplicatedJobTests
 {
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
     private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
     private static readonly WorkerId Second = ReplicatedJobs.Middle(1);
 
+    private readonly VirtualClock _clock = new();
+
     [Fact]
     public async Task Every_trainer_counts_once_by_the_replica_of_its_choice_and_the_model_is_that_of_the_flat_job()
     {
         var flat = await new InMemoryJob(TestJobs.Flat(12, Rounds, Training)).RunAsync(TestContext.Current.CancellationToken);
-        var shared = await new InMemoryJob(ReplicatedJobs.Plan(12, 3, Rounds, Training)).RunAsync(TestContext.Current.CancellationToken);
+        var shared = await new InMemoryJob(ReplicatedJobs.Plan(12, 3, Rounds, Training)).RunAsync(_clock);
 
         Assert.Equal("completed", shared.End!.State);
         Assert.All(flat.Rounds.Zip(shared.Rounds), pair => Assert.Equal(pair.First.Loss!.Value, pair.Second.Loss!.Value, 1e-6));
@@ -44,7 +47,7 @@ public class ReplicatedJobTests
         var plan = ReplicatedJobs.Plan(1, 2, Rounds with { Count = 3 }, Training, top, middle);
         var chosen = Rendezvous.Of(new("trainer_0"), [ReplicatedJobs.Middle(0), Second])!.Value.Value;
 
-        var observer = await new InMemoryJob(plan).RunAsync(TestContext.Current.CancellationToken);
+        var observer = await new InMemoryJob(plan).RunAsync(_clock);
 
         Assert.Equal("completed", observer.End!.State);
         Assert.InRange(observer.Rounds.Sum(round => round.Seconds), 0, 10);
@@ -71,28 +74,25 @@ public class ReplicatedJobTests
         {
             OnRound = round =>
             {
-                // The rounds around its absence wait for it to have gone, and a while for it to be back.
+                // The rounds around its absence wait for it to have gone, and to be back.
                 if (round.Round == 3)
                 {
                     death.Cancel();
-                    died.Task.Wait(TimeSpan.FromSeconds(10));
+                    died.Task.Wait(Eventually.Limit);
                 }
 
                 backIn = backIn == 0 && round.Round > 6 && Counted(round).Exists(verdict => verdict.Via == Second.Value) ? round.Round : backIn;
-                if (backIn == 0 && round.Round > 6)
+                if (round.Round == 7)
                 {
-                    back.Task.Wait(TimeSpan.FromMilliseconds(50));
+                    back.Task.Wait(Eventually.Limit);
                 }
             },
         };
-        var first = new InMemoryJob(plan) { Workers = [Second], Hub = hub, State = state }.RunAsync(death.Token);
-        var others = new InMemoryJob(plan) { Workers = ReplicatedJobs.Others(plan, Second), Hub = hub, Observer = observer }.RunAsync(TestContext.Current.CancellationToken);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
-        died.SetResult();
-        await Eventually.HoldsAsync(() => observer.Rounds.Count >= 6);
-        var again = new InMemoryJob(plan) { Workers = [Second], Hub = hub, State = state }.RunAsync(TestContext.Current.CancellationToken);
-        await others;
-        await again;
+        var first = new InMemoryJob(plan) { Workers = [Second], Hub = hub, State = state, Time = _clock }.RunAsync(death.Token);
+        var others = new InMemoryJob(plan) { Workers = ReplicatedJobs.Others(plan, Second), Hub = hub, Observer = observer, Time = _clock };
+        var again = new InMemoryJob(plan) { Workers = [Second], Hub = hub, State = state, Time = _clock, Around = NoticingJoin(back) };
+
+        await _clock.RunAsync(Task.WhenAll(others.RunAsync(TestContext.Current.CancellationToken), RestartAsync()));
 
         Assert.Equal("completed", observer.End!.State);
         Assert.All(observer.Rounds, round => Assert.Equal(RoundOutcome.Completed, round.Outcome));
@@ -111,6 +111,14 @@ public class ReplicatedJobTests
         Assert.All(observer.Rounds.Where(round => round.Round is 5 or 6), round => Assert.All(Counted(round), verdict => Assert.NotEqual(Second.Value, verdict.Via)));
         Assert.Equal(Places(observer.Rounds[1]), Places(observer.Rounds[^1]));
 
+        async Task RestartAsync()
+        {
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+            died.SetResult();
+            await Eventually.HoldsAsync(() => observer.Rounds.Count >= 6);
+            await again.RunAsync(TestContext.Current.CancellationToken);
+        }
+
         static IEnumerable<(string, string?)> Places(RoundResult round) => Counted(round).Select(verdict => (verdict.Worker, verdict.Via));
     }
 
@@ -119,10 +127,14 @@ public class ReplicatedJobTests
     {
         var job = new InMemoryJob(ReplicatedJobs.Plan(12, 2, Rounds, Training))
         {
-            Around = inner => new SlowLinks(inner, static (_, _) => default, static (worker, card) => TimeSpan.FromMilliseconds(card.Replica?.With == Second.Value ? worker == Second ? 200 : 300 : 0)),
+            Around = inner => new SlowLinks(
+                inner,
+                _clock,
+                static (_, _) => default,
+                static (worker, card) => TimeSpan.FromMilliseconds(card.Replica?.With != Second.Value ? 0 : worker == Second ? 200 : 300)),
         };
 
-        var observer = await job.RunAsync(TestContext.Current.CancellationToken);
+        var observer = await job.RunAsync(_clock);
 
         Assert.All(observer.Rounds, round => Assert.Equal(12, Counted(round).Count));
         Assert.NotInRange(Counted(observer.Rounds[0]).Count(verdict => verdict.Via == Second.Value), 0, 0);
@@ -141,11 +153,12 @@ public class ReplicatedJobTests
             // The one it would choose comes while it is at work with the other, and has the same model.
             Around = inner => new SlowLinks(
                 inner,
+                _clock,
                 (to, kind) => TimeSpan.FromMilliseconds(kind == MessageKind.Update && to != chosen && to.Value.StartsWith("middle", StringComparison.Ordinal) ? 800 : 0),
                 (worker, card) => TimeSpan.FromMilliseconds(worker == chosen && card.Replica is not null ? 300 : 0)),
         };
 
-        var observer = await job.RunAsync(TestContext.Current.CancellationToken);
+        var observer = await job.RunAsync(_clock);
 
         Assert.Equal("completed", observer.End!.State);
         Assert.InRange(observer.Rounds.Sum(round => round.Seconds), 0.8, 10);
@@ -163,6 +176,17 @@ public class ReplicatedJobTests
 
         Assert.Equal(first.Rounds.Select(round => round.Model), again.Rounds.Select(round => round.Model));
     }
+
+    private Func<IChannelBackend, IChannelBackend> NoticingJoin(TaskCompletionSource joined) =>
+        inner => new SlowLinks(inner, _clock, static (_, _) => default, (_, card) =>
+        {
+            if (card.Replica is not null)
+            {
+                joined.TrySetResult();
+            }
+
+            return TimeSpan.Zero;
+        });
 
     private static List<WorkerVerdict> Counted(RoundResult round) => [.. round.Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null })];
 }
