@@ -70,12 +70,13 @@ public sealed class BrokerStartTests
         Assert.StartsWith("guest-", answer.AssignedClientIdentifier, StringComparison.Ordinal);
     }
 
-    // The clock passes every timer that is shorter than the start's bound, so the bound ends only after failed attempts.
+    // The clock passes only pauses and attempts, so the start's bound ends only after failed attempts.
     private static async Task<ChannelException> FailureAsync(MqttOptions options)
     {
         var clock = new TestClock();
+        options.ReconnectAfter = options.ReconnectAtMost = options.StartTimeout / 10;
         var start = MqttSession.ConnectAsync(options, new AgentId("alone"), clock);
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => clock.SkipPausesAsync(options.StartTimeout * 0.99, start));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() => clock.SkipPausesAsync(options.StartTimeout / 2, start));
         Assert.InRange(clock.Elapsed, options.StartTimeout, 2 * options.StartTimeout);
         return failure;
     }

@@ -215,9 +215,10 @@ public sealed class TlsTests : IAsyncLifetime
         // A broker that only hangs up is tried again until the start is given up. This clock passes the pauses, and nothing else.
         var clock = new TestClock(TimeProvider.System.GetUtcNow());
         options.StartTimeout = TimeSpan.FromSeconds(2);
+        options.ReconnectAtMost = TimeSpan.FromSeconds(0.5);
         var start = MqttSession.ConnectAsync(options, new AgentId("alpha"), clock);
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => clock.SkipPausesAsync(TimeSpan.FromSeconds(1.99), start));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() => clock.SkipPausesAsync(options.StartTimeout / 2, start));
 
         Assert.Equal(ChannelFault.BrokerUnreachable, failure.Fault);
         Assert.True(failure.Message.Contains(message, StringComparison.Ordinal), failure.ToString());
