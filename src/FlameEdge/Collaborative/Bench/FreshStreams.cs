@@ -17,15 +17,16 @@ internal sealed class FreshStreams(string data, IReadOnlyList<int> seeds) : IStr
     public IReadOnlyList<string> Workloads(string dataset) => Schedule.Workloads;
 
     /// <inheritdoc/>
-    public IReadOnlyList<SeedStream> Seeds(string dataset, string workload)
+    public IReadOnlyList<SeedStream> Seeds(string dataset, string workload, CancellationToken cancellationToken = default)
     {
         var card = DatasetCard.All.FirstOrDefault(card => card.Name == dataset)
             ?? throw new ArgumentException($"there is no dataset '{dataset}'; use one of {string.Join(", ", Datasets)}", nameof(dataset));
-        return [.. seeds.Select(seed => Seed(card, workload, seed))];
+        return [.. seeds.Select(seed => Seed(card, workload, seed, cancellationToken))];
     }
 
-    private SeedStream Seed(DatasetCard card, string workload, int seed)
+    private SeedStream Seed(DatasetCard card, string workload, int seed, CancellationToken cancellationToken)
     {
+        cancellationToken.ThrowIfCancellationRequested();
         Open(card);
         if (!makers.TryGetValue(seed, out var maker))
         {

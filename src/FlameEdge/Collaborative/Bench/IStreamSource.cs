@@ -14,7 +14,7 @@ internal interface IStreamSource
 
     /// <summary>The streams of a workload, one per seed, in order.</summary>
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
-    IReadOnlyList<SeedStream> Seeds(string dataset, string workload);
+    IReadOnlyList<SeedStream> Seeds(string dataset, string workload, CancellationToken cancellationToken = default);
 }
 
 /// <summary>One seed of a workload.</summary>

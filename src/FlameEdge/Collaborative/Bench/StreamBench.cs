@@ -82,7 +82,7 @@ public sealed class StreamBench
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
     public float TunedRate(string dataset, CancellationToken cancellationToken = default)
     {
-        var seeds = Seeds(dataset, "W1");
+        var seeds = Seeds(dataset, "W1", cancellationToken);
         return seeds[0].Data.Base.LearningRateGrid.MaxBy(rate => Each(seeds, "W1", $"isolated at {rate}", seed => BenchMethods.Isolated(seed, rate, cancellationToken), cancellationToken).Average(run => run.Accuracies[0].Average()));
     }
 
@@ -96,7 +96,7 @@ public sealed class StreamBench
     /// <exception cref="ArgumentException">There is no such dataset, workload or method.</exception>
     public IReadOnlyList<StreamFigures> Run(string dataset, string workload, IReadOnlyList<string> methods, float isolatedRate, CancellationToken cancellationToken = default)
     {
-        var seeds = Seeds(dataset, workload);
+        var seeds = Seeds(dataset, workload, cancellationToken);
         var settings = SettingsFor(dataset) with { AloneRate = isolatedRate };
         // Without a change only the same rate on both sides tells harm from luck.
         var alone = workload == "W6" ? settings.LearningRate : isolatedRate;
@@ -104,12 +104,12 @@ public sealed class StreamBench
         return [.. methods.Select(method => StreamFigures.Of(dataset, workload, method, seeds, isolated, Each(seeds, workload, method, seed => BenchMethods.Run(seed, method, settings, isolatedRate, Engines, cancellationToken), cancellationToken)))];
     }
 
-    private IReadOnlyList<SeedStream> Seeds(string dataset, string workload)
+    private IReadOnlyList<SeedStream> Seeds(string dataset, string workload, CancellationToken cancellationToken = default)
     {
         if (!this.open.TryGetValue((dataset, workload), out var seeds))
         {
             this.open.Clear();
-            this.open[(dataset, workload)] = seeds = this.source.Seeds(dataset, workload);
+            this.open[(dataset, workload)] = seeds = this.source.Seeds(dataset, workload, cancellationToken);
         }
 
         return seeds;

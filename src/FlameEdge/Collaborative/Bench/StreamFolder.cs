@@ -16,11 +16,12 @@ internal sealed class StreamFolder(string streams, string data) : IStreamSource
         [.. Files(dataset, "*-s*.json.gz").Select(file => Path.GetFileName(file).Split('-')[0]).Where(name => name != "base").Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 
     /// <inheritdoc/>
-    public IReadOnlyList<SeedStream> Seeds(string dataset, string workload)
+    public IReadOnlyList<SeedStream> Seeds(string dataset, string workload, CancellationToken cancellationToken = default)
     {
         List<SeedStream> seeds = [];
         foreach (var path in Files(dataset, $"{workload}-s*.json.gz").Order(StringComparer.Ordinal))
         {
+            cancellationToken.ThrowIfCancellationRequested();
             var stream = StreamFiles.Workload(path);
             var shared = StreamFiles.Base(Path.Combine(streams, dataset, Path.GetFileName(stream.Base)));
             seeds.Add(new SeedStream(stream.Seed, new StreamData(shared, Rows(shared)), stream));
