@@ -1,3 +1,4 @@
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Cli.Tests.Fleet;
@@ -62,7 +63,7 @@ public class SenderMatrixTests
         await fleet.HearAsync("fleet/press-1/birth", "\"north\"");
 
         await fleet.ForgeAsync("fleet/boss-2/birth", """{"controller":"boss-2","epoch":500000,"session":"b"}""", isRetained: true);
-        Assert.Equal(ExitCode.Superseded, await fleet.Controller.WaitAsync(TimeSpan.FromSeconds(20)));
+        Assert.Equal(ExitCode.Superseded, await fleet.Controller.WaitAsync(Eventually.Limit));
     }
 
     private static async Task RequireRefusedAsync(RuledFleet fleet, string task, string why)

@@ -2,13 +2,14 @@ using System.Net.Sockets;
 using System.Text;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Metering;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Mqtt.Tests.Metering;
 
 /// <summary>Bytes written by hand, in pieces of any size, against what the relay says of them.</summary>
 public class BrokerRelayTests
 {
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Bound = Eventually.Limit;
 
     // CONNECT of MQTT 5, clean start, keep-alive 60 s, no properties, client id "m".
     private static readonly byte[] Connect = [0x10, 14, 0, 4, .. "MQTT"u8, 5, 2, 0, 60, 0, 0, 1, (byte)'m'];

@@ -15,7 +15,7 @@ namespace FlameEdge.Tests.Control.Jobs;
 /// <summary>A controller as it runs, in memory and with short times; agents are what the test posts for them.</summary>
 internal sealed class ControllerBench : IAsyncDisposable
 {
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Bound = Eventually.Limit;
     private readonly List<IAsyncDisposable> served = [];
     private CancellationTokenSource stopping = new();
     private int sessions;

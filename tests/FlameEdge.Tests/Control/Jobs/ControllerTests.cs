@@ -176,7 +176,7 @@ public class ControllerTests
         await bench.PostAsync(
             BulletinTopic.OfFleet(new AgentId("other"), BulletinKind.Birth),
             FleetJson.Write(new ControllerBirth { Controller = "other", Epoch = bench.Controller!.Epoch + 1, Session = "x" }, FleetJson.Default.ControllerBirth));
-        var ended = await Assert.ThrowsAsync<ChannelException>(() => bench.Running.WaitAsync(TimeSpan.FromSeconds(20)));
+        var ended = await Assert.ThrowsAsync<ChannelException>(() => bench.Running.WaitAsync(Eventually.Limit));
         Assert.Equal(ChannelFault.Fenced, ended.Fault);
     }
 

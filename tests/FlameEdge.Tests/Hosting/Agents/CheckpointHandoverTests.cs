@@ -6,6 +6,7 @@ using FlameEdge.Federated.Exchange;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.Rounds;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 
@@ -56,7 +57,7 @@ public sealed class CheckpointHandoverTests
         await running;
     }
 
-    private async Task<CheckpointNote> NoteAsync() => await notes.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(TimeSpan.FromSeconds(10));
+    private async Task<CheckpointNote> NoteAsync() => await notes.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(Eventually.Limit);
 
     private async Task CommitAsync(int round)
     {
