@@ -6,8 +6,24 @@ internal interface IWindowObserver
     /// <summary>Another number after each answer of people that is kept.</summary>
     long AnsweredAt => 0;
 
-    /// <summary>A device has sent something that could be read.</summary>
-    void Hear(string device);
+    /// <summary>A device has sent a message, with values or without.</summary>
+    void Hear(string device, FieldSigns fields);
+
+    /// <summary>A device, or the broker for it, reports that it is offline.</summary>
+    void HearOffline(string device)
+    {
+    }
+
+    /// <summary>Why the dataset as a whole is not seen, such as "200 of 210 messages are dropped"; null when it is seen again.</summary>
+    void Impair(string? why)
+    {
+    }
+
+    /// <summary>False for a device that was forgotten or never heard: its place may go to another.</summary>
+    bool Knows(string device) => true;
+
+    /// <summary>The topic level of a device that it has heard. Two devices never have the same.</summary>
+    string LevelOf(string device) => DeviceName.LevelOf(device);
 
     /// <summary>A window is complete.</summary>
     /// <param name="device">The topic's level that names it; empty where all messages are of one device.</param>

@@ -12,4 +12,13 @@ internal sealed class PayloadFaults
     /// <param name="field">The field; empty for the message itself.</param>
     /// <param name="why">Explains it: what came, and what to do.</param>
     public void Add(string field, Func<string> why) => found[field] = found.TryGetValue(field, out var known) ? (known.Count + 1, known.Why) : (1, why());
+
+    /// <summary>What was read, but is probably not what the user wants. Each kind is reported once.</summary>
+    public List<(string Kind, string Text)> Warnings { get; } = [];
+
+    /// <summary>Devices that the message names without a sample, and what it had of their fields.</summary>
+    public List<(string Device, FieldSigns Fields)> WithoutSamples { get; } = [];
+
+    /// <summary>Devices that the message declares offline.</summary>
+    public List<string> Offline { get; } = [];
 }

@@ -31,7 +31,7 @@ internal sealed class PayloadReader
     public IReadOnlyList<string> Fields { get; }
 
     /// <summary>The samples of a message on the topics that the fields share; NaN stands for a field that has a topic of its own.</summary>
-    public IReadOnlyList<TelemetrySamples> Read(ReadOnlySpan<byte> payload, PayloadFaults faults)
+    public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         if (!TryFit(ref payload, faults))
         {

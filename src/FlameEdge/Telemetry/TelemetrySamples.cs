@@ -6,6 +6,12 @@ namespace FlameEdge.Telemetry;
 /// <param name="Label">The text of the message's label field; null where it has none.</param>
 internal sealed record TelemetrySamples(double? TimeSeconds, double[][] Fields, string? Label = null)
 {
+    /// <summary>The device's whole name, where the message is needed to know it; null where the topic is enough.</summary>
+    public string? Device { get; init; }
+
+    /// <summary>The fields that were not in the message, and are NaN for that reason: [fields]. Null where it had all.</summary>
+    public bool[]? Absent { get; init; }
+
     /// <summary>Samples of every field.</summary>
     public int Count => Fields[0].Length;
 }

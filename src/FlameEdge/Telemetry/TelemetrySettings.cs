@@ -57,6 +57,15 @@ public sealed class TelemetrySettings
     /// <summary>Ages of values of the label that are features too, such as <c>["15m", "1h"]</c>. Only for measured values.</summary>
     public List<string> Lags { get; set; } = [];
 
+    /// <summary>For sensors that send only changes: how long a value counts for <c>ahead</c> and <c>lags</c>, such as <c>12h</c>.</summary>
+    public string? Hold { get; set; }
+
+    /// <summary>Fields that only rise, such as an energy meter's. Their increase per hour is used, and a fall is a missing value.</summary>
+    public List<string> Counters { get; set; } = [];
+
+    /// <summary>Topics on which devices report <c>offline</c>, such as <c>+/status</c>. A monitor then raises its alarm at once.</summary>
+    public string? OfflineTopic { get; set; }
+
     /// <summary>How many rows the agent keeps.</summary>
     public TelemetryReservoirSettings Reservoir { get; set; } = new();
 

@@ -65,7 +65,7 @@ public sealed class TelemetryCollectorTests
 
         public long AnsweredAt { get; init; }
 
-        public void Hear(string device) => All.Add(device);
+        public void Hear(string device, FieldSigns fields) => All.Add(device);
 
         public void Take(string device, float[] features) => All.Add($"{device} {features[0]}");
     }

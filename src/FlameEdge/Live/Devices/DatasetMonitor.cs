@@ -151,8 +151,22 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
+    /// <summary>A device has sent a value of every field.</summary>
+    public void Hear(string device) => Hear(device, FieldSigns.All);
+
     /// <inheritdoc/>
-    public void Hear(string device)
+    public void Impair(string? why)
+    {
+        lock (gate)
+        {
+            posts.Impairment = why;
+        }
+
+        Hurry();
+    }
+
+    /// <inheritdoc/>
+    public void Hear(string device, FieldSigns fields)
     {
         lock (gate)
         {

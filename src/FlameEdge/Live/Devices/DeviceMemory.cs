@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Questions;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
@@ -9,6 +10,10 @@ internal sealed record DeviceMemory
 {
     /// <summary>The device's own name.</summary>
     public required string Name { get; init; }
+
+    /// <summary>Its name as a topic's level.</summary>
+    [JsonIgnore]
+    public string Level => DeviceName.LevelOf(Name);
 
     /// <summary>The monitor's dataset.</summary>
     public required string Dataset { get; init; }

@@ -25,6 +25,9 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     /// <summary>Makes the message that announces a device, of its level, its name and what a model gives; null where none is wanted.</summary>
     public Func<string, string, ModelOutputs, byte[]>? Announcement { get; init; }
 
+    /// <summary>Why the dataset as a whole is not seen; null while it is.</summary>
+    public string? Impairment { get; set; }
+
     /// <summary>Goes on with a device of an earlier run.</summary>
     /// <param name="device">The device.</param>
     /// <param name="wasAnnounced">Whether it stands announced at the broker.</param>

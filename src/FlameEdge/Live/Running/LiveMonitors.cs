@@ -9,7 +9,6 @@ using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
-using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -149,7 +148,7 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
     {
         foreach (var devices in ended.GroupBy(memory => memory.Dataset, StringComparer.Ordinal))
         {
-            var levels = devices.Select(memory => DeviceName.LevelOf(memory.Name)).Append(LiveTopic.All).Distinct();
+            var levels = devices.Select(memory => memory.Level).Append(LiveTopic.All).Distinct();
             foreach (var level in levels)
             {
                 foreach (var kind in DevicePosts.RetainedKinds(devices.Any(static memory => memory.IsAnnounced)))
@@ -158,7 +157,7 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
                 }
             }
 
-            await store.SaveAsync(devices.Key, [.. devices.Select(memory => (DeviceName.LevelOf(memory.Name), (DeviceMemory?)(memory with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null })))], cancellationToken);
+            await store.SaveAsync(devices.Key, [.. devices.Select(memory => (memory.Level, (DeviceMemory?)(memory with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null })))], cancellationToken);
         }
     }
 

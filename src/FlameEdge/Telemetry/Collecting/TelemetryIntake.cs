@@ -16,6 +16,7 @@ internal sealed class TelemetryIntake
     private readonly TelemetrySettings settings;
     private readonly PayloadReader reader;
     private readonly TopicRoutes routes;
+    private readonly DeviceNames names;
     private readonly WindowLabels labels;
     private readonly MessageAllowance allowance;
     private readonly WindowNumbers? numbers;
@@ -28,6 +29,7 @@ internal sealed class TelemetryIntake
     {
         this.settings = settings;
         reader = new(settings);
+        names = new(settings);
         routes = new(settings, reader.Fields);
         Drops = new(settings.Name, tell);
         labels = new(settings, reader.Fields, Drops);
@@ -86,7 +88,7 @@ internal sealed class TelemetryIntake
         }
 
         var faults = new PayloadFaults();
-        var samples = route.IsShared && !isRepeated ? reader.Read(message.Payload.Span, faults) : [];
+        var samples = route.IsShared && !isRepeated ? reader.Read(message.Topic, message.Payload.Span, faults) : [];
         var values = route.Own.Select(field => (Field: field, Value: reader.ReadValue(field, message.Payload.Span, faults))).Where(own => own.Value is not null).ToList();
         foreach (var (field, count, why) in isRepeated ? [] : faults.All)
         {
@@ -98,7 +100,7 @@ internal sealed class TelemetryIntake
             // What cannot be used shows all the same that the device sends.
             if (!isRepeated && devices.ContainsKey(NameOf(message.Topic)))
             {
-                Observer?.Hear(NameOf(message.Topic));
+                Observer?.Hear(NameOf(message.Topic), FieldSigns.All);
             }
 
             return [];
@@ -112,7 +114,7 @@ internal sealed class TelemetryIntake
 
         if (!isRepeated)
         {
-            Observer?.Hear(device.Name);
+            Observer?.Hear(device.Name, FieldSigns.All);
         }
 
         NotePhases(samples, message.Topic);
@@ -233,5 +235,5 @@ internal sealed class TelemetryIntake
         return device;
     }
 
-    private string NameOf(string topic) => settings.DeviceLevel is { } level && topic.Split('/') is var levels && level < levels.Length ? levels[level] : string.Empty;
+    private string NameOf(string topic) => names.Of(topic);
 }

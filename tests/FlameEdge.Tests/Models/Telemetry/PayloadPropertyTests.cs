@@ -85,7 +85,7 @@ public sealed class PayloadPropertyTests
             foreach (var settings in new TelemetrySettings[] { new() { Fields = ["x", "y.0"], TimeField = "y" }, new() { Fields = ["x"], Classes = ["a", "b"], Label = new() { Field = "y" } }, new() { Fields = ["x"], Label = new() { Field = "y" } }, new() { Format = "csv", Columns = ["x", "y"], Fields = ["x"], TimeField = "y" } })
             {
                 var faults = new PayloadFaults();
-                var samples = new PayloadReader(settings).Read(payload, faults);
+                var samples = new PayloadReader(settings).Read("a/b", payload, faults);
 
                 Assert.True(samples.Count > 0 || faults.All.Any());
                 Assert.All(samples.SelectMany(found => found.Fields).SelectMany(values => values), value => Assert.True(double.IsNaN(value) || Math.Abs(value) <= float.MaxValue));

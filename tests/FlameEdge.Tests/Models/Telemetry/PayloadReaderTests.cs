@@ -206,7 +206,7 @@ public sealed class PayloadReaderTests
     internal static (IReadOnlyList<TelemetrySamples> Samples, IReadOnlyDictionary<string, (long Count, string Why)> Faults) Read(TelemetrySettings settings, string payload)
     {
         var faults = new PayloadFaults();
-        var samples = new PayloadReader(settings).Read(Encoding.UTF8.GetBytes(payload), faults);
+        var samples = new PayloadReader(settings).Read("a/b", Encoding.UTF8.GetBytes(payload), faults);
         return (samples, faults.All.ToDictionary(fault => fault.Field, fault => (fault.Count, fault.Why), StringComparer.Ordinal));
     }
 }
