@@ -11,8 +11,6 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Watches all devices of a telemetry dataset and says what is to be posted. Thread-safe; it waits for nothing.</summary>
 internal sealed class DatasetMonitor : IWindowObserver
 {
-    private static readonly TimeSpan ForgottenAfter = TimeSpan.FromDays(30);
-    private static readonly TimeSpan SavedEvery = TimeSpan.FromMinutes(10);
     private readonly Lock gate = new();
     private readonly MonitorTerms terms;
     private readonly TimeProvider time;
@@ -21,8 +19,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly WatchedDevices devices;
     private readonly DeviceCommands commands;
     private readonly AnswerReader answers;
-    private TimeSpan savedAt;
-    private TimeSpan turnedAt;
+    private readonly DeviceTurns turns;
     private long windows;
     private readonly ModelInUse model = new();
     private readonly Questioner questions;
@@ -39,6 +36,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         commands = new(devices, posts);
         answers = new(devices, terms);
         questions = new(terms, devices);
+        turns = new(terms, devices, posts, questions, answers.Given);
         Compared = new(gate, model, devices, () => (Now, time.GetUtcNow()));
     }
 
@@ -317,13 +315,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (gate)
         {
-            var now = Now;
-            foreach (var device in devices.All)
-            {
-                device.Excuse(turnedAt, now);
-            }
-
-            turnedAt = now;
+            turns.Excuse(Now);
         }
     }
 
@@ -348,54 +340,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (gate)
         {
-            var (now, utc) = (Now, time.GetUtcNow());
-            turnedAt = now;
-            var rows = new List<(string, HistoryRow)>();
-            var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();
-            foreach (var device in devices.All.ToList())
-            {
-                if (device.TakeRow(utc) is { } row)
-                {
-                    rows.Add((device.Level, row));
-                }
-
-                var before = device.Alarm?.Time;
-                if (device.Tick(now, utc))
-                {
-                    devices.Note(device);
-                }
-
-                // The windows that led to an alarm for a class are not usual either.
-                if (device.Alarm is { Kind: "class" } alarm && alarm.Time != before)
-                {
-                    devices.Mark(device, alarm.Time - terms.RaiseAfter, utc, isUnusual: true);
-                    causes.Add((device.Level, alarm.Time - terms.RaiseAfter, utc));
-                }
-
-                if (device.IsAcceptDue(now))
-                {
-                    Answers.TryAdd(device.Present(isUsual: true, utc) with { IsUsual = true });
-                }
-
-                if (device.IsSilent && device.SilentFor(now) > ForgottenAfter)
-                {
-                    devices.Forget(device);
-                }
-            }
-
-            if (questions.Ask(utc) is { } asked)
-            {
-                rows.Add(asked);
-            }
-
-            posts.Update(devices.All, now, utc);
-            var isAll = isEnding || now - savedAt >= SavedEvery;
-            savedAt = isAll ? now : savedAt;
-            return new(devices.TakeMemories(isAll, now, utc), rows, posts.TakeDue())
-            {
-                Questions = questions.TakeMemory(),
-                Causes = causes,
-            };
+            return turns.Take(Now, time.GetUtcNow(), isEnding);
         }
     }
 }

@@ -12,34 +12,25 @@ internal sealed class WatchedDevice
     private const double MostShown = 999;
     private const int LongestShown = 100;
 
-    // An answer to an alarm is about its newest windows for sure, also about those from before it was raised.
-    private const int MostRecent = 16;
-
     // Below an hour's rows each few minutes add much.
     private const int EnoughRows = 60;
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
     private static readonly TimeSpan Fits = TimeSpan.FromHours(1);
     private static readonly TimeSpan FirstFits = TimeSpan.FromMinutes(5);
     private readonly MonitorTerms terms;
-    private readonly SilenceRule silence;
-    private readonly HeldState silent;
+    private readonly SilenceWatch silence;
+    private readonly DeviceAlarm alarm;
+    private readonly AnswerTargets targets;
     private readonly UsualWatch usual;
     private readonly ClassWatch classes;
     private readonly NumberWatch numbers = new();
     private readonly TimeSpan begunAt;
     private readonly TimeSpan watchedBefore;
     private readonly MinuteChoice minute;
-    private TimeSpan heardAt;
     private TimeSpan fitAt;
     private TimeSpan? pausedUntil;
-    private TimeSpan? testUntil;
     private DateTimeOffset since;
-    private string? alarmClass;
-    private DateTimeOffset? judgedAlarm;
-    private readonly Queue<HistoryRow> recent = [];
-    private HistoryRow? last;
     private string? shownClass;
-    private AlarmPeriod? period;
 
     /// <param name="name">Its own name; empty for the only one of a dataset.</param>
     /// <param name="terms">What it is watched for.</param>
@@ -49,23 +40,22 @@ internal sealed class WatchedDevice
     public WatchedDevice(string name, MonitorTerms terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
     {
         (Name, this.terms, Level) = (name, terms, DeviceName.LevelOf(name));
-        silence = new(terms.SilentAfter, memory?.Silence);
-        Alarm = memory?.Alarm is { Kind: not "test" } alarm ? alarm : null;
-        silent = new(TimeSpan.Zero, terms.ClearAfter, Alarm?.Kind == "silent" ? now : null);
-        usual = new(terms, memory?.Usual, Alarm?.Kind == "unusual" ? now : null);
-        classes = new(terms, Alarm?.Kind == "class" ? memory?.AlarmClass : null, memory?.CorrectedClass, now);
-        alarmClass = classes.Alarmed;
-        judgedAlarm = memory?.IsJudged == true ? Alarm?.Time : null;
-        period = AlarmPeriod.Of(Alarm, alarmClass, terms.RaiseAfter, utc);
-        (begunAt, heardAt) = (now, now);
+        silence = new(terms, memory, now);
+        usual = new(terms, memory?.Usual, memory?.Alarm?.Kind == "unusual" ? now : null);
+        classes = new(terms, memory?.Alarm?.Kind == "class" ? memory.AlarmClass : null, memory?.CorrectedClass, now);
+        alarm = new(terms, Shown, silence, classes, usual);
+        if (memory is not null)
+        {
+            alarm.Restore(memory, utc);
+        }
+
+        targets = new(Level, alarm) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        begunAt = now;
         minute = new(Level);
         fitAt = now + FirstFits;
         watchedBefore = TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0);
-        SilentBefore = TimeSpan.FromSeconds(memory?.SilentSeconds ?? 0);
         since = memory?.Since ?? utc;
         pausedUntil = memory?.Paused is { } until && until > utc ? now + (until - utc) : null;
-        IsSilent = silent.IsOn;
-        Question = terms.QuestionsPerDay > 0 ? memory?.Question : null;
     }
 
     /// <summary>The device's own name.</summary>
@@ -75,13 +65,13 @@ internal sealed class WatchedDevice
     public string Level { get; }
 
     /// <summary>Why it needs attention; null where it does not.</summary>
-    public LiveAlarm? Alarm { get; private set; }
+    public LiveAlarm? Alarm => alarm.Present;
 
     /// <summary>When the alarm was raised.</summary>
-    public TimeSpan AlarmAt { get; private set; }
+    public TimeSpan AlarmAt => alarm.RaisedAt;
 
     /// <summary>True where it sends nothing.</summary>
-    public bool IsSilent { get; private set; }
+    public bool IsSilent => silence.IsSilent;
 
     /// <summary>True while people have paused it.</summary>
     public bool IsPaused => pausedUntil is not null;
@@ -90,7 +80,7 @@ internal sealed class WatchedDevice
     public string Condition => IsPaused ? "paused" : IsSilent ? "silent" : Alarm is not null ? "alarm" : "normal";
 
     /// <summary>What people are asked about it; null for nothing.</summary>
-    public OpenQuestion? Question { get; private set; }
+    public OpenQuestion? Question => targets.Question;
 
     /// <summary>Its windows since the agent's start that had no alarm.</summary>
     public long QuietWindows { get; private set; }
@@ -99,9 +89,7 @@ internal sealed class WatchedDevice
     public LiveAnswer? Answer { get; set; }
 
     /// <summary>How long it has sent nothing in all, earlier runs included.</summary>
-    public TimeSpan SilentFor(TimeSpan now) => SilentBefore + (now - heardAt);
-
-    private TimeSpan SilentBefore { get; set; }
+    public TimeSpan SilentFor(TimeSpan now) => silence.Lasted(now);
 
     /// <summary>The name in messages. A topic's level may be longer than a retained message.</summary>
     public string Shown => Name.Length == 0 ? terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];
@@ -113,15 +101,7 @@ internal sealed class WatchedDevice
     public IReadOnlyList<LiveReason> Reasons => usual.Reasons();
 
     /// <summary>It has sent something.</summary>
-    public void Hear(TimeSpan now)
-    {
-        if (pausedUntil is null)
-        {
-            silence.Note(now - heardAt, (int)(WatchedFor(now) / Day));
-        }
-
-        (heardAt, SilentBefore) = (now, TimeSpan.Zero);
-    }
+    public void Hear(TimeSpan now) => silence.Hear(now, IsPaused ? null : (int)(WatchedFor(now) / Day));
 
     /// <summary>Compares its windows with what this model expects from now on, and soon learns what differences are usual. Null while there is no model: what is usual stays.</summary>
     public void Use(NumbersInUse? model, TimeSpan now)
@@ -144,13 +124,8 @@ internal sealed class WatchedDevice
     {
         classes.Take(named, sureAbove);
         var compared = numbers.Take(features, now);
-        last = new(utc, features, HasBehaviourAlarm);
-        recent.Enqueue(last);
-        if (recent.Count > MostRecent)
-        {
-            recent.Dequeue();
-        }
-
+        var last = new HistoryRow(utc, features, HasBehaviourAlarm);
+        targets.Add(last);
         if (pausedUntil is not null)
         {
             return null;
@@ -159,11 +134,7 @@ internal sealed class WatchedDevice
         usual.Take(compared, WatchedFor(now), hasClassAlarm: Alarm?.Kind == "class");
         minute.Offer(last);
         QuietWindows += last.IsUnusual ? 0 : 1;
-        if (period is not null && ShowsCause)
-        {
-            period = period with { To = utc };
-        }
-
+        alarm.NoteWindow(utc);
         return last;
     }
 
@@ -187,56 +158,25 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>True where it has an alarm for what it does, which people can judge.</summary>
-    public bool HasBehaviourAlarm => Alarm?.Kind is "class" or "unusual";
+    public bool HasBehaviourAlarm => alarm.IsForBehaviour;
 
     /// <summary>True where unusual behaviour that nobody has judged has lasted so long that it becomes usual by itself.</summary>
-    public bool IsAcceptDue(TimeSpan now) => Alarm is { Kind: "unusual" } alarm && judgedAlarm != alarm.Time && usual.Lasted(now) >= terms.AcceptAfter;
+    public bool IsAcceptDue(TimeSpan now) => Alarm?.Kind == "unusual" && !alarm.IsJudged && usual.Lasted(now) >= terms.AcceptAfter;
 
     /// <summary>Whether it has no question that people may still answer. After a day nobody remembers.</summary>
     public bool CanBeAsked(DateTimeOffset utc) => Question is null || (utc - Question.Text.Time).Duration() >= Day;
 
     /// <summary>Asks people about it.</summary>
-    public void Ask(OpenQuestion question) => Question = question;
+    public void Ask(OpenQuestion question) => targets.Question = question;
 
-    /// <summary>What an answer with a mark is about: the open question or the last alarm. Null if neither has this mark.</summary>
-    /// <param name="id">The mark.</param>
-    /// <param name="isUsual">True for the answer <c>usual</c>.</param>
-    /// <param name="utc">The present date.</param>
-    public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc)
-    {
-        if (Question is { } open && id == open.Text.Id)
-        {
-            return About(open);
-        }
+    /// <inheritdoc cref="AnswerTargets.Asked"/>
+    public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc) => targets.Asked(id, isUsual, utc);
 
-        return id == period?.Id ? About(period, isUsual, utc) : null;
-    }
+    /// <inheritdoc cref="AnswerTargets.Present"/>
+    public GivenAnswer Present(bool isUsual, DateTimeOffset utc) => targets.Present(isUsual, utc);
 
-    /// <summary>What an answer without a time is about: the alarm, else the open question, else the last window.</summary>
-    /// <param name="isUsual">True for the answer <c>usual</c>.</param>
-    /// <param name="utc">The present date.</param>
-    public GivenAnswer Present(bool isUsual, DateTimeOffset utc)
-    {
-        if (HasBehaviourAlarm && period is not null)
-        {
-            return About(period, isUsual, utc);
-        }
-
-        return Question is { } open ? About(open) : new(Level, last?.Time ?? utc, utc, last is null ? [] : [last]);
-    }
-
-    /// <summary>The class of its last alarm, if an answer is about that time and is the first to contradict it; else null.</summary>
-    public string? Contradict(GivenAnswer answer)
-    {
-        var isOther = answer.IsUsual == true || (answer.Class is not null && answer.Class != period?.Class);
-        if (!isOther || period is not { Class: { } name } || answer.From > period.To || answer.To < period.From)
-        {
-            return null;
-        }
-
-        period = period with { Class = null };
-        return name;
-    }
+    /// <inheritdoc cref="DeviceAlarm.Contradict"/>
+    public string? Contradict(GivenAnswer answer) => alarm.Contradict(answer);
 
     /// <summary>People, or the time that was set, have judged what it showed.</summary>
     /// <param name="answer">What they say.</param>
@@ -245,38 +185,27 @@ internal sealed class WatchedDevice
     /// <param name="now">Now.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, TimeSpan now)
     {
-        judgedAlarm = Alarm is { } alarm && alarm.Time <= answer.To ? alarm.Time : judgedAlarm;
-        if (Alarm?.Kind == "class" && Alarm.Time <= answer.To && answer.IsUsual != false && answer.Class != alarmClass)
-        {
-            classes.Correct();
-        }
-
-        Question = Question is { Text.Time: var asked } && asked >= answer.From && asked <= answer.To ? null : Question;
+        alarm.Judge(answer);
+        targets.Close(answer);
         usual.Judge(windows, answer.IsUsual);
         fitAt = isFitDue ? now : fitAt;
     }
 
     /// <summary>The agent could not listen from one time until now. That time does not count as silence; the time before it does.</summary>
-    public void Excuse(TimeSpan from, TimeSpan now)
-    {
-        var quiet = heardAt < from ? from - heardAt : TimeSpan.Zero;
-        if (IsSilent)
-        {
-            SilentBefore = SilentFor(now);
-            quiet = TimeSpan.Zero;
-        }
-
-        heardAt = now - quiet;
-    }
+    public void Excuse(TimeSpan from, TimeSpan now) => silence.Excuse(from, now);
 
     /// <summary>Holds alarms and learning until then.</summary>
     public void Pause(TimeSpan until) => pausedUntil = until;
 
     /// <summary>Ends a pause.</summary>
-    public void Resume(TimeSpan now) => (pausedUntil, heardAt) = (null, now);
+    public void Resume(TimeSpan now)
+    {
+        pausedUntil = null;
+        silence.Resume(now);
+    }
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
-    public void Test(TimeSpan now) => testUntil = now + terms.RaiseAfter;
+    public void Test(TimeSpan now) => alarm.Test(now);
 
     /// <summary>Looks at the clock; true where something has changed that must outlive a restart. The class does not: it may change every second, and the next window shows it again.</summary>
     public bool Tick(TimeSpan now, DateTimeOffset utc)
@@ -287,20 +216,16 @@ internal sealed class WatchedDevice
         }
 
         var (before, classBefore) = ((IsSilent, Alarm, pausedUntil is null, classes.Corrected), shownClass);
-        if (pausedUntil is not null)
+        silence.Tick(now, IsPaused);
+        usual.Tick(now, IsPaused || IsSilent);
+        classes.Tick(now, IsPaused || IsSilent);
+        if (IsPaused)
         {
-            (IsSilent, Alarm) = (false, null);
-            silent.Update(false, now);
-            usual.Tick(now, isSilent: true);
-            classes.Tick(now, isSilent: true);
+            alarm.Hold();
         }
         else
         {
-            IsSilent = now - heardAt > silence.Limit || (IsSilent && SilentBefore > TimeSpan.Zero);
-            silent.Update(IsSilent, now);
-            usual.Tick(now, IsSilent);
-            classes.Tick(now, IsSilent);
-            Judge(now, utc);
+            alarm.Update(now, utc);
         }
 
         shownClass = classes.Class;
@@ -320,7 +245,7 @@ internal sealed class WatchedDevice
         Numbers = IsSilent ? null : numbers.Shown,
         Silent = IsSilent,
         Alarm = Alarm is not null,
-        Text = Alarm is null ? string.Empty : Alarm.Text[(Shown.Length + 2)..],
+        Text = alarm.Text,
         Answer = Answer,
         Since = since,
         Paused = pausedUntil is { } until ? utc + (until - now) : null,
@@ -337,63 +262,13 @@ internal sealed class WatchedDevice
         Silence = silence.Save(),
         Usual = usual.Save(),
         Alarm = Alarm,
-        AlarmClass = alarmClass,
+        AlarmClass = alarm.Class,
         CorrectedClass = classes.Corrected,
         Question = Question,
-        IsJudged = Alarm is not null && judgedAlarm == Alarm.Time,
+        IsJudged = alarm.IsJudged,
         Since = since,
         Paused = pausedUntil is { } until ? utc + (until - now) : null,
     };
 
     private TimeSpan WatchedFor(TimeSpan now) => watchedBefore + (now - begunAt);
-
-    private bool ShowsCause => Alarm?.Kind == "class" ? classes.Class == alarmClass : Alarm?.Kind == "unusual" && usual.OfLimit > 1;
-
-    private GivenAnswer About(OpenQuestion open) => new(Level, open.Text.Time, open.Text.Time, [new(open.Text.Time, open.Window, false)]);
-
-    // An alarm outlasts its cause. Those healthy windows must not get a fault's label, but they are usual.
-    private GivenAnswer About(AlarmPeriod alarm, bool isUsual, DateTimeOffset utc)
-    {
-        var to = isUsual && HasBehaviourAlarm ? utc : alarm.To;
-        return new(Level, alarm.From, to, [.. recent.Where(row => row.Time >= alarm.From && row.Time <= to)]);
-    }
-
-    // A label has confirmed a borrowed class. It stays the same alarm.
-    private void Confirm(TimeSpan now)
-    {
-        if (Alarm is { Kind: "class", Severity: AlarmWords.Warning } && classes.Class is { } name && name == alarmClass
-            && classes.ResemblanceOf(name) is null)
-        {
-            var (text, severity) = AlarmWords.Class(name, classes.Lasted(now), null);
-            Alarm = Alarm with { Text = $"{Shown}: {text}", Severity = severity };
-        }
-    }
-
-    private void Judge(TimeSpan now, DateTimeOffset utc)
-    {
-        var named = classes.Alarmed;
-        var kind = silent.IsOn ? "silent" : named is not null ? "class" : usual.IsOn ? "unusual" : testUntil > now ? "test" : null;
-        if (kind == Alarm?.Kind && (kind != "class" || named == alarmClass))
-        {
-            Confirm(now);
-            return;
-        }
-
-        var because = kind switch
-        {
-            "class" or "unusual" => usual.Reasons(),
-            "test" => usual.Limits(),
-            _ => [],
-        };
-        var (text, severity) = kind switch
-        {
-            "silent" => AlarmWords.Silent(SilentFor(now)),
-            "class" => AlarmWords.Class(named!, classes.Lasted(now), classes.ResemblanceOf(named!)), // not null: it is the kind's cause
-            "unusual" => AlarmWords.Unusual(usual.Lasted(now), because, classes.Named?.Hint),
-            _ => ("test alarm", AlarmWords.Warning),
-        };
-        alarmClass = kind == "class" ? named : null;
-        (Alarm, AlarmAt) = (kind is null ? null : new($"{Shown}: {text}", severity, utc, kind, because), now);
-        period = AlarmPeriod.Of(Alarm, alarmClass, terms.RaiseAfter, utc) ?? period;
-    }
 }

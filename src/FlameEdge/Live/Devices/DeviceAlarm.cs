@@ -1,0 +1,131 @@
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>The one alarm of a device: silence first, then a class, then unusual behaviour, then a test.</summary>
+/// <param name="terms">What the device is watched for.</param>
+/// <param name="shown">Its name in messages.</param>
+/// <param name="silence">Whether it sends values.</param>
+/// <param name="classes">Which class it shows.</param>
+/// <param name="usual">Whether it behaves as usual.</param>
+internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch silence, ClassWatch classes, UsualWatch usual)
+{
+    private DateTimeOffset? _judged;
+    private TimeSpan? _testUntil;
+
+    /// <summary>The alarm; null for none.</summary>
+    public LiveAlarm? Present { get; private set; }
+
+    /// <summary>When it was raised, on the monitor's clock.</summary>
+    public TimeSpan RaisedAt { get; private set; }
+
+    /// <summary>The class that raised it; null for another reason.</summary>
+    public string? Class { get; private set; }
+
+    /// <summary>The time of the last alarm that people can judge, also after its end.</summary>
+    public AlarmPeriod? Period { get; private set; }
+
+    /// <summary>True for an alarm about what the device does, which people can judge.</summary>
+    public bool IsForBehaviour => Present?.Kind is "class" or "unusual";
+
+    /// <summary>True if people have judged what led to the alarm.</summary>
+    public bool IsJudged => Present is not null && _judged == Present.Time;
+
+    /// <summary>The alarm in words, without the device's name; empty for none.</summary>
+    public string Text => Present is null ? string.Empty : Present.Text[(shown.Length + 2)..];
+
+    private bool ShowsCause => Present?.Kind == "class" ? classes.Class == Class : Present?.Kind == "unusual" && usual.OfLimit > 1;
+
+    /// <summary>Goes on with the alarm of an earlier run.</summary>
+    public void Restore(DeviceMemory memory, DateTimeOffset utc)
+    {
+        Present = memory.Alarm is { Kind: not "test" } alarm ? alarm : null;
+        Class = classes.Alarmed;
+        _judged = memory.IsJudged ? Present?.Time : null;
+        Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc);
+    }
+
+    /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
+    public void Test(TimeSpan now) => _testUntil = now + terms.RaiseAfter;
+
+    /// <summary>Takes the alarm down for a pause.</summary>
+    public void Hold() => Present = null;
+
+    /// <summary>Lengthens the period if the window that has just come shows the cause.</summary>
+    public void NoteWindow(DateTimeOffset utc)
+    {
+        if (Period is not null && ShowsCause)
+        {
+            Period = Period with { To = utc };
+        }
+    }
+
+    /// <summary>Takes an answer. One that names another class corrects an alarm for a class.</summary>
+    public void Judge(GivenAnswer answer)
+    {
+        if (Present is not { } alarm || alarm.Time > answer.To)
+        {
+            return;
+        }
+
+        _judged = alarm.Time;
+        if (alarm.Kind == "class" && answer.IsUsual != false && answer.Class != Class)
+        {
+            classes.Correct();
+        }
+    }
+
+    /// <summary>The class of the last alarm, if an answer is about that time and is the first to contradict it; else null.</summary>
+    public string? Contradict(GivenAnswer answer)
+    {
+        var isOther = answer.IsUsual == true || (answer.Class is not null && answer.Class != Period?.Class);
+        if (!isOther || Period is not { Class: { } name } || answer.From > Period.To || answer.To < Period.From)
+        {
+            return null;
+        }
+
+        Period = Period with { Class = null };
+        return name;
+    }
+
+    /// <summary>Raises, changes or ends the alarm.</summary>
+    public void Update(TimeSpan now, DateTimeOffset utc)
+    {
+        var named = classes.Alarmed;
+        var kind = silence.IsOn ? "silent" : named is not null ? "class" : usual.IsOn ? "unusual" : _testUntil > now ? "test" : null;
+        if (kind == Present?.Kind && (kind != "class" || named == Class))
+        {
+            Confirm(now);
+            return;
+        }
+
+        var because = kind switch
+        {
+            "class" or "unusual" => usual.Reasons(),
+            "test" => usual.Limits(),
+            _ => [],
+        };
+        var (text, severity) = kind switch
+        {
+            "silent" => AlarmWords.Silent(silence.Lasted(now)),
+            "class" => AlarmWords.Class(named!, classes.Lasted(now), classes.ResemblanceOf(named!)), // not null: it is the kind's cause
+            "unusual" => AlarmWords.Unusual(usual.Lasted(now), because, classes.Named?.Hint),
+            _ => ("test alarm", AlarmWords.Warning),
+        };
+        Class = kind == "class" ? named : null;
+        Present = kind is null ? null : new($"{shown}: {text}", severity, utc, kind, because);
+        RaisedAt = now;
+        Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc) ?? Period;
+    }
+
+    // A label has confirmed a borrowed class. It stays the same alarm.
+    private void Confirm(TimeSpan now)
+    {
+        if (Present is { Kind: "class", Severity: AlarmWords.Warning } && classes.Class is { } name && name == Class
+            && classes.ResemblanceOf(name) is null)
+        {
+            var (text, severity) = AlarmWords.Class(name, classes.Lasted(now), null);
+            Present = Present with { Text = $"{shown}: {text}", Severity = severity };
+        }
+    }
+}

@@ -1,0 +1,81 @@
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Lets all devices of a dataset look at the clock, and collects what is to be stored and posted. Not thread-safe.</summary>
+internal sealed class DeviceTurns(
+    MonitorTerms terms, WatchedDevices devices, DevicePosts posts, Questioner questions, RequestQueue<GivenAnswer> answers)
+{
+    private static readonly TimeSpan ForgottenAfter = TimeSpan.FromDays(30);
+    private static readonly TimeSpan SavedEvery = TimeSpan.FromMinutes(10);
+    private TimeSpan _savedAt;
+    private TimeSpan _turnedAt;
+
+    /// <summary>The agent could not listen after the last turn.</summary>
+    public void Excuse(TimeSpan now)
+    {
+        foreach (var device in devices.All)
+        {
+            device.Excuse(_turnedAt, now);
+        }
+
+        _turnedAt = now;
+    }
+
+    /// <summary>Takes a turn. The last one stores all devices.</summary>
+    public LiveOutput Take(TimeSpan now, DateTimeOffset utc, bool isLast)
+    {
+        _turnedAt = now;
+        var rows = new List<(string, HistoryRow)>();
+        var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();
+        foreach (var device in devices.All.ToList())
+        {
+            if (device.TakeRow(utc) is { } row)
+            {
+                rows.Add((device.Level, row));
+            }
+
+            if (Tick(device, now, utc) is { } from)
+            {
+                devices.Mark(device, from, utc, isUnusual: true);
+                causes.Add((device.Level, from, utc));
+            }
+
+            if (device.IsAcceptDue(now))
+            {
+                answers.TryAdd(device.Present(isUsual: true, utc) with { IsUsual = true });
+            }
+
+            if (device.IsSilent && device.SilentFor(now) > ForgottenAfter)
+            {
+                devices.Forget(device);
+            }
+        }
+
+        if (questions.Ask(utc) is { } asked)
+        {
+            rows.Add(asked);
+        }
+
+        posts.Update(devices.All, now, utc);
+        var isAll = isLast || now - _savedAt >= SavedEvery;
+        _savedAt = isAll ? now : _savedAt;
+        return new(devices.TakeMemories(isAll, now, utc), rows, posts.TakeDue())
+        {
+            Questions = questions.TakeMemory(),
+            Causes = causes,
+        };
+    }
+
+    // Returns since when windows have led to a new alarm for a class. They are not usual either.
+    private DateTimeOffset? Tick(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
+    {
+        var before = device.Alarm?.Time;
+        if (device.Tick(now, utc))
+        {
+            devices.Note(device);
+        }
+
+        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before ? alarm.Time - terms.RaiseAfter : null;
+    }
+}
