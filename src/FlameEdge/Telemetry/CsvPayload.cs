@@ -4,17 +4,16 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Reads CSV messages: a line for each sample, its values separated by commas, semicolons or tabs. Lines that follow each other under one label stay together.</summary>
-/// <param name="settings">What is read.</param>
-/// <param name="fields">The fields in order; null for one that has a topic of its own.</param>
-internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<string?> fields)
+/// <summary>Reads CSV messages: a line for each sample, its values separated by commas, semicolons or tabs. Lines that follow each other with one device and label stay together.</summary>
+internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
-    private readonly int[] columns = [.. fields.Select(field => field is null ? -1 : settings.Columns.IndexOf(field))];
+    private readonly int[] device = [.. settings.DeviceFields.Select(field => settings.Columns.IndexOf(field))];
+    private readonly int[] columns = [.. maker.Fields.Select(field => field is null ? -1 : settings.Columns.IndexOf(field))];
     private readonly int time = settings.TimeField is { } name ? settings.Columns.IndexOf(name) : -1;
     private readonly int label = settings.ClassField is { } name ? settings.Columns.IndexOf(name) : -1;
 
     /// <summary>The samples; none where a line cannot be read, since the next may be cut at another place.</summary>
-    public IReadOnlyList<TelemetrySamples> Read(ReadOnlySpan<byte> payload, PayloadFaults faults)
+    public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         var rows = new List<Row>();
         for (var number = 1; payload.Length > 0; number++)
@@ -33,7 +32,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<strin
                 return [];
             }
 
-            if (ReadLine(line, number, faults) is not { } row)
+            if (ReadLine(topic, line, number, faults) is not { } row)
             {
                 return [];
             }
@@ -41,25 +40,37 @@ internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<strin
             rows.Add(row);
         }
 
-        return [.. Grouped(rows)];
+        if (rows.Count == 0)
+        {
+            faults.Add(string.Empty, static () => "a message has only the names of the columns; send a line of values with them");
+        }
+
+        return [.. Grouped(rows).Select(reading => maker.Make(topic, reading, static () => [], faults)).OfType<TelemetrySamples>()];
     }
 
-    private IEnumerable<TelemetrySamples> Grouped(List<Row> rows)
+    private IEnumerable<Reading> Grouped(List<Row> rows)
     {
         for (var (start, end) = (0, 0); start < rows.Count; start = end)
         {
-            while (end < rows.Count && rows[end].Label == rows[start].Label)
+            while (end < rows.Count && rows[end].Label == rows[start].Label && rows[end].Device == rows[start].Device)
             {
                 end++;
             }
 
             var group = rows[start..end];
-            yield return new(rows[start].Seconds, [.. columns.Select((_, field) => group.ConvertAll(row => row.Values[field]).ToArray())], rows[start].Label);
+            var reading = new Reading(columns.Length) { Device = group[0].Device, Time = group[0].Time, Label = group[0].Label };
+            for (var field = 0; field < columns.Length; field++)
+            {
+                reading.Values[field] = columns[field] < 0 ? null : [.. group.Select(row => row.Values[field])];
+            }
+
+            group.ForEach(row => row.Unreadable?.ForEach(fault => reading.NoteUnreadable(fault.Field, fault.Why)));
+            yield return reading;
         }
     }
 
     // Columns that are not read may hold any text.
-    private Row? ReadLine(ReadOnlySpan<byte> line, int number, PayloadFaults faults)
+    private Row? ReadLine(string topic, ReadOnlySpan<byte> line, int number, PayloadFaults faults)
     {
         if (SeparatorOf(line) is not { } separator)
         {
@@ -68,15 +79,21 @@ internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<strin
             return null;
         }
 
-        var row = new Row(new double[columns.Length]);
+        var row = new Row(new double[columns.Length], device.Length == 0 ? [] : new string?[device.Length]);
         Array.Fill(row.Values, double.NaN);
         var column = 0;
         foreach (var part in line.Split(separator))
         {
             var cell = line[part].Trim(" \t"u8);
-            if ((column == time && !TryReadTime(cell, number, row, faults)) || !TryReadValues(cell, column, number, row, faults))
+            if (column == time && !TryReadTime(cell, number, row, faults))
             {
                 return null;
+            }
+
+            ReadValues(cell, column, number, row);
+            if (Array.IndexOf(device, column) is >= 0 and var place)
+            {
+                row.DeviceParts[place] = Encoding.UTF8.GetString(cell).Trim('"');
             }
 
             if (column == label && Encoding.UTF8.GetString(cell).Trim('"') is { Length: > 0 } text)
@@ -87,7 +104,25 @@ internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<strin
             column++;
         }
 
-        return row;
+        return IsUsable(topic, row, faults) ? row : null;
+    }
+
+    private bool IsUsable(string topic, Row row, PayloadFaults faults)
+    {
+        if (device.Length > 0 && (row.Device = maker.Devices.Of(topic, place => row.DeviceParts[place], static () => [], faults)) is null)
+        {
+            return false;
+        }
+
+        // A line with text and without any number is probably cut at the wrong places.
+        if (row.Unreadable is null || !Array.TrueForAll(row.Values, double.IsNaN))
+        {
+            return true;
+        }
+
+        var reading = Grouped([row]).First();
+        maker.Make(topic, reading, static () => [], faults);
+        return false;
     }
 
     // The one that makes as many cells as there are columns; one at the end makes an empty cell more. Commas come last: beside another separator they are decimal.
@@ -106,7 +141,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<strin
         return null;
     }
 
-    private bool TryReadValues(ReadOnlySpan<byte> cell, int column, int number, Row row, PayloadFaults faults)
+    private void ReadValues(ReadOnlySpan<byte> cell, int column, int number, Row row)
     {
         for (var field = 0; field < columns.Length; field++)
         {
@@ -115,30 +150,30 @@ internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<strin
                 continue;
             }
 
-            if (NumberIn(cell) is not { } value)
+            if (NumberIn(cell) is { } value)
             {
-                var shown = ReceivedText.Quote(cell);
-                faults.Add(fields[field]!, () => $"field '{settings.Columns[column]}' holds {shown} in line {number} of a message, which is no number; write a decimal point, and nothing for a missing value"); // not null: it has a column
-                return false;
+                row.Values[field] = value;
+                continue;
             }
 
-            row.Values[field] = value;
+            var why = $"field '{settings.Columns[column]}' holds {ReceivedText.Quote(cell)} in line {number} of a message, "
+                + "which is no number; write a decimal point, and nothing for a missing value";
+            row.Unreadable ??= [];
+            row.Unreadable.Add((field, why));
         }
-
-        return true;
     }
 
     private bool TryReadTime(ReadOnlySpan<byte> cell, int number, Row row, PayloadFaults faults)
     {
-        var seconds = NumberIn(cell) is { } value ? value * settings.TimeUnitSeconds : ReadingValue.SecondsOf(Encoding.UTF8.GetString(cell).Trim('"'), settings.TimeUnitSeconds);
-        if (seconds is null)
+        if ((ReadingValue.TimeOf(NumberIn(cell)) ?? ReadingValue.TimeOf(Encoding.UTF8.GetString(cell).Trim('"'))) is not { } found)
         {
-            var shown = ReceivedText.Quote(cell);
-            faults.Add(settings.TimeField!, () => $"the time '{settings.TimeField}' is {shown} in line {number} of a message; send a number, or ISO 8601 such as 2026-01-05T08:00:11Z"); // not null: it has a column
+            var name = settings.Columns[time];
+            var why = $"the time '{name}' is {ReceivedText.Quote(cell)} in line {number} of a message; {ReadingValue.TimeRemedy}";
+            faults.Add(name, () => why);
             return false;
         }
 
-        row.Seconds = double.IsNaN(seconds.Value) ? null : seconds;
+        row.Time = double.IsNaN(found.Value) ? null : found;
         return true;
     }
 
@@ -150,9 +185,13 @@ internal sealed class CsvPayload(TelemetrySettings settings, IReadOnlyList<strin
     private bool IsHead(ReadOnlySpan<byte> line) =>
         line is [not ((>= (byte)'0' and <= (byte)'9') or (byte)'-'), ..] && Encoding.UTF8.GetString(line).TrimEnd(' ', ',', ';', '\t').Split(',', ';', '\t').Select(static name => name.Trim(' ', '"')).SequenceEqual(settings.Columns, StringComparer.OrdinalIgnoreCase);
 
-    private sealed record Row(double[] Values)
+    private sealed record Row(double[] Values, string?[] DeviceParts)
     {
-        public double? Seconds { get; set; }
+        public ReadingTime? Time { get; set; }
+
+        public string? Device { get; set; }
+
+        public List<(int Field, string Why)>? Unreadable { get; set; }
 
         public string? Label { get; set; }
     }

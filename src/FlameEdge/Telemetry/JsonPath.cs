@@ -1,42 +1,141 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Finds a field in a JSON message: <c>vibration.x</c>, or <c>current.0</c> for the first value of an array.</summary>
-internal sealed class JsonPath(string text)
+/// <summary>Finds a field in a JSON message, such as <c>vibration.x</c>. Keys and names may hold dots themselves.</summary>
+/// <remarks>In a list, a level is a place (<c>current.0</c>) or an item's name (<c>values.Oven.Temp.v</c>, <c>values.id=7.v</c>).
+/// Of several items with one name, the last counts.</remarks>
+internal sealed class JsonPath
 {
-    private const int ShownNames = 12;
-    private const int ShownLevels = 4;
-    private readonly string[] levels = text.Split('.');
+    private readonly byte[]? _ascii;
+    private readonly bool _hasDots;
+    private readonly bool _endsWithValue;
+    private readonly bool _endsWithQuality;
 
-    /// <summary>The value; null where the message has none there. A name that holds dots itself is found too.</summary>
-    public JsonElement? Find(JsonElement root)
+    public JsonPath(string text)
     {
-        if (levels.Length > 1 && root.ValueKind == JsonValueKind.Object && root.TryGetProperty(text, out var dotted))
-        {
-            return dotted;
-        }
-
-        foreach (var level in levels)
-        {
-            if (root.ValueKind == JsonValueKind.Array && int.TryParse(level, NumberStyles.None, CultureInfo.InvariantCulture, out var index) && index < root.GetArrayLength())
-            {
-                root = root[index];
-            }
-            else if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty(level, out root))
-            {
-                return null;
-            }
-        }
-
-        return root;
+        Text = ComposedText.Of(text);
+        var last = Text[(Text.LastIndexOf('.') + 1)..];
+        _ascii = Ascii.IsValid(Text) ? Encoding.ASCII.GetBytes(Text) : null;
+        _hasDots = last.Length < Text.Length;
+        _endsWithValue = JsonItem.IsValueKey(last);
+        _endsWithQuality = last is "q" or "quality";
     }
 
-    /// <summary>The fields that a message has, for a warning.</summary>
-    public static IReadOnlyList<string> NamesIn(JsonElement root) => [.. Names(root, string.Empty, ShownLevels).Take(ShownNames)];
+    /// <summary>The path in its composed form.</summary>
+    public string Text { get; }
 
-    private static IEnumerable<string> Names(JsonElement element, string path, int levels) => element.ValueKind == JsonValueKind.Object && levels > 0
-        ? element.EnumerateObject().SelectMany(property => Names(property.Value, path.Length == 0 ? property.Name : $"{path}.{property.Name}", levels - 1))
-        : [path];
+    /// <summary>The value; null where the message has none there.</summary>
+    public JsonElement? Find(JsonElement root) => Locate(root)?.Element;
+
+    /// <summary>The value and how it was found; null where the message has none there.</summary>
+    /// <param name="root">Where the path begins.</param>
+    /// <param name="isItem">True if that is an item of a list.</param>
+    public JsonHit? Locate(JsonElement root, bool isItem = false) =>
+        _hasDots && _ascii is not null && root.ValueKind == JsonValueKind.Object && root.TryGetProperty(_ascii, out var dotted)
+            ? Behind(root, dotted, Text.Length, isItem)
+            : Below(root, 0, isItem);
+
+    /// <summary>The value in an item, if the path begins with this name of it.</summary>
+    public JsonHit? InItem(JsonElement item, string name) => InItem(item, name, 0);
+
+    /// <summary>The value in an item, if the path begins with one of its names.</summary>
+    public JsonHit? InNamed(JsonElement item) => InNamed(item, 0);
+
+    private JsonHit? Below(JsonElement element, int at, bool isItem) => element.ValueKind switch
+    {
+        _ when at > Text.Length => new JsonHit(element),
+        JsonValueKind.Object => _ascii is null ? InAnyForm(element, at, isItem) : InObject(element, at, isItem),
+        JsonValueKind.Array => ByPlace(element, at) ?? ByName(element, at),
+        _ => null,
+    };
+
+    private JsonHit? InObject(JsonElement holder, int at, bool isItem)
+    {
+        for (var end = at - 1; end < Text.Length;)
+        {
+            end = EndOfLevel(end + 1);
+            if (holder.TryGetProperty(_ascii.AsSpan(at, end - at), out var inner) && Behind(holder, inner, end, isItem) is { } hit)
+            {
+                return hit;
+            }
+        }
+
+        return null;
+    }
+
+    // A key with accents may be written in another Unicode form than the path.
+    private JsonHit? InAnyForm(JsonElement holder, int at, bool isItem)
+    {
+        JsonHit? found = null;
+        foreach (var property in holder.EnumerateObject())
+        {
+            if (EndOfName(ComposedText.Of(property.Name), at) is { } end)
+            {
+                found = Behind(holder, property.Value, end, isItem) ?? found;
+            }
+        }
+
+        return found;
+    }
+
+    private JsonHit? Behind(JsonElement holder, JsonElement inner, int end, bool isItem) => end < Text.Length
+        ? Below(inner, end + 1, isItem: false)
+        : new JsonHit(inner, (isItem || _endsWithValue) && !_endsWithQuality && JsonItem.IsBad(holder));
+
+    private JsonHit? ByPlace(JsonElement list, int at)
+    {
+        var end = EndOfLevel(at);
+        if (!int.TryParse(Text.AsSpan(at, end - at), NumberStyles.None, CultureInfo.InvariantCulture, out var place)
+            || place >= list.GetArrayLength())
+        {
+            return null;
+        }
+
+        var item = list[place];
+        return Placed(Below(item, end + 1, isItem: true), item, at);
+    }
+
+    private JsonHit? ByName(JsonElement list, int at)
+    {
+        JsonHit? found = null;
+        var isNumber = Text.AsSpan(at, EndOfLevel(at) - at).IndexOfAnyExceptInRange('0', '9') < 0;
+        foreach (var item in list.EnumerateArray())
+        {
+            // In a longer list, the same number would be a place.
+            var hit = InNamed(item, at);
+            found = (isNumber ? Placed(hit, item, at) : hit) ?? found;
+        }
+
+        return found;
+    }
+
+    private JsonHit? Placed(JsonHit? found, JsonElement item, int at) =>
+        found is { } hit && item.ValueKind == JsonValueKind.Object && JsonItem.NameOf(item) is { } name
+            ? hit with { Placed = (at, EndOfLevel(at), JsonItem.LevelOf(name)) }
+            : found;
+
+    private JsonHit? InNamed(JsonElement item, int at)
+    {
+        foreach (var (key, name) in JsonItem.NamesOf(item))
+        {
+            var hasKey = Text.AsSpan(at).StartsWith(key) && Text.AsSpan(at + key.Length) is ['=', ..];
+            if ((InItem(item, name, at) ?? (hasKey ? InItem(item, name, at + key.Length + 1) : null)) is { } hit)
+            {
+                return hit;
+            }
+        }
+
+        return null;
+    }
+
+    private JsonHit? InItem(JsonElement item, string name, int at) => EndOfName(name, at) is { } end ? Below(item, end + 1, isItem: true) : null;
+
+    private int EndOfLevel(int at) => Text.IndexOf('.', at) is >= 0 and var dot ? dot : Text.Length;
+
+    private int? EndOfName(string name, int at) =>
+        Text.AsSpan(at).StartsWith(name) && at + name.Length is var end && (end == Text.Length || Text[end] == '.') ? end : null;
 }

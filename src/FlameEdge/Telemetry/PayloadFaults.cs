@@ -16,6 +16,17 @@ internal sealed class PayloadFaults
     /// <summary>What was read, but is probably not what the user wants. Each kind is reported once.</summary>
     public List<(string Kind, string Text)> Warnings { get; } = [];
 
+    /// <summary>Adds a warning, unless the message has one of this kind.</summary>
+    /// <param name="kind">A few words, the same for all warnings of which one is enough.</param>
+    /// <param name="text">What came, where, and the remedy, without a full stop at the end.</param>
+    public void Warn(string kind, string text)
+    {
+        if (!Warnings.Exists(known => known.Kind == kind))
+        {
+            Warnings.Add((kind, text));
+        }
+    }
+
     /// <summary>Devices that the message names without a sample, and what it had of their fields.</summary>
     public List<(string Device, FieldSigns Fields)> WithoutSamples { get; } = [];
 

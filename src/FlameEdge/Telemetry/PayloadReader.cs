@@ -4,6 +4,7 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry;
 
 /// <summary>Reads messages of sensors. Whatever the bytes, the answer is samples and a count of what could not be read.</summary>
+/// <remarks>Not thread-safe: it remembers what earlier messages had.</remarks>
 internal sealed class PayloadReader
 {
     /// <summary>Larger messages are dropped unread.</summary>
@@ -12,44 +13,82 @@ internal sealed class PayloadReader
     /// <summary>Samples of one message; what follows them is dropped.</summary>
     public const int MostSamples = 4096;
 
-    private readonly JsonPayload? json;
-    private readonly CsvPayload? csv;
+    /// <summary>Explains a message with more.</summary>
+    public static readonly string TooManySamples = $"a message holds more than {MostSamples} samples; send them in several messages";
+
+    private readonly TelemetrySettings settings;
+    private readonly SampleMaker maker;
+    private readonly IPayloadFormat format;
     private readonly ValuePayload?[] values;
     private readonly ValuePayload? only;
 
     public PayloadReader(TelemetrySettings settings)
     {
+        this.settings = settings;
         Fields = [.. settings.NumberFields];
-        values = [.. Fields.Select(field => settings.Topics.ContainsKey(field) ? new ValuePayload(field) : null)];
-        string?[] shared = [.. Fields.Select(field => settings.Topics.ContainsKey(field) ? null : field)];
-        json = settings.Format == "csv" ? null : new(settings, shared);
-        csv = settings.Format == "csv" ? new(settings, shared) : null;
-        only = csv is null && shared is [{ } field] && settings.TimeField is null && settings.ClassField is null ? new(field) : null;
+        values = [.. Fields.Select(OwnReaderOf)];
+        maker = new(settings, [.. Fields.Select(field => settings.Topics.ContainsKey(field) ? null : field)]);
+        format = settings.Format switch
+        {
+            "csv" => new CsvPayload(settings, maker),
+            _ => new JsonPayload(settings, maker),
+        };
+        var needsNames = settings.TimeField is not null || settings.ClassField is not null || settings.DeviceFields.Count > 0;
+        only = format is JsonPayload && maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true) : null;
     }
 
     /// <summary>What is read, the channels first and then what only labels and rules need.</summary>
     public IReadOnlyList<string> Fields { get; }
 
-    /// <summary>The samples of a message on the topics that the fields share; NaN stands for a field that has a topic of its own.</summary>
+    /// <summary>The samples of a message on the topics that the fields share. A field that has a topic of its own is absent.</summary>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
+    {
+        var samples = ReadText(topic, payload, faults);
+        if (samples.Count > 0)
+        {
+            return samples;
+        }
+
+        // What cannot be read at all still shows which device sends it.
+        if (faults.WithoutSamples.Count == 0 && faults.All.Any() && settings.DeviceFields.Count == 0)
+        {
+            faults.WithoutSamples.Add((maker.Devices.Of(topic), default));
+        }
+
+        return samples;
+    }
+
+    /// <summary>The value on a field's own topic: NaN for a missing one, null for none.</summary>
+    public double? ReadValue(int field, ReadOnlySpan<byte> payload, PayloadFaults faults) =>
+        TryFit(ref payload, faults) && values[field] is { } own ? ValueIn(own, Fields[field], payload, faults) : null;
+
+    private ValuePayload? OwnReaderOf(string field) => settings.Topics.TryGetValue(field, out var topic)
+        ? new(field, isAlone: settings.Topics.Values.Append(settings.Filter).Count(other => other == topic) == 1)
+        : null;
+
+    private IReadOnlyList<TelemetrySamples> ReadText(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         if (!TryFit(ref payload, faults))
         {
             return [];
         }
 
-        // One value alone needs no name.
-        if (only is not null && payload[0] is not ((byte)'{' or (byte)'['))
+        if (only is null || payload[0] is (byte)'{' or (byte)'[')
         {
-            return ValueIn(only, string.Empty, payload, faults) is { } value && !double.IsNaN(value) ? [new(null, [[value]])] : [];
+            return format.Read(topic, payload, faults);
         }
 
-        return csv?.Read(payload, faults) ?? json!.Read(payload, faults); // not null: it is one of the two
-    }
+        // One value alone needs no name.
+        if (ValueIn(only, string.Empty, payload, faults) is not { } value)
+        {
+            faults.WithoutSamples.Add((maker.Devices.Of(topic), new(0, 1)));
+            return [];
+        }
 
-    /// <summary>The value on a field's own topic: NaN for a missing one, null for none.</summary>
-    public double? ReadValue(int field, ReadOnlySpan<byte> payload, PayloadFaults faults) =>
-        TryFit(ref payload, faults) && values[field] is { } own ? ValueIn(own, Fields[field], payload, faults) : null;
+        var reading = new Reading(1);
+        reading.Values[0] = [value];
+        return maker.Make(topic, reading, static () => [], faults) is { } found ? [found] : [];
+    }
 
     private static double? ValueIn(ValuePayload reader, string field, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {

@@ -9,6 +9,9 @@ internal static class ReadingValue
     /// <summary>What a warning advises for a value that is no number.</summary>
     public const string Remedy = "send a number, true or false, or null for a missing value";
 
+    /// <summary>What a warning advises for a time that cannot be read.</summary>
+    public const string TimeRemedy = "send a number, or ISO 8601 such as 2026-01-05T08:00:11Z";
+
     // A four-digit year and a dash: 01/02/2026 could be two dates, and is refused.
     private const int YearDigits = 4;
 
@@ -36,18 +39,30 @@ internal static class ReadingValue
         _ => null,
     };
 
-    /// <summary>Seconds of a time: a number of <paramref name="unitSeconds"/> each, or ISO 8601, which is in UTC where it names no offset.</summary>
-    public static double? SecondsOf(string text, double unitSeconds)
+    /// <summary>Explains a value that is no number.</summary>
+    public static string NoNumber(string? field, string text) => $"field '{field}' holds {ReceivedText.Quote(text)}, which is no number; {Remedy}";
+
+    /// <summary>A time: a number, or ISO 8601, which is in UTC where it names no offset. Its value is NaN for a missing one.</summary>
+    public static ReadingTime? TimeOf(string text)
     {
         var time = text.Trim();
         if (time.Length > YearDigits && time[YearDigits] == '-' && time.AsSpan(0, YearDigits).IndexOfAnyExceptInRange('0', '9') < 0)
         {
-            return DateTimeOffset.TryParse(time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var moment) ? (moment - DateTimeOffset.UnixEpoch).TotalSeconds : null;
+            return DateTimeOffset.TryParse(time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var moment)
+                ? new((moment - DateTimeOffset.UnixEpoch).TotalSeconds, ReadingTime.Kinds.Seconds)
+                : null;
         }
 
-        return Of(time) * unitSeconds;
+        return TimeOf(Of(time));
     }
 
-    // What does not fit a float would be infinite in the row.
-    private static double? Fitting(double value) => double.IsNaN(value) || Math.Abs(value) <= float.MaxValue ? value : null;
+    /// <summary>The time in a JSON value.</summary>
+    public static ReadingTime? TimeOf(JsonElement element) =>
+        element.ValueKind == JsonValueKind.String ? TimeOf(element.GetString() ?? string.Empty) : TimeOf(Of(element));
+
+    /// <summary>A number as a time whose unit is not named.</summary>
+    public static ReadingTime? TimeOf(double? number) => number is { } value ? new(value, ReadingTime.Kinds.Number) : null;
+
+    /// <summary>The value; null if it does not fit a float, and so would be infinite in a row.</summary>
+    public static double? Fitting(double value) => double.IsNaN(value) || Math.Abs(value) <= float.MaxValue ? value : null;
 }

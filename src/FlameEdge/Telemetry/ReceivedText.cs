@@ -6,6 +6,7 @@ namespace FlameEdge.Telemetry;
 internal static class ReceivedText
 {
     private const int Longest = 40;
+    private const int LongestKey = 200;
 
     /// <summary>The text in quotes, cut to 40 characters, without control characters.</summary>
     public static string Quote(string text) => $"'{Plain(text)}'";
@@ -13,12 +14,20 @@ internal static class ReceivedText
     /// <summary>The same of bytes.</summary>
     public static string Quote(ReadOnlySpan<byte> utf8) => Quote(Encoding.UTF8.GetString(utf8[..Math.Min(utf8.Length, 4 * Longest)]));
 
-    /// <summary>Names with commas between them.</summary>
-    public static string List(IEnumerable<string> names) => string.Join(", ", names.Select(Plain)) is { Length: > 0 } list ? list : "none";
+    /// <summary>A topic in quotes, cut to 200 characters: two topics may differ only at their end.</summary>
+    public static string Topic(string topic) => $"'{Key(topic)}'";
 
-    private static string Plain(string text)
+    /// <summary>The text cut to 200 characters, without control characters, for names that are remembered.</summary>
+    public static string Key(string text) =>
+        text.Length <= LongestKey && !text.Any(char.IsControl) ? text : Plain(text, LongestKey);
+
+    /// <summary>Names with commas between them.</summary>
+    public static string List(IEnumerable<string> names) => string.Join(", ", names.Select(static name => Plain(name))) is { Length: > 0 } list ? list : "none";
+
+    private static string Plain(string text, int longest = Longest)
     {
-        var shown = string.Concat(text.Take(Longest).Select(static character => char.IsControl(character) || char.IsSurrogate(character) ? '·' : character));
-        return text.Length > Longest ? $"{shown}…" : shown;
+        var shown = string.Concat(text.Take(longest)
+            .Select(static character => char.IsControl(character) || char.IsSurrogate(character) ? '·' : character));
+        return text.Length > longest ? $"{shown}…" : shown;
     }
 }

@@ -12,13 +12,16 @@ internal static class TelemetryChecks
     /// <summary>Fields and columns of a dataset.</summary>
     public const int MaximumFields = 64;
 
+    /// <summary>Characters of the name of a field or class.</summary>
+    public const int LongestName = 100;
+
+    private const int MostNameParts = 4;
     private const long MaximumReservoirBytes = 64L << 20;
 
     /// <summary>Everything that is wrong: the key below the item, and why.</summary>
     public static IEnumerable<(string Key, string Why)> Of(TelemetrySettings settings)
     {
-        // The reader lets null through where a list or a map holds texts.
-        if (Array.Exists<IEnumerable<string?>>([settings.Fields, settings.Columns, settings.Features, settings.Classes, settings.Topics.Values, settings.Label.Fields, settings.Label.Units, settings.Lags], static texts => texts.Any(static text => text is null)) || settings.Label.Rules.Exists(static rule => rule is null))
+        if (HoldsNull(settings))
         {
             yield return ("*", "a list or 'topics' holds null; write a text, or leave it out");
             yield break;
@@ -39,13 +42,26 @@ internal static class TelemetryChecks
             }
         }
 
-        foreach (var (key, isSound, why) in General(settings).Concat(Topics(settings)).Concat(WindowChecks.Of(settings)).Concat(settings.LearnsNumbers ? NumberTermsChecks.Of(settings) : Labels(settings).Concat(NumberTermsChecks.OfClasses(settings))).Concat(Bounds(settings)))
+        var labels = settings.LearnsNumbers ? NumberTermsChecks.Of(settings) : Labels(settings).Concat(NumberTermsChecks.OfClasses(settings));
+        var messages = General(settings).Concat(Topics(settings)).Concat(Devices(settings));
+        foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
         {
             if (!isSound)
             {
                 yield return (key, why);
             }
         }
+    }
+
+    // The reader lets null through where a list or a map holds texts.
+    private static bool HoldsNull(TelemetrySettings settings)
+    {
+        IEnumerable<object?>[] lists =
+        [
+            settings.Fields, settings.Columns, settings.Features, settings.Classes, settings.Topics.Values, settings.Lags,
+            settings.Counters, settings.DeviceFields, settings.Label.Fields, settings.Label.Units, settings.Label.Rules,
+        ];
+        return Array.Exists(lists, static items => items.Any(static item => item is null));
     }
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> General(TelemetrySettings settings)
@@ -70,10 +86,24 @@ internal static class TelemetryChecks
             yield return ($"topics.{field}", settings.NumberFields.Contains(field), "it must be one of the fields, or the field of a rule or of measured values");
             yield return ($"topics.{field}", TopicFilter.Problem(topic) is null, TopicFilter.Problem(topic) ?? string.Empty);
         }
-
-        var levels = settings.Topics.Values.Concat(isShared ? [settings.Filter] : []).Select(static filter => filter.Split('/').Length).DefaultIfEmpty().Min();
-        yield return ("deviceLevel", settings.DeviceLevel is null || (settings.DeviceLevel >= 0 && settings.DeviceLevel < levels), "it counts the levels of the topics from 0");
     }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> Devices(TelemetrySettings settings)
+    {
+        var (levels, fields) = (settings.DeviceLevels, settings.DeviceFields);
+        var filters = settings.Topics.Values.Append(settings.Filter).Where(static filter => filter.Length > 0);
+        var count = filters.Select(static filter => filter.EndsWith('#') ? int.MaxValue : filter.Split('/').Length).DefaultIfEmpty().Min();
+        yield return ("deviceLevel", levels.TrueForAll(level => level >= 0 && level < count), "it counts the levels of the topics from 0");
+        yield return ("deviceLevel", AreFew(levels), $"name at most {MostNameParts} different levels");
+        yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MostNameParts} different fields, such as id");
+        yield return ("deviceField", settings.Format != "csv" || fields.TrueForAll(settings.Columns.Contains), "it must be one of the columns");
+        yield return (
+            "deviceField",
+            fields.Count == 0 || (settings.Topics.Count == 0 && settings.Label.Topic is null && settings.OfflineTopic is null),
+            "messages on 'topics', 'label.topic' and 'offlineTopic' do not have this field; remove these keys, or use only 'deviceLevel'");
+    }
+
+    private static bool AreFew<T>(List<T> parts) => parts.Count <= MostNameParts && parts.Distinct().Count() == parts.Count;
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> Labels(TelemetrySettings settings)
     {
@@ -101,5 +131,5 @@ internal static class TelemetryChecks
         settings.NumberFields.Where(field => !settings.Topics.ContainsKey(field)).Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
 
     /// <summary>True for what can be the name of a field or class.</summary>
-    public static bool IsName(string name) => name.Length is > 0 and <= 100 && !name.Any(char.IsControl);
+    public static bool IsName(string name) => name.Length is > 0 and <= LongestName && !name.Any(char.IsControl);
 }

@@ -1,11 +1,15 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Models.Telemetry;
 
 /// <summary>A dataset that an agent collects from sensors' messages: an item of the list <c>telemetry</c>.</summary>
 public sealed class TelemetrySettings
 {
+    /// <summary>Milliseconds.</summary>
+    internal const double DefaultTimeUnitSeconds = 0.001;
+
     /// <summary>Name of the dataset in jobs: 1 to 36 of <c>a-z</c>, <c>0-9</c> and dashes.</summary>
     public string Name { get; set; } = string.Empty;
 
@@ -27,14 +31,42 @@ public sealed class TelemetrySettings
     /// <summary>Field with the time of a message's first sample: a number, or ISO 8601, which is UTC if it names no offset. With it, the agent notices gaps.</summary>
     public string? TimeField { get; set; }
 
-    /// <summary>Unit of a time that is a number, in seconds.</summary>
-    public double TimeUnitSeconds { get; set; } = 0.001;
+    /// <summary>Unit of a time that is a number, in seconds. Until it is set, the unit of a time since 1970 follows from its size.</summary>
+    [JsonIgnore]
+    public double TimeUnitSeconds
+    {
+        get => GivenTimeUnitSeconds ?? DefaultTimeUnitSeconds;
+        set => GivenTimeUnitSeconds = value;
+    }
+
+    /// <summary>Unit of a time that is a number, in seconds. Without it, the unit of a time since 1970 follows from its size,
+    /// and small numbers are milliseconds.</summary>
+    [JsonInclude]
+    [JsonPropertyName("timeUnitSeconds")]
+    internal double? GivenTimeUnitSeconds { get; set; }
 
     /// <summary>Samples a second. Needed for <c>window.seconds</c>, for <see cref="Bands"/>, and to notice gaps.</summary>
     public double? RateHz { get; set; }
 
-    /// <summary>Level of the topic that names the device, counted from 0. Without it, all messages are of one device.</summary>
-    public int? DeviceLevel { get; set; }
+    /// <summary>Level of the topic that names the device, counted from 0: the only one of <see cref="DeviceLevels"/>, else null.</summary>
+    [JsonIgnore]
+    public int? DeviceLevel
+    {
+        get => DeviceLevels is [var only] ? only : null;
+        set => DeviceLevels = value is { } level ? [level] : [];
+    }
+
+    /// <summary>Level of the topic that names the device, counted from 0: one number, or a list such as <c>[1, 2]</c>.
+    /// Without it and <c>deviceField</c>, all messages are of one device.</summary>
+    [JsonPropertyName("deviceLevel")]
+    [JsonConverter(typeof(NumberOrListConverter))]
+    public List<int> DeviceLevels { get; set; } = [];
+
+    /// <summary>Field of the message that names the device: one path such as <c>id</c>, or a list.
+    /// A name is the levels and then the fields, with a slash between them.</summary>
+    [JsonPropertyName("deviceField")]
+    [JsonConverter(typeof(TextOrListConverter))]
+    public List<string> DeviceFields { get; set; } = [];
 
     /// <summary>How many samples make a row.</summary>
     public TelemetryWindow Window { get; set; } = new();
@@ -71,6 +103,9 @@ public sealed class TelemetrySettings
 
     /// <summary>Messages a second that are read. The agent drops and counts the others.</summary>
     public double MaximumRate { get; set; } = 1000;
+
+    /// <summary>True where messages name their device; false where all are of one.</summary>
+    internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0;
 
     /// <summary>True where the labels are measured values, not classes.</summary>
     internal bool LearnsNumbers => Classes.Count == 0 && (Label.Field is not null || Label.Fields.Count > 0);

@@ -4,7 +4,9 @@ using System.Text.Json;
 namespace FlameEdge.Telemetry;
 
 /// <summary>Reads the messages of a topic that carries one field: <c>21.5</c>, <c>ON</c>, or a JSON object with the field in it.</summary>
-internal sealed class ValuePayload(string field)
+/// <param name="field">The field.</param>
+/// <param name="isAlone">True if no other field shares the topic: <c>{"value":21.5}</c> then is this field's value too.</param>
+internal sealed class ValuePayload(string field, bool isAlone)
 {
     private const int LongestNumber = 64;
     private static readonly JsonReaderOptions Bounds = new() { MaxDepth = 16, AllowTrailingCommas = true };
@@ -23,7 +25,8 @@ internal sealed class ValuePayload(string field)
         {
             var reader = new Utf8JsonReader(payload, Bounds);
             using var document = JsonDocument.ParseValue(ref reader);
-            return path.Find(document.RootElement) is { } element ? ReadingValue.Of(element) : null;
+            var found = path.Locate(document.RootElement) ?? (isAlone ? new JsonHit(document.RootElement) : null);
+            return found?.Unwrapped is { } hit ? hit.IsBad ? double.NaN : ReadingValue.Of(hit.Element) : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
         {

@@ -133,8 +133,8 @@ public sealed class DeviceMessageTests
     public async Task What_is_dropped_is_counted_by_field_and_explained_once()
     {
         await using var collector = await StartAsync(Settings("temp", "hum"));
-        Send("hall/a", [.. Enumerable.Repeat("""{"Temp":21,"hum":40}""", 20)]);
-        Send("hall/a", """{"temp":21,"hum":"wet"}""");
+        Send("hall/a", [.. Enumerable.Repeat("""{"Temp":21}""", 20)]);
+        Send("hall/a", """{"hum":"wet"}""");
         var status = await collector.UntilAsync(status => status.Messages == 21);
 
         Assert.Equal((21, 20, 1), (status.Dropped["malformed"], status.DroppedByField["malformed temp"], status.DroppedByField["malformed hum"]));

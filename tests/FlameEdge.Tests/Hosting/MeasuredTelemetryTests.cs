@@ -127,7 +127,7 @@ public sealed class MeasuredTelemetryTests
     public async Task A_text_in_place_of_the_value_asks_for_the_classes()
     {
         await using var collector = await StartAsync(Settings(null));
-        _feed.Publish(new("plant/a", """{"t":0,"speed":1,"power":"high"}"""u8.ToArray()));
+        _feed.Publish(new("plant/a", """{"t":0,"power":"high"}"""u8.ToArray()));
         await collector.UntilAsync(static status => status.Messages == 1);
 
         Assert.Contains("field 'power' holds '\"high\"', which is no number", Assert.Single(_told), StringComparison.Ordinal);

@@ -65,7 +65,7 @@ internal sealed record MonitorTerms
             Dataset = settings.Dataset,
             Form = form with { Values = [.. form.Values, .. labels.Select(static label => label.Item)] },
             Labels = [.. labels.Select(static label => label.Index)],
-            HasDevices = dataset.DeviceLevel is not null,
+            HasDevices = dataset.HasDevices,
             Model = settings.Model,
             QuestionsPerDay = dataset.Label.IsGiven ? 0 : settings.QuestionsPerDay,
             Classes = dataset.Classes,

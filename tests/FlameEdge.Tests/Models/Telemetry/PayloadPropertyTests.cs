@@ -13,7 +13,7 @@ public sealed class PayloadPropertyTests
     private static readonly string[] Parts = ["{", "}", "[", "]", ",", ":", "\"x\"", "\"y\"", "1", "-2.5", "null", "true", "\"3\"", "\n", "1e999", "\"", "\\u00", "NaN", "\0"];
     private static readonly Gen<double> Numbers = Gen.Frequency((9, Gen.Double[-1e30, 1e30]), (1, Gen.Const(double.NaN)));
 
-    // How one value may be written, and what it is: NaN where it is missing, null where it has to be a fault.
+    // How one value may be written, and what it is: NaN where it is missing, null where it is unreadable.
     private static readonly Gen<(string Json, double? Value)> Sound = Gen.OneOf<(string, double?)>(
         ("1", 1), ("-0.0", 0), ("2.5e1", 25), ("1e-400", 0), ("3.4e38", 3.4e38), ("123456789012345678901234567890", 123456789012345678901234567890.0),
         ("\"7\"", 7), ("true", 1), ("false", 0), ("null", double.NaN), ("NaN", double.NaN), ("\"\"", double.NaN), ("\"NaN\"", double.NaN));
@@ -28,7 +28,7 @@ public sealed class PayloadPropertyTests
         Gen.Bool,
         Value.Array[0, 3],
         static (key, isArray, values) => isArray || values.Length == 0
-            ? new Member(key, $"[{string.Join(',', values.Select(static value => value.Json))}]", values.Length > 0 ? AllOf(values) : null)
+            ? new Member(key, $"[{string.Join(',', values.Select(static value => value.Json))}]", values.Length > 0 ? AllOf(values) : [double.NaN])
             : new Member(key, values[0].Json, AllOf(values[..1])));
 
     private static readonly Gen<byte[]> Texts = Gen.Int[0, Parts.Length - 1].Array[0, 60].Select(parts => Encoding.UTF8.GetBytes(string.Concat(parts.Select(part => Parts[part]))));
@@ -66,7 +66,7 @@ public sealed class PayloadPropertyTests
         threads: 1);
 
     [Fact]
-    public void Csv_that_was_written_comes_back() => Numbers.Array[1, 20].Sample(
+    public void Csv_that_was_written_comes_back() => Numbers.Array[1, 20].Where(static values => !values.All(double.IsNaN)).Sample(
         values =>
         {
             var (samples, faults) = PayloadReaderTests.Read(new() { Format = "csv", Columns = ["y", "x"], Fields = ["x"] }, string.Join('\n', values.Select(value => $"text,{(double.IsNaN(value) ? string.Empty : Text(value))}")));
@@ -118,7 +118,8 @@ public sealed class PayloadPropertyTests
     private static double[][]? ExpectedOf(Member[] members)
     {
         var (x, y) = (members.LastOrDefault(static member => member.Key == "x")?.Values, members.LastOrDefault(static member => member.Key == "y")?.Values);
-        if (x is null || y is null || (x.Length > 1 && y.Length > 1 && x.Length != y.Length) || x.Concat(y).All(double.IsNaN))
+        (x, y) = (x ?? [double.NaN], y ?? [double.NaN]);
+        if ((x.Length > 1 && y.Length > 1 && x.Length != y.Length) || x.Concat(y).All(double.IsNaN))
         {
             return null;
         }
@@ -127,7 +128,7 @@ public sealed class PayloadPropertyTests
         return [x.Length == count ? x : [.. Enumerable.Repeat(x[0], count)], y.Length == count ? y : [.. Enumerable.Repeat(y[0], count)]];
     }
 
-    private static double[]? AllOf((string Json, double? Value)[] values) => values.All(static value => value.Value is not null) ? [.. values.Select(static value => value.Value!.Value)] : null; // All have one.
+    private static double[] AllOf((string Json, double? Value)[] values) => [.. values.Select(static value => value.Value ?? double.NaN)];
 
     private static string Json(double[] values, int form)
     {
@@ -142,6 +143,6 @@ public sealed class PayloadPropertyTests
 
     private static string Text(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
-    /// <summary>A member of an object as it is written, and its samples; null where it has to be a fault.</summary>
-    private sealed record Member(string Key, string Json, double[]? Values);
+    /// <summary>A member of an object as it is written, and its samples.</summary>
+    private sealed record Member(string Key, string Json, double[] Values);
 }

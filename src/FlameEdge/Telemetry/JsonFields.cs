@@ -1,0 +1,116 @@
+using System.Text.Json;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Reads a dataset's fields, time, label and device out of JSON values.</summary>
+internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
+{
+    /// <summary>The paths of the fields; null for one that has a topic of its own.</summary>
+    public JsonPath?[] Paths { get; } = [.. maker.Fields.Select(static field => field is null ? null : new JsonPath(field))];
+
+    /// <summary>The paths of <c>deviceField</c>.</summary>
+    public JsonPath[] Device { get; } = [.. settings.DeviceFields.Select(static field => new JsonPath(field))];
+
+    /// <summary>The path of <c>timeField</c>; null for none.</summary>
+    public JsonPath? Time { get; } = settings.TimeField is { } name ? new(name) : null;
+
+    /// <summary>The path of the class; null for none.</summary>
+    public JsonPath? Label { get; } = settings.ClassField is { } name ? new(name) : null;
+
+    /// <summary>A part of a device's name: a text or a number. Null for anything else.</summary>
+    public static string? NameIn(JsonElement? found) =>
+        found is { ValueKind: JsonValueKind.String or JsonValueKind.Number } name ? JsonItem.TextOf(name) : null;
+
+    /// <summary>Puts a field's value, or its array of samples, into a reading whose device is known.</summary>
+    public void Put(string topic, Reading reading, int field, JsonHit found, PayloadFaults faults)
+    {
+        var hit = found.Unwrapped;
+        if (hit.IsBad)
+        {
+            reading.Values[field] = [double.NaN];
+        }
+        else if (hit.Element.ValueKind == JsonValueKind.Array)
+        {
+            reading.Values[field] = SamplesIn(hit.Element, reading, field);
+        }
+        else
+        {
+            reading.Values[field] = [NumberIn(hit.Element, reading, field)];
+        }
+
+        if (hit.Placed is { } placed)
+        {
+            NotePlace(reading.Device ?? maker.Devices.Of(topic), field, placed, faults);
+        }
+    }
+
+    /// <summary>Puts the time into a reading. False if it is absent or unreadable: the reading is then counted and must not be used.</summary>
+    /// <param name="topic">Where it came.</param>
+    /// <param name="reading">The reading.</param>
+    /// <param name="found">What <see cref="Time"/> has found.</param>
+    /// <param name="item">Where it has looked.</param>
+    /// <param name="faults">Takes the fault.</param>
+    public bool TryPutTime(string topic, Reading reading, JsonElement? found, JsonElement item, PayloadFaults faults)
+    {
+        var time = found is { } element ? ReadingValue.TimeOf(element) : null;
+        if (time is null)
+        {
+            CountTime(found, item, faults);
+            faults.WithoutSamples.Add((reading.Device ?? maker.Devices.Of(topic), default));
+            return false;
+        }
+
+        reading.Time = double.IsNaN(time.Value.Value) ? null : time;
+        return true;
+    }
+
+    private void CountTime(JsonElement? found, JsonElement item, PayloadFaults faults)
+    {
+        var name = settings.TimeField ?? string.Empty;
+        faults.Add(name, () => found is { } element
+            ? $"the time '{name}' is {ReceivedText.Quote(element.GetRawText())}; {ReadingValue.TimeRemedy}"
+            : AbsentField.Explain(name, JsonNames.OfTexts(item)));
+    }
+
+    private double[] SamplesIn(JsonElement list, Reading reading, int field)
+    {
+        var values = new double[list.GetArrayLength()];
+        if (values.Length == 0)
+        {
+            reading.NoteUnreadable(field, $"field '{maker.Fields[field]}' is an empty array; {ReadingValue.Remedy}");
+            return [double.NaN];
+        }
+
+        var index = 0;
+        foreach (var part in list.EnumerateArray())
+        {
+            values[index++] = NumberIn(part, reading, field);
+        }
+
+        return values;
+    }
+
+    private double NumberIn(JsonElement element, Reading reading, int field)
+    {
+        if (ReadingValue.Of(element) is { } value)
+        {
+            return value;
+        }
+
+        reading.NoteUnreadable(field, ReadingValue.NoNumber(maker.Fields[field], element.GetRawText()));
+        return double.NaN;
+    }
+
+    private void NotePlace(string device, int field, (int Start, int End, string Name) placed, PayloadFaults faults)
+    {
+        if (maker.Series.OtherSource(device, field, placed.Name) is { } other && Paths[field]?.Text is { } path)
+        {
+            faults.Warn(
+                $"mixed {path}",
+                $"'{path[..placed.End]}' is {ReceivedText.Quote(other)} in one message and {ReceivedText.Quote(placed.Name)} in another, "
+                + $"so field '{path}' mixes their values. Write the item's name in place of the number, "
+                + $"such as '{path[..placed.Start]}{other}{path[placed.End..]}'");
+        }
+    }
+}

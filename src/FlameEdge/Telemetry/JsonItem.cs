@@ -1,0 +1,63 @@
+using System.Text.Json;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Objects that stand for one tag, such as <c>{"id":"Oven.Temp","v":180,"q":true}</c>.</summary>
+internal static class JsonItem
+{
+    private static readonly string[] NameKeys = ["name", "id", "n", "tag"];
+    private static readonly string[] ValueKeys = ["value", "Value", "val", "v", "vb"];
+
+    /// <summary>The texts and numbers that name an item, each with its key.</summary>
+    public static IEnumerable<(string Key, string Text)> NamesOf(JsonElement item)
+    {
+        foreach (var key in item.ValueKind == JsonValueKind.Object ? NameKeys : [])
+        {
+            if (item.TryGetProperty(key, out var name) && name.ValueKind is JsonValueKind.String or JsonValueKind.Number)
+            {
+                yield return (key, ComposedText.Of(TextOf(name) ?? string.Empty));
+            }
+        }
+    }
+
+    /// <summary>The first of them; null for none.</summary>
+    public static (string Key, string Text)? NameOf(JsonElement item) => NamesOf(item).Select(static name => ((string, string)?)name).FirstOrDefault();
+
+    /// <summary>An item's name as a level of a path. Digits alone would be a place, so they have their key: <c>id=7</c>.</summary>
+    public static string LevelOf((string Key, string Text) name) => name.Text.All(char.IsAsciiDigit) ? $"{name.Key}={name.Text}" : name.Text;
+
+    /// <summary>True for a key under which items have their value.</summary>
+    public static bool IsValueKey(string key) => ValueKeys.Contains(key);
+
+    /// <summary>The value of an object; null where it has none.</summary>
+    public static JsonElement? ValueOf(JsonElement item)
+    {
+        foreach (var key in ValueKeys)
+        {
+            if (item.TryGetProperty(key, out var value))
+            {
+                return value;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>True for an object whose sender marks its value as bad.</summary>
+    public static bool IsBad(JsonElement item) =>
+        (item.TryGetProperty("q"u8, out var quality) || item.TryGetProperty("quality"u8, out quality)) && quality.ValueKind switch
+        {
+            JsonValueKind.False => true,
+            JsonValueKind.String => quality.ValueEquals("false"u8) || $"{quality}".StartsWith("bad", StringComparison.OrdinalIgnoreCase),
+            _ => false,
+        };
+
+    /// <summary>A text without its quotes, or anything else as it was written; null for null.</summary>
+    public static string? TextOf(JsonElement element) => element.ValueKind switch
+    {
+        JsonValueKind.Null => null,
+        JsonValueKind.String => element.GetString(),
+        _ => element.GetRawText(),
+    };
+}

@@ -1,0 +1,94 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Warns, once for each cause, where values of several sensors count as one field of one device.</summary>
+/// <param name="settings">The dataset.</param>
+/// <param name="fields">The fields in order; null for one that has a topic of its own.</param>
+internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
+{
+    // Further devices are not checked: wrong settings show with the first ones.
+    private const int MostDevices = 256;
+    private const int MostIds = 256;
+    private readonly Dictionary<string, string?[]> _topics = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string?[]> _sources = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<string>> _ids = new(StringComparer.Ordinal);
+    private readonly bool[] _isWarned = new bool[fields.Length];
+    private bool _checksTopics = settings.Filter.AsSpan().ContainsAny('+', '#');
+    private int _idsLeft = settings.DeviceFields.Count == 0 ? MostIds : 0;
+
+    /// <summary>True during the first messages, while <see cref="NoteId"/> compares them.</summary>
+    public bool ChecksIds => _idsLeft > 0;
+
+    /// <summary>Notes the topic that brings a device's fields.</summary>
+    public void NoteTopic(string device, string topic, Reading reading, PayloadFaults faults)
+    {
+        if (!_checksTopics || KnownOf(_topics, device) is not { } known)
+        {
+            return;
+        }
+
+        for (var field = 0; field < known.Length && _checksTopics; field++)
+        {
+            if (reading.Values[field] is not null && (known[field] ??= topic) is var first && first != topic)
+            {
+                WarnOfTopics(first, topic, faults);
+            }
+        }
+    }
+
+    /// <summary>Notes the name of the item, record or line from which a field was read.</summary>
+    /// <returns>The other name from which it was read before. Null for none, and after the field's first such answer.</returns>
+    public string? OtherSource(string device, int field, string source)
+    {
+        if (_isWarned[field] || KnownOf(_sources, device) is not { } known)
+        {
+            return null;
+        }
+
+        known[field] ??= ReceivedText.Key(source);
+        _isWarned[field] = known[field] != ReceivedText.Key(source);
+        return _isWarned[field] ? known[field] : null;
+    }
+
+    /// <summary>Notes the id in a whole message; null for none. An id that returns after another is no number of a message.</summary>
+    public void NoteId(string device, (string Key, string Text)? id, PayloadFaults faults)
+    {
+        _idsLeft--;
+        if (id is not var (key, text))
+        {
+            return;
+        }
+
+        var seen = _ids.GetValueOrDefault(device) ?? (_ids[device] = []);
+        text = ReceivedText.Key(text);
+        if (seen.Contains(text) && seen[^1] != text)
+        {
+            _idsLeft = 0;
+            faults.Warn(
+                "ids of one device",
+                $"messages with {ReceivedText.Quote(text)} and {ReceivedText.Quote(seen[^1])} in '{key}' count as one device. "
+                + $"If they come from different sensors, set 'deviceField' to \"{key}\"");
+        }
+
+        seen.Add(text);
+    }
+
+    private void WarnOfTopics(string first, string second, PayloadFaults faults)
+    {
+        var (one, other) = (first.Split('/'), second.Split('/'));
+        var differing = Enumerable.Range(0, Math.Max(one.Length, other.Length))
+            .Where(level => one.ElementAtOrDefault(level) != other.ElementAtOrDefault(level))
+            .ToList();
+        var levels = differing.Union(settings.DeviceLevels).Order().ToList();
+        var value = levels.Count == 1 ? $"{levels[0]}" : $"[{string.Join(", ", levels)}]";
+        _checksTopics = false;
+        faults.Warn(
+            "topics of one device",
+            $"the topics {ReceivedText.Topic(first)} and {ReceivedText.Topic(second)} count as one device, and their values are mixed. "
+            + $"If they are different devices, set 'deviceLevel' to {value}");
+    }
+
+    private string?[]? KnownOf(Dictionary<string, string?[]> byDevice, string device) =>
+        byDevice.GetValueOrDefault(device) ?? (byDevice.Count < MostDevices ? byDevice[device] = new string?[fields.Length] : null);
+}

@@ -1,0 +1,18 @@
+namespace FlameEdge.Telemetry;
+
+/// <summary>A time as a message has it. <see cref="TimeUnits"/> makes seconds of it.</summary>
+internal readonly record struct ReadingTime(double Value, ReadingTime.Kinds Kind)
+{
+    /// <summary>What the value counts.</summary>
+    public enum Kinds
+    {
+        /// <summary>Seconds since 1970.</summary>
+        Seconds,
+
+        /// <summary>The message does not name the unit.</summary>
+        Number,
+
+        /// <summary>Seconds from the moment of sending. They only order the readings of one message.</summary>
+        Relative,
+    }
+}

@@ -1,0 +1,237 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Makes samples of the readings of one dataset, by the same rules for every format. Not thread-safe.</summary>
+internal sealed class SampleMaker
+{
+    // Values that a gateway reads in one pass carry times that differ by milliseconds.
+    private const double SameMomentSeconds = 0.5;
+
+    // A sensor may send its battery only in every sixth message.
+    private const int PatientReadings = 10;
+
+    private readonly int _signCount;
+    private readonly TimeUnits _units;
+    private readonly int[] _awaited;
+    private readonly string? _measured;
+
+    /// <param name="settings">The dataset.</param>
+    /// <param name="fields">The fields in order; null for one that has a topic of its own.</param>
+    public SampleMaker(TelemetrySettings settings, IReadOnlyList<string?> fields)
+    {
+        Fields = [.. fields];
+        Devices = new(settings);
+        Series = new(settings, Fields);
+        _signCount = Math.Min(settings.Fields.Count, TelemetryChecks.MaximumFields);
+        _units = new(settings);
+        _measured = settings.LearnsNumbers ? settings.Label.Field : null;
+        _awaited = [.. fields.Select(static field => field is null ? 0 : PatientReadings)];
+    }
+
+    /// <summary>The fields in order; null for one that has a topic of its own.</summary>
+    public string?[] Fields { get; }
+
+    /// <summary>Names the devices.</summary>
+    public DeviceNames Devices { get; }
+
+    /// <summary>Warns where several series count as one.</summary>
+    public MixedSeries Series { get; }
+
+    /// <summary>The samples of a reading. Null if it has no value: then it is one fault, and an entry without samples.</summary>
+    /// <param name="topic">Where it came.</param>
+    /// <param name="reading">What came.</param>
+    /// <param name="names">Lists the fields that the message has, for a warning.</param>
+    /// <param name="faults">Takes faults and warnings.</param>
+    public TelemetrySamples? Make(string topic, Reading reading, Func<IEnumerable<string>> names, PayloadFaults faults)
+    {
+        var device = reading.Device ?? Devices.Of(topic);
+        var count = 0;
+        var hasValue = false;
+        foreach (var values in reading.Values)
+        {
+            count = Math.Max(count, values?.Length ?? 0);
+            hasValue = hasValue || HasValue(values);
+        }
+
+        if (!hasValue)
+        {
+            CountWithoutValue(reading, names, faults);
+            faults.WithoutSamples.Add((device, new(0, PresentIn(reading))));
+            return null;
+        }
+
+        if (!IsAligned(reading, count, faults))
+        {
+            faults.WithoutSamples.Add((device, default));
+            return null;
+        }
+
+        WarnOfUnreadable(topic, reading, faults);
+        WarnOfAwaited(topic, reading, names, faults);
+        Series.NoteTopic(device, topic, reading, faults);
+        return SamplesOf(reading, reading.Time is { } time ? _units.SecondsOf(time, device, count) : null, count);
+    }
+
+    /// <summary>The samples of a message whose lines, records or metrics each have some of the fields.</summary>
+    /// <remarks>Parts of one device and moment are one sample. A message without any value is one fault.</remarks>
+    public List<TelemetrySamples> MakeOfParts(string topic, List<Reading> parts, Func<IEnumerable<string>> names, PayloadFaults faults)
+    {
+        var samples = new List<TelemetrySamples>();
+        var room = PayloadReader.MostSamples;
+        var without = new PayloadFaults();
+        var readings = Joined(parts);
+        foreach (var reading in readings)
+        {
+            var found = Make(topic, reading, names, without);
+            room -= found?.Count ?? 1;
+            if (room < 0)
+            {
+                faults.Add(string.Empty, static () => PayloadReader.TooManySamples);
+                break;
+            }
+
+            samples.AddRange(found is null ? [] : [found]);
+        }
+
+        faults.Warnings.AddRange(without.Warnings);
+        faults.WithoutSamples.AddRange(without.WithoutSamples);
+        if (samples.Count > 0)
+        {
+            readings.ForEach(reading => WarnOfUnreadable(topic, reading, faults));
+        }
+        else if (without.All.FirstOrDefault() is { Count: > 0 } first)
+        {
+            faults.Add(first.Field, () => first.Why);
+        }
+
+        return samples;
+    }
+
+    private static bool HasValue(double[]? values) => values is not null && Array.Exists(values, static value => !double.IsNaN(value));
+
+    // A temperature beside an array of samples holds for all of them; so does NaN for what is not in the message.
+    private static TelemetrySamples SamplesOf(Reading reading, double? seconds, int count)
+    {
+        var fields = new double[reading.Values.Length][];
+        bool[]? absent = null;
+        for (var field = 0; field < fields.Length; field++)
+        {
+            var values = reading.Values[field];
+            if (values?.Length == count)
+            {
+                fields[field] = values;
+                continue;
+            }
+
+            fields[field] = new double[count];
+            Array.Fill(fields[field], values?[0] ?? double.NaN);
+            if (values is null)
+            {
+                absent ??= new bool[fields.Length];
+                absent[field] = true;
+            }
+        }
+
+        return new(seconds, fields, reading.Label) { Device = reading.Device, Absent = absent };
+    }
+
+    private List<Reading> Joined(List<Reading> parts)
+    {
+        var joined = new List<Reading>();
+        var open = new Dictionary<string, Reading>(StringComparer.Ordinal);
+        var ordered = parts.TrueForAll(static part => part.Time is not null) ? parts.OrderBy(SecondsOf) : parts.AsEnumerable();
+        foreach (var part in ordered)
+        {
+            var device = part.Device ?? string.Empty;
+            if (open.TryGetValue(device, out var last)
+                && !(Math.Abs(SecondsOf(part) - SecondsOf(last)) >= SameMomentSeconds)
+                && last.TryJoin(part))
+            {
+                last.Time ??= part.Time;
+                continue;
+            }
+
+            open[device] = part;
+            joined.Add(part);
+        }
+
+        return joined;
+    }
+
+    private double SecondsOf(Reading reading) => reading.Time is { } time ? _units.Roughly(time) : double.NaN;
+
+    private ulong PresentIn(Reading reading) =>
+        Enumerable.Range(0, _signCount).Aggregate(0UL, (signs, field) => reading.Values[field] is null ? signs : signs | (1UL << field));
+
+    private void CountWithoutValue(Reading reading, Func<IEnumerable<string>> names, PayloadFaults faults)
+    {
+        if (reading.Unreadable is [var (unreadable, why), ..])
+        {
+            faults.Add(NameOf(unreadable), () => why);
+        }
+        else if (Array.FindIndex(reading.Values, static values => values is not null) is >= 0 and var missing)
+        {
+            faults.Add(NameOf(missing), () => $"field '{NameOf(missing)}' is null or empty, and the message has no other value");
+        }
+        else
+        {
+            var name = Array.Find(Fields, static field => field is not null) ?? string.Empty;
+            faults.Add(name, () => AbsentField.Explain(name, names()));
+        }
+    }
+
+    private bool IsAligned(Reading reading, int count, PayloadFaults faults)
+    {
+        for (var field = 0; field < Fields.Length; field++)
+        {
+            if (reading.Values[field] is { Length: > 1 and var length } && length != count)
+            {
+                var why = $"field '{NameOf(field)}' has {length} samples, another field of the message has {count}; "
+                    + "send as many of each, or one value";
+                faults.Add(NameOf(field), () => why);
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private void WarnOfUnreadable(string topic, Reading reading, PayloadFaults faults)
+    {
+        for (var index = 0; index < reading.Unreadable?.Count; index++)
+        {
+            var (field, why) = reading.Unreadable[index];
+            var hint = NameOf(field) == _measured ? "; if it names classes, list them under 'classes'" : string.Empty;
+            faults.Warn($"unreadable {NameOf(field)}", $"{why}{hint}. It counts as missing (on {ReceivedText.Quote(topic)})");
+        }
+    }
+
+    private void WarnOfAwaited(string topic, Reading reading, Func<IEnumerable<string>> names, PayloadFaults faults)
+    {
+        for (var field = 0; field < _awaited.Length; field++)
+        {
+            if (_awaited[field] > 0)
+            {
+                _awaited[field] = reading.Values[field] is null && !WarnsOfAbsent(field, topic, names, faults) ? _awaited[field] - 1 : 0;
+            }
+        }
+    }
+
+    // A field that has never come is most likely misspelled. With a similar name in the message, there is no need to wait.
+    private bool WarnsOfAbsent(int field, string topic, Func<IEnumerable<string>> names, PayloadFaults faults)
+    {
+        var name = NameOf(field);
+        var found = names().ToList();
+        if (_awaited[field] > 1 && AbsentField.NearestTo(name, found.Except(Fields.OfType<string>())) is null)
+        {
+            return false;
+        }
+
+        var text = AbsentField.Explain(name, found, Fields.OfType<string>());
+        faults.Warn($"absent {name}", $"{text}. It counts as missing until it comes (on {ReceivedText.Quote(topic)})");
+        return true;
+    }
+
+    private string NameOf(int field) => Fields[field] ?? string.Empty;
+}

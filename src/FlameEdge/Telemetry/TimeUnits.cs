@@ -1,0 +1,66 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Makes seconds of times. Without <c>timeUnitSeconds</c>, the unit of a number follows from its size.</summary>
+/// <remarks>A counter of milliseconds since a device started reaches the size of seconds since 1970 after ten days.
+/// It is recognised by the device's earlier times, or by <c>rateHz</c>.</remarks>
+internal sealed class TimeUnits(TelemetrySettings settings)
+{
+    // As seconds, the years 1998 to 2052. Clocks that were never set often start in 2000.
+    private const double LeastSeconds = 9e8;
+    private const double MostSeconds = 2.6e9;
+
+    // In the next larger unit, these would be times after the year 5000.
+    private const double LeastMicroseconds = 1e14;
+    private const double LeastNanoseconds = 1e17;
+
+    private const double DayMilliseconds = 86_400_000;
+    private const int MostDevices = 1024;
+    private readonly Dictionary<string, Last> _last = new(StringComparer.Ordinal);
+
+    /// <summary>Seconds by the number alone, to order the readings of one message.</summary>
+    public double Roughly(ReadingTime time) => time switch
+    {
+        { Kind: not ReadingTime.Kinds.Number } => time.Value,
+        _ when settings.GivenTimeUnitSeconds is { } unit => time.Value * unit,
+        { Value: >= LeastNanoseconds } => time.Value / 1e9,
+        { Value: >= LeastMicroseconds } => time.Value / 1e6,
+        { Value: >= LeastSeconds and < MostSeconds } => time.Value,
+        _ => Milliseconds(time.Value),
+    };
+
+    /// <summary>The seconds of a device's next reading; null for a time that is only relative.</summary>
+    /// <param name="time">What the message has.</param>
+    /// <param name="device">Whose reading it is.</param>
+    /// <param name="count">Its samples.</param>
+    public double? SecondsOf(ReadingTime time, string device, int count)
+    {
+        if (time is not { Kind: ReadingTime.Kinds.Number, Value: >= LeastSeconds - DayMilliseconds and < MostSeconds }
+            || settings.GivenTimeUnitSeconds is not null)
+        {
+            return time.Kind == ReadingTime.Kinds.Relative ? null : Roughly(time);
+        }
+
+        var isKnown = _last.TryGetValue(device, out var last);
+        var isCounter = time.Value < LeastSeconds || (isKnown && IsCounter(time.Value - last.Number, last));
+        if (!isKnown && _last.Count == MostDevices)
+        {
+            _last.Clear();
+        }
+
+        _last[device] = new(time.Value, count, isCounter);
+        return isCounter ? Milliseconds(time.Value) : time.Value;
+    }
+
+    private static double Milliseconds(double number) => number * TelemetrySettings.DefaultTimeUnitSeconds;
+
+    private bool IsCounter(double step, Last last) => (step * settings.RateHz / last.Count) switch
+    {
+        > 0.5 and < 2 => false,
+        > 900 and < 1100 => true,
+        _ => last.IsCounter && Math.Abs(step) <= DayMilliseconds,
+    };
+
+    private readonly record struct Last(double Number, int Count, bool IsCounter);
+}
