@@ -10,10 +10,14 @@ internal sealed class DeviceNames(TelemetrySettings settings)
     public const int LongestPart = 100;
 
     private readonly int[] _levels = [.. settings.DeviceLevels];
+    private readonly bool _isSparkplug = settings.Format == "sparkplug";
 
     /// <summary>The name as far as the topic gives it; empty where all messages are of one device.</summary>
+    /// <remarks>Sparkplug's topics name their device by themselves. A node has one level less than its devices, and stands for it.</remarks>
     public string Of(string topic) => _levels switch
     {
+        [] when _isSparkplug => ComposedText.Of(SparkplugTopic.Of(topic)?.Name ?? string.Empty),
+        [SparkplugTopic.NodeLevel + 1] when _isSparkplug && SparkplugTopic.Of(topic) is { Device: null } own => ComposedText.Of(own.Node),
         [] => string.Empty,
         [var only] => LevelOf(topic, only),
         _ => string.Join('/', _levels.Select(level => LevelOf(topic, level))),

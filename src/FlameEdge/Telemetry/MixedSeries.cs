@@ -85,7 +85,7 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
         _checksTopics = false;
         faults.Warn(
             "topics of one device",
-            $"the topics {ReceivedText.Topic(first)} and {ReceivedText.Topic(second)} count as one device, and their values are mixed. "
+            $"the topics {ReceivedText.QuoteWhole(first)} and {ReceivedText.QuoteWhole(second)} count as one device, and their values are mixed. "
             + $"If they are different devices, set 'deviceLevel' to {value}");
     }
 

@@ -13,6 +13,13 @@ internal sealed class PayloadFaults
     /// <param name="why">Explains it: what came, and what to do.</param>
     public void Add(string field, Func<string> why) => found[field] = found.TryGetValue(field, out var known) ? (known.Count + 1, known.Why) : (1, why());
 
+    /// <summary>Puts one fault of the message itself in place of all others.</summary>
+    public void Replace(string why)
+    {
+        found.Clear();
+        found[string.Empty] = (1, why);
+    }
+
     /// <summary>What was read, but is probably not what the user wants. Each kind is reported once.</summary>
     public List<(string Kind, string Text)> Warnings { get; } = [];
 

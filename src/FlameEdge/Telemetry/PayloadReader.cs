@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry;
 /// <remarks>Not thread-safe: it remembers what earlier messages had.</remarks>
 internal sealed class PayloadReader
 {
-    /// <summary>Larger messages are dropped unread.</summary>
+    /// <summary>Larger messages of text are dropped unread.</summary>
     public const int LargestBytes = 64 << 10;
 
     /// <summary>Samples of one message; what follows them is dropped.</summary>
@@ -31,6 +31,8 @@ internal sealed class PayloadReader
         format = settings.Format switch
         {
             "csv" => new CsvPayload(settings, maker),
+            "influx" => new InfluxPayload(settings, maker),
+            "sparkplug" => new SparkplugPayload(settings, maker),
             _ => new JsonPayload(settings, maker),
         };
         var needsNames = settings.TimeField is not null || settings.ClassField is not null || settings.DeviceFields.Count > 0;
@@ -43,14 +45,19 @@ internal sealed class PayloadReader
     /// <summary>The samples of a message on the topics that the fields share. A field that has a topic of its own is absent.</summary>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
-        var samples = ReadText(topic, payload, faults);
-        if (samples.Count > 0)
+        var samples = format is SparkplugPayload ? format.Read(topic, payload, faults) : ReadText(topic, payload, faults);
+        if (samples.Count > 0 || !faults.All.Any())
         {
             return samples;
         }
 
+        if (OtherFormat.Advice(settings.Format, topic, payload) is { } advice)
+        {
+            faults.Replace(advice);
+        }
+
         // What cannot be read at all still shows which device sends it.
-        if (faults.WithoutSamples.Count == 0 && faults.All.Any() && settings.DeviceFields.Count == 0)
+        if (faults.WithoutSamples.Count == 0 && settings.DeviceFields.Count == 0)
         {
             faults.WithoutSamples.Add((maker.Devices.Of(topic), default));
         }

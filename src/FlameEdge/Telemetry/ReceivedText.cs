@@ -14,8 +14,8 @@ internal static class ReceivedText
     /// <summary>The same of bytes.</summary>
     public static string Quote(ReadOnlySpan<byte> utf8) => Quote(Encoding.UTF8.GetString(utf8[..Math.Min(utf8.Length, 4 * Longest)]));
 
-    /// <summary>A topic in quotes, cut to 200 characters: two topics may differ only at their end.</summary>
-    public static string Topic(string topic) => $"'{Key(topic)}'";
+    /// <summary>The text in quotes, cut only after 200 characters: two topics may differ at their end.</summary>
+    public static string QuoteWhole(string text) => $"'{Key(text)}'";
 
     /// <summary>The text cut to 200 characters, without control characters, for names that are remembered.</summary>
     public static string Key(string text) =>

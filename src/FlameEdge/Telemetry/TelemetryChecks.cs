@@ -67,10 +67,15 @@ internal static class TelemetryChecks
     private static IEnumerable<(string Key, bool IsSound, string Why)> General(TelemetrySettings settings)
     {
         yield return ("name", SafeName.IsSafe(settings.Name), $"it must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}");
-        yield return ("format", settings.Format is "json" or "csv", "it must be json or csv");
+        yield return ("format", settings.Format is "json" or "csv" or "influx" or "sparkplug", "it must be json, csv, influx or sparkplug");
         yield return ("fields", settings.Fields.Count is > 0 and <= MaximumFields && settings.Fields.TrueForAll(IsName) && settings.Fields.Distinct().Count() == settings.Fields.Count, $"name 1 to {MaximumFields} different fields");
-        yield return ("columns", settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0, "a csv names its columns in order, a json has none");
+        var hasColumns = settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0;
+        yield return ("columns", hasColumns, "only a csv has columns, and names them in order");
         yield return ("fields", settings.Format != "csv" || Read(settings).All(settings.Columns.Contains), "every field, time, label and rule of a csv is one of its columns");
+        yield return (
+            "timeField",
+            settings.Format != "sparkplug" || settings.TimeField is null or "timestamp",
+            "Sparkplug messages have their own time; remove this key");
         yield return ("timeUnitSeconds", settings.TimeUnitSeconds is > 0 and <= 86_400, "it must be above 0, such as 0.001 for milliseconds");
         yield return ("rateHz", settings.RateHz is null or (>= 0.0001 and <= 1e6), "it must be from 0.0001 to 1000000");
         yield return ("maximumRate", settings.MaximumRate is > 0 and <= 10_000, "it must be above 0 and at most 10000 messages a second");
@@ -97,10 +102,11 @@ internal static class TelemetryChecks
         yield return ("deviceLevel", AreFew(levels), $"name at most {MostNameParts} different levels");
         yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MostNameParts} different fields, such as id");
         yield return ("deviceField", settings.Format != "csv" || fields.TrueForAll(settings.Columns.Contains), "it must be one of the columns");
+        yield return ("deviceField", settings.Format != "sparkplug" || fields.Count == 0, "Sparkplug's topics name the device; remove this key");
         yield return (
             "deviceField",
-            fields.Count == 0 || (settings.Topics.Count == 0 && settings.Label.Topic is null && settings.OfflineTopic is null),
-            "messages on 'topics', 'label.topic' and 'offlineTopic' do not have this field; remove these keys, or use only 'deviceLevel'");
+            fields.Count == 0 || settings.Topics.Count == 0,
+            "a value on one of 'topics' does not name its device; remove 'topics', or use only 'deviceLevel'");
     }
 
     private static bool AreFew<T>(List<T> parts) => parts.Count <= MostNameParts && parts.Distinct().Count() == parts.Count;

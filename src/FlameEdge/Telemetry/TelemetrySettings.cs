@@ -16,10 +16,12 @@ public sealed class TelemetrySettings
     /// <summary>Topics whose messages have the fields. <c>+</c> stands for one level, <c>#</c> for the rest; FlameEdge's own topics are refused. Not needed if every field has a topic of its own.</summary>
     public string Filter { get; set; } = string.Empty;
 
-    /// <summary>Form of the messages: <c>json</c>, or <c>csv</c> with one sample a line.</summary>
+    /// <summary>Form of the messages: <c>json</c>, <c>csv</c> with one sample a line, <c>influx</c> for Influx line protocol,
+    /// or <c>sparkplug</c> for Sparkplug B.</summary>
     public string Format { get; set; } = "json";
 
-    /// <summary>What is read: JSON paths such as <c>vibration.x</c>, or names from <see cref="Columns"/>. Each field gives features of its own.</summary>
+    /// <summary>What is read: JSON paths such as <c>vibration.x</c>, names from <see cref="Columns"/>, or the names of Influx fields
+    /// or Sparkplug metrics. Each field gives features of its own.</summary>
     public List<string> Fields { get; set; } = [];
 
     /// <summary>Topics of fields that come in messages of their own, such as <c>{ "temperature": "home/+/temperature" }</c>. A row has the latest value of each.</summary>
@@ -105,7 +107,10 @@ public sealed class TelemetrySettings
     public double MaximumRate { get; set; } = 1000;
 
     /// <summary>True where messages name their device; false where all are of one.</summary>
-    internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0;
+    internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0 || Format == "sparkplug";
+
+    /// <summary>True where readings bring their own time.</summary>
+    internal bool HasTimes => TimeField is not null || Format is "influx" or "sparkplug";
 
     /// <summary>True where the labels are measured values, not classes.</summary>
     internal bool LearnsNumbers => Classes.Count == 0 && (Label.Field is not null || Label.Fields.Count > 0);

@@ -82,7 +82,7 @@ public sealed class DeviceNamingTests
     [InlineData("\"deviceField\":\"\"", "deviceField")]
     [InlineData("\"deviceField\":[\"id\",null]", "deviceField")]
     [InlineData("\"deviceField\":7", "deviceField")]
-    [InlineData("\"deviceField\":\"id\",\"offlineTopic\":\"a/status\"", "deviceField")]
+    [InlineData("\"deviceField\":\"id\",\"topics\":{\"x\":\"a/x\"}", "deviceField")]
     [InlineData("\"deviceField\":\"id\",\"format\":\"csv\",\"columns\":[\"x\"]", "deviceField")]
     [InlineData("\"deviceLevels\":[1]", "deviceLevels")]
     [InlineData("\"counters\":[null]", "*")]

@@ -1,0 +1,127 @@
+using System.Text;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Reads Influx line protocol. A field is a key, such as <c>temperature</c>, or has its measurement: <c>oven.temperature</c>.</summary>
+internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
+{
+    // InfluxDB's own name for it; keys may not begin with an underscore.
+    private const string MeasurementKey = "_measurement";
+    private readonly string?[] _fields = [.. maker.Fields.Select(static field => field is null ? null : ComposedText.Of(field))];
+
+    /// <inheritdoc/>
+    public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
+    {
+        var lines = LinesOf(Encoding.UTF8.GetString(payload), faults);
+        var wanted = lines.FindAll(line => Array.Exists(_fields, field => field is not null && IndexOf(field, line) >= 0));
+
+        // Lines of other measurements are usual. They count only where the message has nothing else.
+        var parts = (wanted.Count > 0 ? wanted : lines.Take(1)).Select(line => PartOf(topic, line, faults)).OfType<Reading>().ToList();
+        return maker.MakeOfParts(topic, parts, () => NumbersIn(lines), faults);
+    }
+
+    private static List<InfluxLine> LinesOf(string text, PayloadFaults faults)
+    {
+        var lines = new List<InfluxLine>();
+        var at = 0;
+        int? firstBroken = null;
+        while (InfluxLine.SkipToLine(text, ref at))
+        {
+            var start = at;
+            if (InfluxLine.Read(text, ref at) is { } line)
+            {
+                lines.Add(line);
+            }
+            else
+            {
+                firstBroken ??= start;
+            }
+        }
+
+        if (firstBroken is not null || lines.Count == 0)
+        {
+            var shown = ReceivedText.Quote(text[(firstBroken ?? 0)..]);
+            faults.Add(string.Empty, () => $"a message is not Influx line protocol at {shown}; send lines such as 'oven,room=a heat=21.5'");
+        }
+
+        return lines;
+    }
+
+    private static int IndexOf(string name, InfluxLine line) => line.Fields.FindLastIndex(field => Names(name, line, field.Key));
+
+    private static bool Names(string name, InfluxLine line, string key) => name == key
+        || (name.Length == line.Measurement.Length + 1 + key.Length
+            && name[line.Measurement.Length] == '.'
+            && name.StartsWith(line.Measurement, StringComparison.Ordinal)
+            && name.EndsWith(key, StringComparison.Ordinal));
+
+    private static string? TextOf(string field, InfluxLine line)
+    {
+        var name = ComposedText.Of(field);
+        if (line.Tags.FindLastIndex(tag => tag.Key == name) is >= 0 and var tag)
+        {
+            return line.Tags[tag].Text;
+        }
+
+        return IndexOf(name, line) is >= 0 and var index ? line.Fields[index].Text : name == MeasurementKey ? line.Measurement : null;
+    }
+
+    private static IEnumerable<string> NumbersIn(List<InfluxLine> lines) =>
+        lines.SelectMany(static line => line.Fields).Where(static field => field.Number is not null).Select(static field => field.Key);
+
+    private static IEnumerable<string> TextsIn(InfluxLine line) => line.Tags.Select(static tag => tag.Key).Append(MeasurementKey);
+
+    private Reading? PartOf(string topic, InfluxLine line, PayloadFaults faults)
+    {
+        var part = new Reading(_fields.Length) { Time = TimeOf(line), Label = settings.ClassField is { } label ? TextOf(label, line) : null };
+        if (settings.DeviceFields.Count > 0
+            && (part.Device = maker.Devices.Of(topic, index => TextOf(settings.DeviceFields[index], line), () => TextsIn(line), faults)) is null)
+        {
+            return null;
+        }
+
+        var series = SeriesOf(line);
+        for (var field = 0; field < _fields.Length; field++)
+        {
+            if (_fields[field] is { } name && IndexOf(name, line) is >= 0 and var index)
+            {
+                var (_, text, number) = line.Fields[index];
+                part.Values[field] = [number ?? double.NaN];
+                if (number is null)
+                {
+                    part.NoteUnreadable(field, ReadingValue.NoNumber(name, text));
+                }
+
+                NoteSeries(part.Device ?? maker.Devices.Of(topic), field, series, faults);
+            }
+        }
+
+        return part;
+    }
+
+    private ReadingTime? TimeOf(InfluxLine line) =>
+        settings.TimeField is { } name && TextOf(name, line) is { } text && ReadingValue.TimeOf(text) is { Value: not double.NaN } own
+            ? own
+            : ReadingValue.TimeOf(line.Time);
+
+    // The class may be a tag, and changes without another sensor.
+    private string SeriesOf(InfluxLine line) => string.Join(
+        ',',
+        line.Tags.Where(tag => tag.Key != settings.ClassField)
+            .Select(static tag => $"{tag.Key}={tag.Text}")
+            .Order(StringComparer.Ordinal)
+            .Prepend(line.Measurement));
+
+    private void NoteSeries(string device, int field, string series, PayloadFaults faults)
+    {
+        if (maker.Series.OtherSource(device, field, series) is { } other)
+        {
+            faults.Warn(
+                $"mixed {_fields[field]}",
+                $"field '{_fields[field]}' mixes the values of {ReceivedText.QuoteWhole(other)} and {ReceivedText.QuoteWhole(series)}. "
+                + "Name the tag that differs in 'deviceField', or write the measurement and a dot before the field");
+        }
+    }
+}

@@ -1,0 +1,92 @@
+using System.Buffers.Binary;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Reads the fields of one message of Protocol Buffers, in their order. It allocates nothing.</summary>
+internal ref struct ProtobufReader(ReadOnlySpan<byte> message)
+{
+    private const int LongestVarint = 10;
+    private ReadOnlySpan<byte> _rest = message;
+
+    /// <summary>How a field's value is written.</summary>
+    public enum Wire
+    {
+        Varint = 0,
+        Fixed64 = 1,
+        Bytes = 2,
+        Fixed32 = 5,
+    }
+
+    /// <summary>The number of the present field, and how it is written.</summary>
+    public (int Number, Wire Wire) Field { get; private set; }
+
+    /// <summary>Its bits, unless it is written as bytes.</summary>
+    public ulong Bits { get; private set; }
+
+    /// <summary>Its bytes, if it is written as bytes.</summary>
+    public ReadOnlySpan<byte> Bytes { get; private set; }
+
+    /// <summary>True once the reader has met something that is no field.</summary>
+    public bool IsBroken { get; private set; }
+
+    /// <summary>Goes to the next field. False at the end, and where the message is broken.</summary>
+    public bool Next()
+    {
+        if (_rest.IsEmpty || IsBroken)
+        {
+            return false;
+        }
+
+        IsBroken = !TryReadVarint(out var key) || key is < 8 or > uint.MaxValue || !TryReadValue((int)(key >> 3), (Wire)(key & 7));
+        return !IsBroken;
+    }
+
+    private bool TryReadValue(int number, Wire wire)
+    {
+        Field = (number, wire);
+        var bits = 0UL;
+        var isRead = wire switch
+        {
+            Wire.Varint => TryReadVarint(out bits),
+            Wire.Fixed64 => TryTake(sizeof(ulong)),
+            Wire.Fixed32 => TryTake(sizeof(uint)),
+            Wire.Bytes => TryReadVarint(out var length) && TryTake(length),
+            _ => false,
+        };
+        Bits = (isRead, wire) switch
+        {
+            (true, Wire.Fixed64) => BinaryPrimitives.ReadUInt64LittleEndian(Bytes),
+            (true, Wire.Fixed32) => BinaryPrimitives.ReadUInt32LittleEndian(Bytes),
+            _ => bits,
+        };
+        return isRead;
+    }
+
+    private bool TryTake(ulong length)
+    {
+        if (length > (ulong)_rest.Length)
+        {
+            return false;
+        }
+
+        Bytes = _rest[..(int)length];
+        _rest = _rest[(int)length..];
+        return true;
+    }
+
+    private bool TryReadVarint(out ulong value)
+    {
+        value = 0;
+        for (var index = 0; index < Math.Min(LongestVarint, _rest.Length); index++)
+        {
+            value |= (_rest[index] & 0x7FUL) << (7 * index);
+            if (_rest[index] < 0x80)
+            {
+                _rest = _rest[(index + 1)..];
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

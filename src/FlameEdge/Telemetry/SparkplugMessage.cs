@@ -1,0 +1,168 @@
+using System.Text;
+using FlameEdge.Topology.Reading;
+using static FlameEdge.Telemetry.ProtobufReader;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>The payload of a Sparkplug B message. The numbers of its fields are those of the schema in Sparkplug 3.0.</summary>
+internal sealed class SparkplugMessage
+{
+    /// <summary>A birth lists all metrics of a controller, so it may be larger than other messages.</summary>
+    public const int LargestBytes = 1 << 20;
+
+    /// <summary>Metrics of one message, with those in templates.</summary>
+    public const int MostMetrics = 32_768;
+
+    private const int DeepestTemplate = 8;
+
+    // The specification has 0 for bad, 192 for good and 500 for stale. OPC has further good codes up to 255.
+    private const ulong LeastGood = 192;
+    private const ulong MostGood = 255;
+
+    private int _room = MostMetrics;
+
+    /// <summary>When it was sent, in milliseconds since 1970; 0 for unknown.</summary>
+    public ulong Time { get; private set; }
+
+    public List<SparkplugMetric> Metrics { get; } = [];
+
+    /// <summary>True if the metrics are packed into its body, as Eclipse Tahu can do it.</summary>
+    public bool IsCompressed { get; private set; }
+
+    /// <summary>Reads a payload; null if it is broken or beyond the limits.</summary>
+    public static SparkplugMessage? Read(ReadOnlySpan<byte> payload)
+    {
+        var message = new SparkplugMessage();
+        return payload.Length <= LargestBytes && message.TryRead(payload) ? message : null;
+    }
+
+    private static bool IsOfBadQuality(ReadOnlySpan<byte> properties)
+    {
+        var (keys, quality) = (0, -1);
+        for (var reader = new ProtobufReader(properties); reader.Next();)
+        {
+            if (reader.Field == (1, Wire.Bytes))
+            {
+                quality = reader.Bytes.SequenceEqual("Quality"u8) ? keys : quality;
+                keys++;
+            }
+        }
+
+        for (var reader = new ProtobufReader(properties); quality >= 0 && reader.Next();)
+        {
+            if (reader.Field == (2, Wire.Bytes) && quality-- == 0)
+            {
+                return CodeIn(reader.Bytes) is < LeastGood or > MostGood;
+            }
+        }
+
+        return false;
+    }
+
+    private static ulong? CodeIn(ReadOnlySpan<byte> property)
+    {
+        for (var reader = new ProtobufReader(property); reader.Next();)
+        {
+            if (reader.Field is (3 or 4, Wire.Varint))
+            {
+                return reader.Bits;
+            }
+        }
+
+        return null;
+    }
+
+    private static void Take(SparkplugMetric metric, ProtobufReader reader)
+    {
+        switch (reader.Field)
+        {
+            case (1, Wire.Bytes):
+                metric.Name = reader.Bytes.IsEmpty ? null : ComposedText.Of(Encoding.UTF8.GetString(reader.Bytes));
+                break;
+            case (2, Wire.Varint):
+                metric.Alias = reader.Bits;
+                break;
+            case (3, Wire.Varint):
+                metric.Time = reader.Bits;
+                break;
+            case (4, Wire.Varint):
+                metric.Type = (SparkplugMetric.Types)reader.Bits;
+                break;
+            case (7, Wire.Varint):
+                metric.IsMissing |= reader.Bits != 0;
+                break;
+            case (9, Wire.Bytes):
+                metric.IsMissing |= IsOfBadQuality(reader.Bytes);
+                break;
+            case (10 or 11 or 14, Wire.Varint) or (12, Wire.Fixed32) or (13, Wire.Fixed64):
+                (metric.Holder, metric.Bits) = ((SparkplugMetric.Holders)reader.Field.Number, reader.Bits);
+                break;
+            case (15, Wire.Bytes):
+                (metric.Holder, metric.Text) = (SparkplugMetric.Holders.Text, Encoding.UTF8.GetString(reader.Bytes));
+                break;
+            case (16, Wire.Bytes):
+                (metric.Holder, metric.Bytes) = (SparkplugMetric.Holders.Bytes, reader.Bytes.ToArray());
+                break;
+            case (17 or 18 or 19, Wire.Bytes):
+                metric.Holder = SparkplugMetric.Holders.Other;
+                break;
+        }
+    }
+
+    private bool TryRead(ReadOnlySpan<byte> payload)
+    {
+        var reader = new ProtobufReader(payload);
+        while (reader.Next())
+        {
+            Time = reader.Field == (1, Wire.Varint) ? reader.Bits : Time;
+            IsCompressed |= reader.Field == (4, Wire.Bytes) && reader.Bytes.SequenceEqual("SPBV1.0_COMPRESSED"u8);
+            if (reader.Field == (2, Wire.Bytes) && !TryAddMetric(reader.Bytes, Metrics, DeepestTemplate))
+            {
+                return false;
+            }
+        }
+
+        return !reader.IsBroken;
+    }
+
+    private bool TryAddMetric(ReadOnlySpan<byte> bytes, List<SparkplugMetric> metrics, int depth)
+    {
+        if (--_room < 0 || depth < 0)
+        {
+            return false;
+        }
+
+        var metric = new SparkplugMetric();
+        var reader = new ProtobufReader(bytes);
+        while (reader.Next())
+        {
+            Take(metric, reader);
+            if (reader.Field == (18, Wire.Bytes) && !TryReadTemplate(reader.Bytes, metric, depth - 1))
+            {
+                return false;
+            }
+        }
+
+        metrics.Add(metric);
+        return !reader.IsBroken;
+    }
+
+    // A definition only describes a template. Its members have not been measured.
+    private bool TryReadTemplate(ReadOnlySpan<byte> bytes, SparkplugMetric metric, int depth)
+    {
+        var members = new List<SparkplugMetric>();
+        var isDefinition = false;
+        var reader = new ProtobufReader(bytes);
+        while (reader.Next())
+        {
+            isDefinition |= reader.Field == (5, Wire.Varint) && reader.Bits != 0;
+            if (reader.Field == (2, Wire.Bytes) && !TryAddMetric(reader.Bytes, members, depth))
+            {
+                return false;
+            }
+        }
+
+        metric.Members = isDefinition ? null : members;
+        return !reader.IsBroken;
+    }
+}
