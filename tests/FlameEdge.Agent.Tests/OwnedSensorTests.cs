@@ -48,7 +48,7 @@ public sealed class OwnedSensorTests : IDisposable
         Assert.Equal("silent", (await alarm).GetProperty("kind").GetString());
         Assert.StartsWith($"{device}: silent for ", (await alarm).GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.True(passed > Contract(name).Telemetry.IntervalSeconds, $"{name} counts as silent after {passed} s, before its next message");
-        Assert.Empty(told);
+        Assert.Contains($"cannot see '{device}': silent for ", Assert.Single(told), StringComparison.Ordinal);
         Assert.True(Assert.Single(datasets.Figures).Value.Messages > 0);
         await stopping.CancelAsync();
         await Task.WhenAny(running);

@@ -9,6 +9,7 @@ namespace FlameEdge.Telemetry;
 internal static class DeviceName
 {
     private const int HashDigits = 4;
+    private const int LongHashDigits = 10;
 
     /// <summary>The name itself where it is safe; else the nearest safe one and four digits of a hash, so that <c>Press 1</c> and <c>press-1</c> stay two devices. The only device of a dataset is <c>all</c>.</summary>
     public static string LevelOf(string device)
@@ -23,8 +24,23 @@ internal static class DeviceName
             return device;
         }
 
-        var hash = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(device)))[..HashDigits];
+        return Hashed(device, HashDigits, seed: 0);
+    }
+
+    /// <summary>The levels that a device can have, without end: the usual one, then longer ones for when another device has that.</summary>
+    public static IEnumerable<string> LevelsOf(string device)
+    {
+        yield return LevelOf(device);
+        for (var seed = 0L; ; seed++)
+        {
+            yield return Hashed(device, LongHashDigits, seed);
+        }
+    }
+
+    private static string Hashed(string device, int digits, long seed)
+    {
+        var hash = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(device), seed))[..digits];
         var near = SafeName.From(device) ?? "device";
-        return $"{near[..Math.Min(near.Length, SafeName.MaxLength - HashDigits - 1)].TrimEnd('-')}-{hash}";
+        return $"{near[..Math.Min(near.Length, SafeName.MaxLength - digits - 1)].TrimEnd('-')}-{hash}";
     }
 }

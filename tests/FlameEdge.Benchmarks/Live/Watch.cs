@@ -37,7 +37,7 @@ internal sealed class Watch
         var usual = new UsualBehaviour(settings, _windows[0].Row.Length);
         var state = new HeldState(settings.RaiseAfter, 2 * settings.RaiseAfter);
         var history = new History(pace.Pick, seed);
-        var (alarms, isUnusual, fitted) = (new List<int>(), false, TimeSpan.Zero);
+        var (alarms, isUnusual, fitAt) = (new List<int>(), false, pace.Fit);
         foreach (var (sample, row) in _windows)
         {
             // An agent looks at the state all the time, not only when a window comes.
@@ -56,18 +56,22 @@ internal sealed class Watch
                 alarms.Add(sample);
             }
 
-            if (judgement is { } judged)
+            if (judgement is { } judged && usual.HasRange)
             {
                 usual.Count(judged.Score, now, state.IsOn);
             }
 
-            if (!state.IsOn)
+            if (state.Since is { } since)
+            {
+                history.DropFrom(since);
+            }
+            else
             {
                 history.Add(row, now);
-                if (now - fitted >= pace.Fit)
+                if (now >= fitAt && !(isUnusual && usual.IsSettled))
                 {
-                    usual.Fit(history.Rows);
-                    fitted = now;
+                    usual.Learn(history.Rows, now);
+                    fitAt = now + (usual.UntilSettling(now) is { } rest && rest < pace.Fit ? rest : pace.Fit);
                 }
             }
         }
@@ -78,14 +82,24 @@ internal sealed class Watch
     // Of each minute one window, chosen at random, for seven days; a minute is what it is to a day.
     private sealed class History(TimeSpan pick, ulong seed)
     {
-        private readonly List<(long Minute, float[] Row)> _rows = [];
+        private readonly List<(long Minute, HistoryRow Row)> _rows = [];
         private readonly PortableRandom _random = new(seed);
         private int _seen;
 
-        public IReadOnlyList<float[]> Rows => [.. _rows.Select(entry => entry.Row)];
+        public IReadOnlyList<HistoryRow> Rows => [.. _rows.Select(entry => entry.Row)];
 
-        public void Add(float[] row, TimeSpan now)
+        // The windows that have led to an alarm.
+        public void DropFrom(TimeSpan time)
         {
+            while (_rows.Count > 0 && _rows[^1].Row.Time >= DateTimeOffset.UnixEpoch + time)
+            {
+                _rows.RemoveAt(_rows.Count - 1);
+            }
+        }
+
+        public void Add(float[] window, TimeSpan now)
+        {
+            var row = new HistoryRow(DateTimeOffset.UnixEpoch + now, window, false);
             var minute = now.Ticks / pick.Ticks;
             if (_rows.Count == 0 || _rows[^1].Minute != minute)
             {

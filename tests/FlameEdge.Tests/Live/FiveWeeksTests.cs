@@ -1,5 +1,5 @@
-using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry;
 using FlameEdge.Tests.Live.Devices;
 
 namespace FlameEdge.Tests.Live;
@@ -25,7 +25,7 @@ public sealed class FiveWeeksTests
         var played = new PlayedMonitor(new MonitorSettings { Dataset = "presses", Alarm = new() { RaiseAfter = "3m", ClearAfter = "3m" } });
         var random = new Random(1);
         var names = Enumerable.Range(0, machines).Select(machine => $"press-{machine}").ToList();
-        var history = names.ToDictionary(name => name, _ => new Queue<float[]>());
+        var history = names.ToDictionary(name => name, _ => new Queue<HistoryRow>());
         var levels = names.Select(_ => 1 + (random.NextDouble() * 0.2)).ToArray();
         var (falseAlarms, hasFound, hasRejected, wasSilent) = (0, false, false, false);
         var alarmed = new HashSet<string>();
@@ -49,7 +49,7 @@ public sealed class FiveWeeksTests
                 played.Monitor.Take(names[machine], window);
                 if (played.Alarm(names[machine])?.Kind != "unusual")
                 {
-                    history[names[machine]].Enqueue(window);
+                    history[names[machine]].Enqueue(new(played.Time.GetUtcNow(), window, false));
                     if (history[names[machine]].Count > 7 * 24 * 60)
                     {
                         history[names[machine]].Dequeue();
@@ -58,9 +58,9 @@ public sealed class FiveWeeksTests
             }
 
             played.Turn();
-            while (played.Monitor.FitDue() is { } due)
+            while (played.Monitor.Lessons.Due() is { } due)
             {
-                played.Monitor.Fit(due, MonitorRun.Few([.. history[due]]));
+                played.Monitor.Lessons.Learn(due, [.. history[due]]);
             }
 
             for (var machine = 0; machine < machines; machine++)

@@ -14,18 +14,43 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     private const int AssumedDays = 4;
 
     private readonly List<double> _days = [.. memory.Days];
-    private readonly HeldLevel _held = new(settings.RaiseAfter);
     private readonly TimeSpan _begun = TimeSpan.FromSeconds(memory.Begun);
+    private HeldLevel _held = new(settings.RaiseAfter, memory.Held);
     private long _day = memory.Day;
     private double _highest = memory.Highest;
 
     /// <summary>The limit; null until a day is over.</summary>
     public double? Value { get; private set; } = Of([.. memory.Days], settings);
 
+    /// <summary>True once the first day's highest score has been found from the history.</summary>
+    public bool IsSettled { get; private set; } = memory.Days.Length > 0 && !memory.IsProvisional;
+
+    /// <summary>The highest score that has counted so far; null for none.</summary>
+    public double? Highest => _days.Select(Math.Exp).Append(_highest).Max() is > 0 and var highest ? highest : null;
+
+    /// <summary>Whether the first day is over and not settled.</summary>
+    public bool IsToSettle(TimeSpan age) => !IsSettled && DayOf(age) > 0;
+
+    /// <summary>The time until a day ends at which it may be settled; null if it is.</summary>
+    public TimeSpan? UntilSettling(TimeSpan age) => IsSettled ? null : _begun + (settings.Day * (DayOf(age) + 1)) - age;
+
+    /// <summary>Replaces all scores so far by the highest of the first day. Null leaves no limit: too little is known yet.</summary>
+    public void Settle(double? highest, TimeSpan age)
+    {
+        _days.Clear();
+        _highest = highest is { } score ? Math.Max(score, LeastScore) : 0;
+        _held = new(settings.RaiseAfter);
+        _day = DayOf(age);
+        IsSettled = highest is not null;
+        Value = null;
+        Close();
+    }
+
     /// <summary>Counts a score for the day's highest. Only what lasts long enough for an alarm counts, and during an alarm it stops at the limit.</summary>
     public void Count(double score, TimeSpan age, bool isAlarm)
     {
-        if ((age.Ticks - _begun.Ticks) / settings.Day.Ticks is var day && day != _day)
+        // A day does not end during an alarm. Each such day would lift the limit, until the alarm ends with the values unchanged.
+        if (!isAlarm && DayOf(age) is var day && day != _day)
         {
             Close();
             _day = day;
@@ -36,7 +61,15 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     }
 
     /// <summary>What it has counted, without the modes.</summary>
-    public UsualMemory Save() => new() { Days = [.. _days.Select(value => (float)value)], Begun = _begun.TotalSeconds, Day = _day, Highest = _highest };
+    public UsualMemory Save() => new()
+    {
+        Days = [.. _days.Select(value => (float)value)],
+        Begun = _begun.TotalSeconds,
+        Day = _day,
+        Highest = _highest,
+        Held = _held.Count == 0 ? null : _held.Save(),
+        IsProvisional = !IsSettled,
+    };
 
     // A Gumbel distribution through the middle and the lowest tenth of the days' logarithms. Days with faults are among the highest; they would lift the limit.
     private static double? Of(List<double> days, DetectorSettings settings)
@@ -63,6 +96,8 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
         var below = (int)place;
         return sorted[below] + ((place - below) * (sorted[Math.Min(below + 1, sorted.Count - 1)] - sorted[below]));
     }
+
+    private long DayOf(TimeSpan age) => (age.Ticks - _begun.Ticks) / settings.Day.Ticks;
 
     // A day without a score that lasted is no day.
     private void Close()

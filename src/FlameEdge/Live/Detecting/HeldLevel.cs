@@ -2,16 +2,21 @@ namespace FlameEdge.Live.Detecting;
 
 /// <summary>The level that a score has kept for long enough: its lowest value over that time. A score above a limit for that long and a held level above it are the same.</summary>
 /// <param name="time">How long a level must last.</param>
-internal sealed class HeldLevel(TimeSpan time)
+/// <param name="memory">What an earlier run followed; null for nothing.</param>
+internal sealed class HeldLevel(TimeSpan time, HeldScore[]? memory = null)
 {
     // Steps of time that a rising score is followed in; a finer one would only cost memory.
     private const int Steps = 32;
 
     // Since when the score has been at least so high; both rise.
-    private readonly List<(TimeSpan Since, double Level)> _levels = [];
+    private readonly List<(TimeSpan Since, double Level)> _levels =
+        [.. (memory ?? []).Select(static held => (TimeSpan.FromSeconds(held.Since), held.Level))];
 
     /// <summary>Levels that it follows.</summary>
     public int Count => _levels.Count;
+
+    /// <summary>What must be known after a restart.</summary>
+    public HeldScore[] Save() => [.. _levels.Select(static entry => new HeldScore(entry.Since.TotalSeconds, entry.Level))];
 
     /// <summary>Takes the score from now on and returns the level held until now; 0 where none has lasted long enough.</summary>
     public double Update(double score, TimeSpan now)

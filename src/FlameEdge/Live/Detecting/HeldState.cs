@@ -14,6 +14,20 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
     /// <summary>When what the state reports began, on the caller's clock; null while the state is off.</summary>
     public TimeSpan? Since { get; private set; } = onSince;
 
+    /// <summary>Since when it is about to change; null while it is not.</summary>
+    public TimeSpan? ChangingSince => _changing;
+
+    /// <summary>What held at the last call.</summary>
+    public bool IsSo => IsOn ? _changing is null : _changing is not null;
+
+    /// <summary>Goes on where an earlier run stopped; without a memory it is off.</summary>
+    public static HeldState Of(TimeSpan raiseAfter, TimeSpan clearAfter, HeldMemory? memory, TimeSpan now) =>
+        new(raiseAfter, clearAfter, Before(now, memory?.OnSeconds)) { _changing = Before(now, memory?.ChangingSeconds) };
+
+    /// <summary>What must be known after a restart; null while it is off and stays so.</summary>
+    public HeldMemory? Save(TimeSpan now) =>
+        IsOn || _changing is not null ? new((now - Since)?.TotalSeconds, (now - _changing)?.TotalSeconds) : null;
+
     /// <summary>Takes what holds now and returns <see cref="IsOn"/>. What was so at the last call counts as so until this one.</summary>
     /// <param name="isSo">Whether it is so.</param>
     /// <param name="now">The time, on a clock that is never set.</param>
@@ -35,4 +49,6 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
 
         return IsOn;
     }
+
+    private static TimeSpan? Before(TimeSpan now, double? seconds) => seconds is { } known ? now - TimeSpan.FromSeconds(known) : null;
 }

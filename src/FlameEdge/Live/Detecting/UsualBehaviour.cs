@@ -1,10 +1,18 @@
+using FlameEdge.Telemetry;
+
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>What is usual for one device: up to four operating modes, and a limit for alarms from the highest score of each day.</summary>
 /// <remarks>Not thread-safe. Missing values (NaN) count for nothing.</remarks>
 internal sealed class UsualBehaviour
 {
+    /// <summary>A range of fewer windows is far too narrow.</summary>
+    public const int FewestForRange = 30;
+
     private const int MostModes = 4;
+
+    // Learning takes a moment however long the history is.
+    private const int EnoughForFit = 2000;
 
     private readonly DetectorSettings _settings;
     private int _valueCount;
@@ -30,6 +38,15 @@ internal sealed class UsualBehaviour
     /// <summary>The windows that the modes were made from.</summary>
     public int Windows => _modes.Sum(static mode => mode.Windows);
 
+    /// <summary>True if the modes come from enough windows that scores against them may count for the limit.</summary>
+    public bool HasRange => Learned >= FewestForRange;
+
+    /// <inheritdoc cref="DailyLimit.IsSettled"/>
+    public bool IsSettled => _limit.IsSettled;
+
+    /// <inheritdoc cref="DailyLimit.UntilSettling"/>
+    public TimeSpan? UntilSettling(TimeSpan age) => _limit.UntilSettling(age);
+
     /// <summary>Windows have other values from now on.</summary>
     /// <param name="kept">The first of them are the same as before.</param>
     /// <param name="valueCount">Their number.</param>
@@ -42,6 +59,8 @@ internal sealed class UsualBehaviour
     }
 
     private OperatingMode? MostCommon => _modes.MaxBy(mode => mode.Windows);
+
+    private int Learned => _modes.Sum(static mode => mode.IsKept ? 0 : mode.Windows);
 
     /// <summary>Judges a window; null while nothing is known of the device, and for a window without values.</summary>
     public Judgement? Judge(ReadOnlySpan<float> window)
@@ -60,6 +79,29 @@ internal sealed class UsualBehaviour
     /// <param name="age">How long the device has been watched in all, on a clock that is never set.</param>
     /// <param name="isAlarm">Whether the device has an alarm for unusual behaviour now.</param>
     public void Count(double score, TimeSpan age, bool isAlarm) => _limit.Count(score, age, isAlarm);
+
+    /// <summary>
+    /// Learns the modes from the history, and after the first day also the first limit. A history that has shrunk, as after a break or
+    /// a long alarm, changes nothing.
+    /// </summary>
+    /// <param name="rows">Windows without an alarm, the oldest first.</param>
+    /// <param name="age">How long the device has been watched.</param>
+    public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age)
+    {
+        var isEnough = IsSettled && Learned > 0
+            ? HistorySpan.HoldsADay(rows, _settings.Day)
+            : rows.Count >= Math.Min(FewestForRange, Learned);
+        if (isEnough)
+        {
+            var step = (rows.Count / EnoughForFit) + 1;
+            Fit([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values)]);
+        }
+
+        if (_limit.IsToSettle(age))
+        {
+            _limit.Settle(isEnough && HistorySpan.IsEnoughForLimit(rows, _settings.Day) ? HighestOfDay(rows) : null, age);
+        }
+    }
 
     /// <summary>Fits the modes to the history. Modes that a person called usual stay.</summary>
     /// <param name="history">Windows of the last days, in any order; without any, nothing changes.</param>
@@ -116,6 +158,19 @@ internal sealed class UsualBehaviour
     /// <summary>What it has learned, to be kept on disk.</summary>
     public UsualMemory Save() =>
         _limit.Save() with { Modes = [.. _modes.OrderBy(mode => mode.LastSeen).Select(mode => new ModeMemory { Lows = mode.Lows, Highs = mode.Highs, Windows = mode.Windows, IsKept = mode.IsKept })] };
+
+    // While the first day lasted, its windows were judged by ranges that lacked the hours still to come. Those scores are too high.
+    private double HighestOfDay(IReadOnlyList<HistoryRow> rows)
+    {
+        var ofDay = rows.Count(row => rows[^1].Time - row.Time <= _settings.Day);
+        var held = new HeldLevel(_settings.RaiseAfter);
+        var highest = rows.TakeLast(Math.Max(ofDay, FewestForRange))
+            .Max(row => held.Update(Nearest(row.Values)?.Score ?? 0, row.Time - rows[0].Time));
+
+        // In the history, one window stands for a minute, so a brief peak seems to last. The scores of all windows show that it did not,
+        // if they have counted for most of the day.
+        return ofDay >= 4 * FewestForRange && _limit.Highest is { } counted ? Math.Min(highest, counted) : highest;
+    }
 
     private (int Mode, double Score)? Nearest(ReadOnlySpan<float> window)
     {

@@ -22,7 +22,16 @@ internal sealed record UsualMemory
 
     /// <summary>Its highest score so far; 0 for none.</summary>
     public double Highest { get; init; }
+
+    /// <summary>Scores that have not lasted long enough yet to count; null for none.</summary>
+    public HeldScore[]? Held { get; init; }
+
+    /// <summary>True if <see cref="Days"/> come from ranges of the first hours, and the history has not confirmed them yet.</summary>
+    public bool IsProvisional { get; init; }
 }
+
+/// <summary>Since which age of the device, in seconds, its score has been at least so high.</summary>
+internal sealed record HeldScore(double Since, double Level);
 
 /// <summary>An operating mode on disk. NaN stands for a value that was always missing.</summary>
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Channels;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -12,8 +13,22 @@ internal static class AlarmWords
     /// <summary>The severity of what people should act on.</summary>
     public const string Major = "major";
 
+    /// <summary>The device has reported its own end.</summary>
+    public const string Offline = "is offline";
+
+    private const int FewestDigits = 3;
+    private const int MostFields = 3;
+    private const int LongestField = 60;
+
     /// <summary>The device has sent nothing for so long.</summary>
-    public static (string Text, string Severity) Silent(TimeSpan lasted) => ($"silent for {TimeWords.Of(lasted)}", Major);
+    public static string Silent(TimeSpan lasted) => $"silent for {TimeWords.Of(lasted)}";
+
+    /// <summary>Its messages have brought no value for so long. Before, they brought these fields.</summary>
+    public static string NoValues(TimeSpan lasted, IReadOnlyList<string> fields) =>
+        $"sends no values for {TimeWords.Of(lasted)}{(fields.Count == 0 ? string.Empty : $": {Lacking(fields)}")}";
+
+    /// <summary>These fields have come without a value for so long.</summary>
+    public static string NoFields(TimeSpan lasted, IReadOnlyList<string> fields) => $"{Lacking(fields)} for {TimeWords.Of(lasted)}";
 
     /// <summary>
     /// The device has shown a class for so long. A class that only a neighbour knows is a warning until a label confirms it.
@@ -25,10 +40,24 @@ internal static class AlarmWords
     /// <summary>The device has been unusual for so long. What a neighbour's model makes of it helps to find the cause.</summary>
     public static (string Text, string Severity) Unusual(TimeSpan lasted, IReadOnlyList<LiveReason> because, NeighbourHint? hint)
     {
-        var reason = because is [var first, ..] ? $": {UsualWatch.Words(first)}" : string.Empty;
+        var reason = because is [var first, ..] ? $": {Reason(first)}" : string.Empty;
         var help = hint is null
             ? string.Empty
             : string.Create(CultureInfo.InvariantCulture, $"; {hint.From} knows this: {hint.Class}, {hint.Confidence:0.0}");
         return ($"unusual for {TimeWords.Of(lasted)}{reason}{help}", Warning);
+    }
+
+    /// <summary>A value outside what is usual.</summary>
+    public static string Reason(LiveReason reason)
+    {
+        var digits = NumberWords.DigitsFor(FewestDigits, reason.Is, reason.Usual[0], reason.Usual[1]);
+        var value = reason.Is is { } number ? NumberWords.Of(number, digits) : "missing";
+        return $"{reason.Value} is {value}, usually {NumberWords.Of(reason.Usual[0], digits)} to {NumberWords.Of(reason.Usual[1], digits)}";
+    }
+
+    private static string Lacking(IReadOnlyList<string> fields)
+    {
+        var named = string.Join(", ", fields.Take(MostFields).Select(static field => $"no {RetainedForm.Cut(field, LongestField)}"));
+        return fields.Count > MostFields ? $"{named} and {fields.Count - MostFields} more" : named;
     }
 }

@@ -4,29 +4,53 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.Devices;
 
 /// <summary>The class that a model names for a device, and whether one lasts that raises an alarm.</summary>
-/// <param name="terms">Which classes do.</param>
-/// <param name="alarmed">The class of an alarm that an earlier run raised; null for none.</param>
-/// <param name="corrected">The class that people had corrected then; null for none.</param>
-/// <param name="now">Now.</param>
-internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? corrected, TimeSpan now)
+internal sealed class ClassWatch
 {
     // On a slow sensor one window lasts longer than raiseAfter, and a borrowed specialist names a healthy window now and then.
     private const int FewestUnconfirmed = 3;
-    private readonly Dictionary<string, HeldState> states = new[] { alarmed, corrected }.OfType<string>().Distinct().ToDictionary(static name => name, _ => new HeldState(terms.RaiseAfter, terms.ClearAfter, now), StringComparer.Ordinal);
+    private readonly MonitorTerms terms;
+    private readonly Dictionary<string, HeldState> states = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Resemblance?> resemblances = new(StringComparer.Ordinal);
     private int inRow;
 
+    /// <summary>After a start the device counts as showing its last class, until a window shows another or the device is silent.</summary>
+    /// <param name="terms">Which classes raise an alarm.</param>
+    /// <param name="memory">What an earlier run knew; null for a new device.</param>
+    /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
+    public ClassWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
+    {
+        this.terms = terms;
+        var last = memory is null ? new() : memory.Classes ?? OfReleased(memory);
+        foreach (var held in (last.Held ?? []).Where(held => terms.AlarmClasses.Contains(held.Name)))
+        {
+            states[held.Name] = HeldState.Of(terms.RaiseAfter, terms.ClearAfter, held.State, now);
+            resemblances[held.Name] = held.Resemblance;
+        }
+
+        Corrected = memory?.CorrectedClass is { } wrong && states.ContainsKey(wrong) ? wrong : null;
+        Class = last.Class;
+        Confidence = last.Confidence;
+        From = last.From;
+        inRow = last.InRow;
+    }
+
     /// <summary>The class that people have corrected: it raises no alarm before the device has shown another one. Null for none.</summary>
-    public string? Corrected { get; private set; } = corrected;
+    public string? Corrected { get; private set; }
 
     /// <summary>The class; null while the model is not sure.</summary>
     public string? Class { get; private set; }
 
-    /// <summary>What the model makes of the last window, however sure it is; null without one.</summary>
+    /// <summary>What the model makes of the last window since the start, however sure it is; null without one.</summary>
     public NamedClass? Named { get; private set; }
 
     /// <summary>How probable the model's class is; null without one.</summary>
     public double? Confidence { get; private set; }
+
+    /// <summary>The neighbour whose model has named the class; null for the device's own, and without a class.</summary>
+    public string? From { get; private set; }
+
+    /// <summary>Since when an alarm for a class is about to begin or to end; null while none is.</summary>
+    public TimeSpan? ChangingSince => states.Count == 0 ? null : states.Values.Min(static state => state.ChangingSince);
 
     /// <summary>The class that has lasted and raises an alarm, the newest of several; null for none.</summary>
     public string? Alarmed => states.Where(state => state.Value.IsOn && state.Key != Corrected).OrderByDescending(static state => state.Value.Since).Select(static state => state.Key).FirstOrDefault();
@@ -45,6 +69,7 @@ internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? co
         inRow = Class == before ? Math.Min(inRow + 1, FewestUnconfirmed) : 1;
         Confidence = named?.Confidence;
         Named = named;
+        From = Class is null ? null : named?.From;
         if (Class is { } name)
         {
             resemblances[name] = named?.Resemblance;
@@ -57,16 +82,12 @@ internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? co
     /// <summary>People say that the class of the alarm is wrong.</summary>
     public void Correct() => Corrected = Alarmed ?? Corrected;
 
-    /// <summary>Looks at the clock.</summary>
-    /// <param name="at">Now.</param>
-    /// <param name="isSilent">A device that sends nothing shows no class.</param>
-    public void Tick(TimeSpan at, bool isSilent)
-    {
-        if (isSilent)
-        {
-            Take(null, sureAbove: 1);
-        }
+    /// <summary>The last window no longer shows how the device is.</summary>
+    public void Drop() => Take(null, sureAbove: 1);
 
+    /// <summary>Looks at the clock.</summary>
+    public void Tick(TimeSpan at)
+    {
         if (Class is { } name && terms.AlarmClasses.Contains(name))
         {
             states.TryAdd(name, new(terms.RaiseAfter, terms.ClearAfter));
@@ -80,4 +101,27 @@ internal sealed class ClassWatch(MonitorTerms terms, string? alarmed, string? co
 
         Corrected = Corrected is { } wrong && states[wrong].IsOn ? wrong : null;
     }
+
+    /// <summary>What must be known after a restart.</summary>
+    public ClassMemory Save(TimeSpan at) => new()
+    {
+        Class = Class,
+        Confidence = Confidence,
+        From = From,
+        InRow = inRow,
+        Held = [.. states.Select(state => HeldOf(state.Key, state.Value.Save(at))).OfType<HeldClass>()],
+    };
+
+    // A released agent stored only the class of the alarm, and the one that people had corrected.
+    private static ClassMemory OfReleased(DeviceMemory memory)
+    {
+        string?[] lasting = [memory.Alarm?.Kind == "class" ? memory.AlarmClass : null, memory.CorrectedClass];
+        return new()
+        {
+            Class = lasting[0] ?? lasting[1],
+            Held = [.. lasting.OfType<string>().Select(static name => new HeldClass(name, HeldMemory.On))],
+        };
+    }
+
+    private HeldClass? HeldOf(string name, HeldMemory? state) => state is null ? null : new(name, state, ResemblanceOf(name));
 }

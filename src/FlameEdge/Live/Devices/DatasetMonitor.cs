@@ -20,6 +20,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly DeviceCommands commands;
     private readonly AnswerReader answers;
     private readonly DeviceTurns turns;
+    private readonly BlindSpots blind;
     private long windows;
     private readonly ModelInUse model = new();
     private readonly Questioner questions;
@@ -36,7 +37,9 @@ internal sealed class DatasetMonitor : IWindowObserver
         commands = new(devices, posts);
         answers = new(devices, terms);
         questions = new(terms, devices);
-        turns = new(terms, devices, posts, questions, answers.Given);
+        blind = new(terms, devices, posts);
+        turns = new(devices, posts, questions, answers.Given, blind);
+        Lessons = new(gate, devices, () => Now);
         Compared = new(gate, model, devices, () => (Now, time.GetUtcNow()));
     }
 
@@ -54,6 +57,24 @@ internal sealed class DatasetMonitor : IWindowObserver
 
     /// <summary>Compares what devices have shown with what a model expects.</summary>
     public ComparedHistory Compared { get; }
+
+    /// <summary>Lets devices learn what is usual.</summary>
+    public UsualLessons Lessons { get; }
+
+    /// <summary>Lines for the log.</summary>
+    public RequestQueue<string> Lines => blind.Lines;
+
+    /// <inheritdoc cref="BlindSpots.Summary"/>
+    public string? Blind
+    {
+        get
+        {
+            lock (gate)
+            {
+                return blind.Summary;
+            }
+        }
+    }
 
     /// <summary>Who waits for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests => commands.HistoryRequests;
@@ -106,6 +127,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             foreach (var device in devices.All)
             {
                 device.Use(model.Numbers, Now);
+                device.NameLast(model);
             }
         }
     }
@@ -157,7 +179,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (gate)
         {
-            posts.Impairment = why;
+            blind.Impair(why);
         }
 
         Hurry();
@@ -168,16 +190,47 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (gate)
         {
-            var heard = devices.Meet(device, Now, time.GetUtcNow());
-            var wasSilent = heard?.IsSilent;
-            heard?.Hear(Now);
-            if (wasSilent != true)
+            // What has never sent a value is another kind of device, such as a lamp among thermometers.
+            var now = Now;
+            var heard = devices.Named(device) ?? (fields.Valued == 0 ? null : Meet(device, now));
+            var wasBlind = heard?.IsBlind == true;
+            heard?.Hear(fields, now);
+            if (!wasBlind || heard?.IsBlind == true)
             {
                 return;
             }
         }
 
         Hurry();
+    }
+
+    /// <inheritdoc/>
+    public void HearOffline(string device)
+    {
+        lock (gate)
+        {
+            devices.Named(device)?.HearOffline();
+        }
+
+        Hurry();
+    }
+
+    /// <inheritdoc/>
+    public bool Knows(string device)
+    {
+        lock (gate)
+        {
+            return devices.Named(device) is not null;
+        }
+    }
+
+    /// <inheritdoc/>
+    public string LevelOf(string device)
+    {
+        lock (gate)
+        {
+            return devices.Named(device)?.Level ?? devices.FreeLevel(device);
+        }
     }
 
     /// <inheritdoc/>
@@ -192,16 +245,16 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (gate)
         {
             var utc = time.GetUtcNow();
-            if (devices.Meet(device, Now, utc) is { } sender)
+            if (Meet(device, Now) is { } sender && sender.Visible(features) is { } window)
             {
-                var named = model.ClassOf(features, sender.Level);
+                var named = model.ClassOf(window, sender.Level);
                 sender.Use(model.Numbers, Now);
-                if (sender.Take(features, named, model.SureAbove, Now, utc) is { } row)
+                if (sender.Take(window, named, model.SureAbove, Now, utc) is { } row)
                 {
                     Recent.Add(sender.Level, row, Now);
                 }
 
-                questions.Offer(sender, features, named, Classes, utc);
+                questions.Offer(sender, window, named, Classes, utc);
             }
         }
 
@@ -217,48 +270,12 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>All devices, each with the number of its windows since the start that had no alarm.</summary>
-    public IReadOnlyList<(string Level, long Windows)> QuietWindows()
-    {
-        lock (gate)
-        {
-            return [.. devices.All.Select(static device => (device.Level, device.QuietWindows))];
-        }
-    }
-
-    /// <summary>The class of a device's last alarm, if an answer is about its time and is the first to contradict it; else null.</summary>
-    public string? Contradict(GivenAnswer answer)
-    {
-        lock (gate)
-        {
-            return devices.At(answer.Level)?.Contradict(answer);
-        }
-    }
-
     /// <summary>What is usual for a device, value by value; nothing while that is not known.</summary>
     public IReadOnlyList<UsualRange> UsualOf(string level)
     {
         lock (gate)
         {
             return devices.At(level)?.Usual ?? [];
-        }
-    }
-
-    /// <summary>A device that should learn what is usual for it; null for none.</summary>
-    public string? FitDue()
-    {
-        lock (gate)
-        {
-            return devices.All.FirstOrDefault(device => device.IsFitDue(Now))?.Level;
-        }
-    }
-
-    /// <summary>Lets a device learn what is usual for it.</summary>
-    public void Fit(string level, IReadOnlyList<float[]> history)
-    {
-        lock (gate)
-        {
-            devices.At(level)?.Fit(history, Now);
         }
     }
 
@@ -275,7 +292,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             if (devices.At(answer.Level) is { } device)
             {
                 devices.Mark(device, answer.From, answer.To, isUnusual: answer.IsUsual == false);
-                device.Judge(answer, windows, isFitDue, Now);
+                device.Judge(answer, windows, isFitDue);
                 device.Answer = new(answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual"), rows, time.GetUtcNow());
                 devices.Note(device);
             }
@@ -342,5 +359,16 @@ internal sealed class DatasetMonitor : IWindowObserver
         {
             return turns.Take(Now, time.GetUtcNow(), isEnding);
         }
+    }
+
+    private WatchedDevice? Meet(string name, TimeSpan now)
+    {
+        var device = devices.Meet(name, now, time.GetUtcNow());
+        if (device is null)
+        {
+            blind.Refuse(name, now);
+        }
+
+        return device;
     }
 }

@@ -12,6 +12,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
 {
     private DateTimeOffset? _judged;
     private TimeSpan? _testUntil;
+    private Blindness? _blindness;
 
     /// <summary>The alarm; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
@@ -37,10 +38,12 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     private bool ShowsCause => Present?.Kind == "class" ? classes.Class == Class : Present?.Kind == "unusual" && usual.OfLimit > 1;
 
     /// <summary>Goes on with the alarm of an earlier run.</summary>
-    public void Restore(DeviceMemory memory, DateTimeOffset utc)
+    public void Restore(DeviceMemory memory, TimeSpan now, DateTimeOffset utc)
     {
         Present = memory.Alarm is { Kind: not "test" } alarm ? alarm : null;
-        Class = classes.Alarmed;
+        RaisedAt = now - (utc - (Present?.Time ?? utc));
+        Class = Present?.Kind == "class" ? memory.AlarmClass : null;
+        _blindness = silence.Cause;
         _judged = memory.IsJudged ? Present?.Time : null;
         Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc);
     }
@@ -89,13 +92,17 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     }
 
     /// <summary>Raises, changes or ends the alarm.</summary>
-    public void Update(TimeSpan now, DateTimeOffset utc)
+    /// <param name="now">The monitor's clock.</param>
+    /// <param name="seen">The clock of <see cref="DeviceClock.Seen"/>.</param>
+    /// <param name="utc">The date.</param>
+    public void Update(TimeSpan now, TimeSpan seen, DateTimeOffset utc)
     {
         var named = classes.Alarmed;
         var kind = silence.IsOn ? "silent" : named is not null ? "class" : usual.IsOn ? "unusual" : _testUntil > now ? "test" : null;
         if (kind == Present?.Kind && (kind != "class" || named == Class))
         {
-            Confirm(now);
+            Confirm(seen);
+            NameCause(now);
             return;
         }
 
@@ -107,24 +114,35 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         };
         var (text, severity) = kind switch
         {
-            "silent" => AlarmWords.Silent(silence.Lasted(now)),
-            "class" => AlarmWords.Class(named!, classes.Lasted(now), classes.ResemblanceOf(named!)), // not null: it is the kind's cause
-            "unusual" => AlarmWords.Unusual(usual.Lasted(now), because, classes.Named?.Hint),
+            "silent" => (silence.Words(now), AlarmWords.Major),
+            "class" => AlarmWords.Class(named!, classes.Lasted(seen), classes.ResemblanceOf(named!)), // not null: it is the kind's cause
+            "unusual" => AlarmWords.Unusual(usual.Lasted(seen), because, classes.Named?.Hint),
             _ => ("test alarm", AlarmWords.Warning),
         };
         Class = kind == "class" ? named : null;
         Present = kind is null ? null : new($"{shown}: {text}", severity, utc, kind, because);
         RaisedAt = now;
+        _blindness = silence.Cause;
         Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc) ?? Period;
     }
 
+    // Something else is missing, such as the probe of a device that has come back. It stays the same alarm.
+    private void NameCause(TimeSpan now)
+    {
+        if (Present?.Kind == "silent" && silence.Cause is { } cause && cause != _blindness)
+        {
+            _blindness = cause;
+            Present = Present with { Text = $"{shown}: {silence.Words(now)}" };
+        }
+    }
+
     // A label has confirmed a borrowed class. It stays the same alarm.
-    private void Confirm(TimeSpan now)
+    private void Confirm(TimeSpan seen)
     {
         if (Present is { Kind: "class", Severity: AlarmWords.Warning } && classes.Class is { } name && name == Class
-            && classes.ResemblanceOf(name) is null)
+            && classes.Named is not null && classes.ResemblanceOf(name) is null)
         {
-            var (text, severity) = AlarmWords.Class(name, classes.Lasted(now), null);
+            var (text, severity) = AlarmWords.Class(name, classes.Lasted(seen), null);
             Present = Present with { Text = $"{shown}: {text}", Severity = severity };
         }
     }

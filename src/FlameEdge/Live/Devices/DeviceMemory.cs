@@ -13,7 +13,10 @@ internal sealed record DeviceMemory
 
     /// <summary>Its name as a topic's level.</summary>
     [JsonIgnore]
-    public string Level => DeviceName.LevelOf(Name);
+    public string Level => OwnLevel ?? DeviceName.LevelOf(Name);
+
+    /// <summary>Its level, if that does not follow from the name; else null.</summary>
+    public string? OwnLevel { get; init; }
 
     /// <summary>The monitor's dataset.</summary>
     public required string Dataset { get; init; }
@@ -27,14 +30,26 @@ internal sealed record DeviceMemory
     /// <summary>How long it has been watched in all.</summary>
     public double WatchedSeconds { get; init; }
 
-    /// <summary>How long it had been silent.</summary>
+    /// <summary>How long it had been silent, if that had passed the limit. Released agents read this.</summary>
     public double SilentSeconds { get; init; }
+
+    /// <summary>Which of its values had not come.</summary>
+    public SightMemory? Sight { get; init; }
 
     /// <summary>Its habit of sending.</summary>
     public SilenceMemory? Silence { get; init; }
 
     /// <summary>What is usual for it.</summary>
     public UsualMemory? Usual { get; init; }
+
+    /// <summary>The time until that is learned anew, in seconds.</summary>
+    public double? FitSeconds { get; init; }
+
+    /// <summary>How unusual it was.</summary>
+    public UnusualMemory? Unusual { get; init; }
+
+    /// <summary>Which class it showed.</summary>
+    public ClassMemory? Classes { get; init; }
 
     /// <summary>The alarm that stands at the broker; null for none.</summary>
     public LiveAlarm? Alarm { get; init; }
@@ -56,6 +71,24 @@ internal sealed record DeviceMemory
 
     /// <summary>Until when people have paused it; null where they have not.</summary>
     public DateTimeOffset? Paused { get; init; }
+
+    /// <summary>What was left of that pause, in seconds.</summary>
+    public double? PausedSeconds { get; init; }
+
+    /// <summary>What is left of the pause after a start, even one with an old date; null for nothing.</summary>
+    public TimeSpan? PauseLeft(DateTimeOffset utc)
+    {
+        if (Paused is not { } until || until <= utc)
+        {
+            return null;
+        }
+
+        var most = PausedSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : until - Since;
+        return until - utc < most ? until - utc : most;
+    }
+
+    /// <summary>The same without what the device was doing. That is out of date when a monitor that had ended begins again.</summary>
+    public DeviceMemory WithoutPresent() => this with { SilentSeconds = 0, Sight = null, Unusual = null, Classes = null };
 }
 
 /// <summary>JSON of what is kept, generated ahead of time.</summary>

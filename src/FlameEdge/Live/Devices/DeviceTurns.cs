@@ -4,10 +4,13 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Lets all devices of a dataset look at the clock, and collects what is to be stored and posted. Not thread-safe.</summary>
 internal sealed class DeviceTurns(
-    MonitorTerms terms, WatchedDevices devices, DevicePosts posts, Questioner questions, RequestQueue<GivenAnswer> answers)
+    WatchedDevices devices, DevicePosts posts, Questioner questions, RequestQueue<GivenAnswer> answers, BlindSpots blind)
 {
     private static readonly TimeSpan ForgottenAfter = TimeSpan.FromDays(30);
     private static readonly TimeSpan SavedEvery = TimeSpan.FromMinutes(10);
+
+    // The first window of a cause comes before the turn that sees it.
+    private static readonly TimeSpan LongestDelay = TimeSpan.FromSeconds(2);
     private TimeSpan _savedAt;
     private TimeSpan _turnedAt;
 
@@ -30,7 +33,7 @@ internal sealed class DeviceTurns(
         var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();
         foreach (var device in devices.All.ToList())
         {
-            if (device.TakeRow(utc) is { } row)
+            if (device.TakeRow(utc, isLast) is { } row)
             {
                 rows.Add((device.Level, row));
             }
@@ -57,6 +60,7 @@ internal sealed class DeviceTurns(
             rows.Add(asked);
         }
 
+        blind.Tick(now);
         posts.Update(devices.All, now, utc);
         var isAll = isLast || now - _savedAt >= SavedEvery;
         _savedAt = isAll ? now : _savedAt;
@@ -67,15 +71,20 @@ internal sealed class DeviceTurns(
         };
     }
 
-    // Returns since when windows have led to a new alarm for a class. They are not usual either.
+    // Returns since when windows have led to a new alarm for a class or for unusual behaviour. They are not usual either.
     private DateTimeOffset? Tick(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
     {
-        var before = device.Alarm?.Time;
+        var before = device.Alarm;
         if (device.Tick(now, utc))
         {
             devices.Note(device);
         }
 
-        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before ? alarm.Time - terms.RaiseAfter : null;
+        if (device.IsBlind && device.Alarm != before)
+        {
+            blind.Report(device);
+        }
+
+        return device.HasBehaviourAlarm && device.Alarm?.Time != before?.Time ? utc - device.CauseLasted(now) - LongestDelay : null;
     }
 }

@@ -22,6 +22,12 @@ internal sealed record MonitorTerms
     /// <summary>The names of a window's values.</summary>
     public IReadOnlyList<string> Values => Form.Values;
 
+    /// <summary>The dataset's fields, in the order of the bits of <see cref="FieldSigns"/>.</summary>
+    public IReadOnlyList<string> Fields { get; init; } = [];
+
+    /// <summary>How many values of a window each field has. Those of one field follow each other.</summary>
+    public int ValuesOfField => (Values.Count - Labels.Count) / Math.Max(1, Fields.Count);
+
     /// <summary>True where topics name devices; else the dataset is one device.</summary>
     public required bool HasDevices { get; init; }
 
@@ -66,6 +72,7 @@ internal sealed record MonitorTerms
             Form = form with { Values = [.. form.Values, .. labels.Select(static label => label.Item)] },
             Labels = [.. labels.Select(static label => label.Index)],
             HasDevices = dataset.HasDevices,
+            Fields = [.. dataset.Fields],
             Model = settings.Model,
             QuestionsPerDay = dataset.Label.IsGiven ? 0 : settings.QuestionsPerDay,
             Classes = dataset.Classes,
@@ -85,10 +92,29 @@ internal sealed record MonitorTerms
     public float[] Join(float[] features, double[] measured) =>
         Labels.Count == 0 ? features : [.. features, .. Labels.Select(label => label < measured.Length ? (float)measured[label] : float.NaN)];
 
+    /// <summary>The same window in which all values of some fields are missing.</summary>
+    /// <param name="window">Its values.</param>
+    /// <param name="fields">The fields, as bits.</param>
+    public float[] Without(float[] window, ulong fields)
+    {
+        var left = fields == 0 ? window : [.. window];
+        for (var field = 0; fields != 0 && field < Fields.Count; field++, fields >>= 1)
+        {
+            if ((fields & 1) != 0)
+            {
+                Array.Fill(left, float.NaN, field * ValuesOfField, ValuesOfField);
+            }
+        }
+
+        return left;
+    }
+
     /// <summary>Whether both watch the same in the same way.</summary>
     public bool IsSame(MonitorTerms other) =>
-        this with { Form = Nothing, Labels = [], Classes = [], AlarmClasses = [] } == other with { Form = Nothing, Labels = [], Classes = [], AlarmClasses = [] }
+        WithoutLists() == other.WithoutLists()
         && Form.Key() == other.Form.Key() && Classes.SequenceEqual(other.Classes) && AlarmClasses.SequenceEqual(other.AlarmClasses);
+
+    private MonitorTerms WithoutLists() => this with { Form = Nothing, Fields = [], Labels = [], Classes = [], AlarmClasses = [] };
 
     private static TimeSpan TimeOf(string text) => Durations.TryParse(text, out var time) ? time : TimeSpan.MaxValue;
 }

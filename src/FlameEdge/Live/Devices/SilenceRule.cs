@@ -1,40 +1,92 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>When a device counts as silent. Unless a time was set: after twice its longest pause of the last seven days, and after an hour on the first day.</summary>
+/// <summary>
+/// When a device counts as silent. Unless a time is set: after twice its longest pause of the last seven days on which it has sent,
+/// and after an hour on the first day.
+/// </summary>
 internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = null)
 {
     private const int MostDays = 8; // Seven whole ones and the present.
+
+    // An outage becomes a usual pause when there were three of about that length. Four weeks hold three weekends.
+    private const int OutagesOfHabit = 3;
+    private const double AboutAsLong = 1.5;
+    private const int OutageDays = 28;
+    private const int MostOutages = 12;
     private static readonly TimeSpan Least = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FirstDay = TimeSpan.FromHours(1);
-    private readonly List<double> longest = [.. memory?.LongestSeconds ?? [0]];
-    private int day = memory?.Day ?? 0;
+    private readonly List<double> _longest = [.. memory?.LongestSeconds is { Length: > 0 } known ? known : [0]];
+    private readonly List<Outage> _outages = [.. memory?.Outages ?? []];
+    private int _day = memory?.Day ?? 0;
 
-    /// <summary>How long a device may send nothing.</summary>
-    public TimeSpan Limit => fixedLimit ?? (day == 0 ? FirstDay : TimeSpan.FromSeconds(Math.Clamp(longest.Max() * 2, Least.TotalSeconds, int.MaxValue)));
+    /// <summary>The longest usual pause; zero while none is known.</summary>
+    public TimeSpan Longest => TimeSpan.FromSeconds(Math.Min(_longest.Max(), int.MaxValue));
+
+    /// <summary>How long a device may send no value.</summary>
+    public TimeSpan Limit => fixedLimit ?? Longest switch
+    {
+        var longest when longest == TimeSpan.Zero || (_day == 0 && longest <= FirstDay) => FirstDay,
+        var longest => 2 * longest > Least ? 2 * longest : Least,
+    };
 
     /// <summary>What must be known after a restart.</summary>
-    public SilenceMemory Save() => new(day, [.. longest]);
+    public SilenceMemory Save() => new(_day, [.. _longest]) { Outages = _outages.Count == 0 ? null : [.. _outages] };
 
-    /// <summary>Notes how long a device has sent nothing between two messages.</summary>
-    /// <param name="pause">How long.</param>
+    /// <summary>Notes the time between two values.</summary>
+    /// <param name="pause">The time.</param>
     /// <param name="today">The day of watching, from 0.</param>
-    public void Note(TimeSpan pause, int today)
+    public void Note(SendingPause pause, int today)
     {
-        if (today - day >= MostDays)
+        var seconds = pause.Length.TotalSeconds;
+        var longest = _longest.Max();
+        if (pause.HasAlarm || pause.Length > Limit || (pause.IsInterrupted && seconds > 2 * longest))
         {
-            longest.Clear();
-            day = today - 1;
+            seconds = HabitOf(seconds, today);
+        }
+        else if (pause.IsInterrupted)
+        {
+            // A message may have been lost in it. So it can keep the limit up, but not lengthen it.
+            seconds = Math.Min(seconds, longest);
         }
 
-        for (; day < today; day++)
+        if (seconds <= 0)
         {
-            longest.Add(0);
+            return;
         }
 
-        longest.RemoveRange(0, Math.Max(0, longest.Count - MostDays));
-        longest[^1] = Math.Max(longest[^1], pause.TotalSeconds);
+        if (today > _day)
+        {
+            _day = today;
+            _longest.Add(0);
+            _longest.RemoveRange(0, Math.Max(0, _longest.Count - MostDays));
+        }
+
+        _longest[^1] = Math.Max(_longest[^1], seconds);
+    }
+
+    // The longest of the outages that are like this one, if they recur; else 0.
+    private double HabitOf(double seconds, int today)
+    {
+        _outages.RemoveAll(outage => today - outage.Day > OutageDays);
+        _outages.Add(new(today, seconds));
+        _outages.RemoveRange(0, Math.Max(0, _outages.Count - MostOutages));
+        var alike = _outages.FindAll(outage => outage.Seconds <= seconds * AboutAsLong && seconds <= outage.Seconds * AboutAsLong);
+        return alike.Count >= OutagesOfHabit ? alike.Max(static outage => outage.Seconds) : 0;
     }
 }
 
+/// <summary>The time between two values of a device, as far as the agent listened.</summary>
+/// <param name="Length">How long it was.</param>
+/// <param name="HasAlarm">True if it raised an alarm.</param>
+/// <param name="IsInterrupted">True if the agent could not listen for a part of it.</param>
+internal readonly record struct SendingPause(TimeSpan Length, bool HasAlarm, bool IsInterrupted);
+
 /// <summary>The longest pause of each of the last days, the present one last.</summary>
-internal sealed record SilenceMemory(int Day, double[] LongestSeconds);
+internal sealed record SilenceMemory(int Day, double[] LongestSeconds)
+{
+    /// <summary>The last pauses that were too long to count, the oldest first; null for none.</summary>
+    public Outage[]? Outages { get; init; }
+}
+
+/// <summary>A pause that was too long to count, with its day of watching.</summary>
+internal sealed record Outage(int Day, double Seconds);

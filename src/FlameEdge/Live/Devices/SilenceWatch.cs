@@ -1,52 +1,198 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Whether a device has sent nothing for too long.</summary>
-internal sealed class SilenceWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
+/// <summary>Whether the values of a device come. Only a value is a sign of life, and only time in which the agent listens counts.</summary>
+internal sealed class SilenceWatch
 {
-    private readonly SilenceRule _rule = new(terms.SilentAfter, memory?.Silence);
-    private readonly HeldState _held = new(TimeSpan.Zero, terms.ClearAfter, memory?.Alarm?.Kind == "silent" ? now : null);
-    private TimeSpan _heardAt = now;
-    private TimeSpan _before = TimeSpan.FromSeconds(memory?.SilentSeconds ?? 0);
+    // While a value is overdue, a kill loses at most this part of the limit, within these bounds.
+    private const int SavesOfLimit = 10;
+    private static readonly TimeSpan ShortestStep = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongestStep = TimeSpan.FromMinutes(1);
+    private readonly SilenceRule _rule;
+    private readonly HeldState _held;
+    private readonly Absence _quiet;
+    private readonly FieldGaps _fields;
+    private bool _isOffline;
+    private bool _isInterrupted;
+    private bool _isHeard;
 
-    /// <summary>True if the device is silent.</summary>
-    public bool IsSilent { get; private set; } = memory?.Alarm?.Kind == "silent";
+    // The longest since the last turn. Only the turn knows whether the agent has stalled.
+    private SendingPause? _pause;
+    private Stored _stored;
+    private bool _isStoredOutdated;
 
-    /// <summary>True while the silence is a reason for an alarm.</summary>
+    /// <param name="terms">The limit and the fields.</param>
+    /// <param name="memory">What an earlier run knew; null for a new device.</param>
+    /// <param name="now">The monitor's clock.</param>
+    public SilenceWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
+    {
+        var sight = memory is null ? new() : memory.Sight ?? OfReleased(memory, terms);
+        _rule = new(terms.SilentAfter, memory?.Silence);
+        _held = HeldState.Of(TimeSpan.Zero, terms.ClearAfter, sight.Held, now);
+        _quiet = new(now, TimeSpan.FromSeconds(sight.QuietSeconds));
+        if (sight.IsSending)
+        {
+            _quiet.Confirm(now);
+        }
+
+        _fields = new(terms.Fields);
+        _fields.Restore(sight, now);
+        IsSilent = sight.IsSilent;
+        _isOffline = sight.IsOffline;
+        _isInterrupted = memory is not null;
+        _stored = StoredOf(now);
+    }
+
+    /// <summary>True from the limit, or a report that the device is offline, until its next value.</summary>
+    public bool IsSilent { get; private set; }
+
+    /// <summary>The fields that have come without a value for too long, as bits.</summary>
+    public ulong BlindFields => _fields.Blind;
+
+    /// <summary>True while missing values are a reason for an alarm.</summary>
     public bool IsOn => _held.IsOn;
 
-    public TimeSpan Lasted(TimeSpan at) => _before + (at - _heardAt);
-
-    public void Hear(TimeSpan at, int? day)
+    /// <summary>What is missing at present; null for nothing.</summary>
+    public Blindness? Cause => (IsSilent, _isOffline, _quiet.IsConfirmed) switch
     {
-        if (day is { } today)
+        (true, true, _) => new(BlindnessKind.Offline, 0),
+        (true, _, true) => new(BlindnessKind.NoValues, _fields.Valued),
+        (true, _, _) => new(BlindnessKind.NoMessages, 0),
+        _ => BlindFields == 0 ? null : new(BlindnessKind.Fields, BlindFields),
+    };
+
+    /// <summary>How long the agent has listened since the last value.</summary>
+    public TimeSpan Lasted(TimeSpan now) => _quiet.Lasted(now);
+
+    /// <summary>The text of the alarm.</summary>
+    public string Words(TimeSpan now) => Cause switch
+    {
+        { Kind: BlindnessKind.Offline } => AlarmWords.Offline,
+        { Kind: BlindnessKind.NoValues, Fields: var fields } => AlarmWords.NoValues(Lasted(now), _fields.NamesOf(fields)),
+        { Kind: BlindnessKind.Fields, Fields: var fields } => AlarmWords.NoFields(_fields.Longest(fields, now), _fields.NamesOf(fields)),
+        _ => AlarmWords.Silent(Lasted(now)),
+    };
+
+    /// <summary>A message has come.</summary>
+    public void Hear(FieldSigns signs, TimeSpan now)
+    {
+        _isOffline = false;
+        _isStoredOutdated |= _fields.Hear(signs, now) && _stored.Gap > TimeSpan.Zero;
+        if (signs.Valued == 0)
         {
-            _rule.Note(at - _heardAt, today);
+            _quiet.Confirm(now);
+            return;
         }
 
-        (_heardAt, _before) = (at, TimeSpan.Zero);
+        var pause = new SendingPause(Lasted(now), IsSilent, _isInterrupted);
+        _pause = _pause?.Length > pause.Length ? _pause : pause;
+
+        // After a kill, stored silence would be added to the next pause.
+        _isStoredOutdated |= _stored.Quiet > _rule.Limit / SavesOfLimit;
+        _quiet.Restart(now);
+        _isInterrupted = false;
+        _isHeard = true;
+        IsSilent = false;
     }
 
-    public void Excuse(TimeSpan from, TimeSpan at)
+    /// <summary>The device, or the broker for it, reports that it is offline.</summary>
+    public void HearOffline() => _isOffline = true;
+
+    /// <inheritdoc cref="Absence.Excuse"/>
+    public void Excuse(TimeSpan from, TimeSpan to)
     {
-        var quiet = _heardAt < from ? from - _heardAt : TimeSpan.Zero;
-        if (IsSilent)
+        _quiet.Excuse(from, to);
+        _fields.Excuse(from, to);
+        _pause = _pause is { } pause ? pause with { IsInterrupted = true } : null;
+        _isInterrupted = true;
+    }
+
+    /// <summary>Counts from zero, after people have paused the device.</summary>
+    public void Resume(TimeSpan now)
+    {
+        _quiet.Restart(now);
+        _fields.Restart(now);
+        _pause = null;
+        IsSilent = false;
+    }
+
+    /// <summary>Looks at the clock.</summary>
+    /// <param name="now">The monitor's clock.</param>
+    /// <param name="day">The day of watching, from 0.</param>
+    /// <param name="isPaused">A device that people have paused misses nothing, and its habits are not learned.</param>
+    public void Tick(TimeSpan now, int day, bool isPaused)
+    {
+        if (isPaused)
         {
-            _before = Lasted(at);
-            quiet = TimeSpan.Zero;
+            Resume(now);
+            _held.Update(false, now);
+            return;
         }
 
-        _heardAt = at - quiet;
+        if (_pause is { } pause)
+        {
+            _rule.Note(pause, day);
+            _pause = null;
+        }
+
+        var limit = _rule.Limit;
+        IsSilent |= _isOffline || Lasted(now) > limit;
+        _fields.Tick(now, limit);
+        _held.Update(IsSilent || BlindFields != 0, now);
     }
 
-    public void Resume(TimeSpan at) => _heardAt = at;
-
-    public void Tick(TimeSpan at, bool isPaused)
+    /// <summary>True if a kill would lose too much of a silence that is no alarm yet, or bring back one that is over.</summary>
+    /// <remarks>A device that sends as usual causes no writes of its own, apart from one after each regular write.</remarks>
+    public bool IsSaveDue(TimeSpan now)
     {
-        IsSilent = !isPaused && (at - _heardAt > _rule.Limit || (IsSilent && _before > TimeSpan.Zero));
-        _held.Update(IsSilent, at);
+        if (_isStoredOutdated || IsSilent || _rule.Limit == TimeSpan.MaxValue)
+        {
+            return _isStoredOutdated;
+        }
+
+        // Devices with the same limit are written in the same turn.
+        var step = TimeSpan.FromTicks(Math.Clamp(_rule.Limit.Ticks / SavesOfLimit, ShortestStep.Ticks, LongestStep.Ticks));
+        var usual = _isHeard ? _rule.Longest : TimeSpan.Zero;
+        return now.Ticks / step.Ticks != _stored.At.Ticks / step.Ticks
+            && (HasGrown(Lasted(now), _stored.Quiet) || HasGrown(_fields.Longest(~BlindFields, now), _stored.Gap));
+
+        bool HasGrown(TimeSpan lasted, TimeSpan stored) => lasted > usual && lasted - stored >= step / 2;
     }
 
-    public SilenceMemory Save() => _rule.Save();
+    /// <summary>What must be known after a restart. From this call on it counts as stored.</summary>
+    public (SightMemory Sight, SilenceMemory Habit) Save(TimeSpan now)
+    {
+        _stored = StoredOf(now);
+        _isStoredOutdated = false;
+        var sight = _fields.Save(now) with
+        {
+            QuietSeconds = Lasted(now).TotalSeconds,
+            IsSilent = IsSilent,
+            IsSending = _quiet.IsConfirmed,
+            IsOffline = _isOffline,
+            Held = _held.Save(now),
+        };
+        return (sight, _rule.Save());
+    }
+
+    // The fields that have had values are those with a usual range.
+    private static SightMemory OfReleased(DeviceMemory memory, MonitorTerms terms)
+    {
+        var hasAlarm = memory.Alarm?.Kind == "silent";
+        var modes = (memory.Usual?.Modes ?? []).Where(mode => mode.Lows.Length >= terms.Values.Count).ToList();
+        return new()
+        {
+            QuietSeconds = hasAlarm ? memory.SilentSeconds : 0,
+            IsSilent = hasAlarm && memory.SilentSeconds > 0,
+            Held = hasAlarm ? HeldMemory.On : null,
+            Valued = [.. terms.Fields.Where((_, field) => modes.Exists(mode => !float.IsNaN(mode.Lows[field * terms.ValuesOfField])))],
+        };
+    }
+
+    private Stored StoredOf(TimeSpan now) => new(now, Lasted(now), _fields.Longest(~BlindFields, now));
+
+    // When it was stored, with which silence, and with which gap of a field.
+    private readonly record struct Stored(TimeSpan At, TimeSpan Quiet, TimeSpan Gap);
 }

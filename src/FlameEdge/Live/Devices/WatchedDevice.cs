@@ -11,12 +11,7 @@ internal sealed class WatchedDevice
 {
     private const double MostShown = 999;
     private const int LongestShown = 100;
-
-    // Below an hour's rows each few minutes add much.
-    private const int EnoughRows = 60;
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
-    private static readonly TimeSpan Fits = TimeSpan.FromHours(1);
-    private static readonly TimeSpan FirstFits = TimeSpan.FromMinutes(5);
     private readonly MonitorTerms terms;
     private readonly SilenceWatch silence;
     private readonly DeviceAlarm alarm;
@@ -24,38 +19,42 @@ internal sealed class WatchedDevice
     private readonly UsualWatch usual;
     private readonly ClassWatch classes;
     private readonly NumberWatch numbers = new();
-    private readonly TimeSpan begunAt;
-    private readonly TimeSpan watchedBefore;
+    private readonly DeviceClock clock;
+    private readonly FitSchedule fits;
+    private readonly PendingAlarms pending;
     private readonly MinuteChoice minute;
-    private TimeSpan fitAt;
     private TimeSpan? pausedUntil;
     private DateTimeOffset since;
     private string? shownClass;
+    private (bool IsSilent, ulong BlindFields, LiveAlarm? Alarm, bool IsPaused, string? Corrected) ticked;
 
     /// <param name="name">Its own name; empty for the only one of a dataset.</param>
+    /// <param name="level">The same as a topic's level.</param>
     /// <param name="terms">What it is watched for.</param>
     /// <param name="now">Now.</param>
     /// <param name="utc">The same as a date.</param>
     /// <param name="memory">What an earlier run knew of it; null for a new device.</param>
-    public WatchedDevice(string name, MonitorTerms terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
+    public WatchedDevice(string name, string level, MonitorTerms terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
     {
-        (Name, this.terms, Level) = (name, terms, DeviceName.LevelOf(name));
+        (Name, Level, this.terms) = (name, level, terms);
+        clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
         silence = new(terms, memory, now);
-        usual = new(terms, memory?.Usual, memory?.Alarm?.Kind == "unusual" ? now : null);
-        classes = new(terms, memory?.Alarm?.Kind == "class" ? memory.AlarmClass : null, memory?.CorrectedClass, now);
+        usual = new(terms, memory, now);
+        classes = new(terms, memory, now);
         alarm = new(terms, Shown, silence, classes, usual);
         if (memory is not null)
         {
-            alarm.Restore(memory, utc);
+            alarm.Restore(memory, now, utc);
         }
 
-        targets = new(Level, alarm) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
-        begunAt = now;
-        minute = new(Level);
-        fitAt = now + FirstFits;
-        watchedBefore = TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0);
+        targets = new(level, alarm) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        pending = new(usual, classes, now);
+        fits = new(memory?.FitSeconds, now);
+        minute = new(level);
         since = memory?.Since ?? utc;
-        pausedUntil = memory?.Paused is { } until && until > utc ? now + (until - utc) : null;
+        pausedUntil = now + memory?.PauseLeft(utc);
+        shownClass = classes.Class;
+        ticked = Essence;
     }
 
     /// <summary>The device's own name.</summary>
@@ -70,7 +69,13 @@ internal sealed class WatchedDevice
     /// <summary>When the alarm was raised.</summary>
     public TimeSpan AlarmAt => alarm.RaisedAt;
 
-    /// <summary>True where it sends nothing.</summary>
+    /// <inheritdoc cref="DeviceAlarm.Text"/>
+    public string AlarmText => alarm.Text;
+
+    /// <summary>True if it has an alarm for values that are still missing.</summary>
+    public bool IsBlind => Alarm?.Kind == "silent" && silence.Cause is not null;
+
+    /// <summary>True if it sends no values.</summary>
     public bool IsSilent => silence.IsSilent;
 
     /// <summary>True while people have paused it.</summary>
@@ -88,7 +93,7 @@ internal sealed class WatchedDevice
     /// <summary>The last answer that was kept; null for none.</summary>
     public LiveAnswer? Answer { get; set; }
 
-    /// <summary>How long it has sent nothing in all, earlier runs included.</summary>
+    /// <summary>How long the agent has listened since its last value, earlier runs included.</summary>
     public TimeSpan SilentFor(TimeSpan now) => silence.Lasted(now);
 
     /// <summary>The name in messages. A topic's level may be longer than a retained message.</summary>
@@ -100,16 +105,34 @@ internal sealed class WatchedDevice
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
     public IReadOnlyList<LiveReason> Reasons => usual.Reasons();
 
-    /// <summary>It has sent something.</summary>
-    public void Hear(TimeSpan now) => silence.Hear(now, IsPaused ? null : (int)(WatchedFor(now) / Day));
+    /// <inheritdoc cref="SilenceWatch.Hear"/>
+    public void Hear(FieldSigns fields, TimeSpan now) => silence.Hear(fields, now);
+
+    /// <inheritdoc cref="SilenceWatch.HearOffline"/>
+    public void HearOffline() => silence.HearOffline();
+
+    /// <summary>A window without the last values of fields that no longer have any; null if the device sends no values at all.</summary>
+    public float[]? Visible(float[] window) => IsSilent ? null : terms.Without(window, silence.BlindFields);
+
+    /// <summary>Classifies the last window if it came before the model was open.</summary>
+    public void NameLast(ModelInUse model)
+    {
+        if (terms.Model is not null && classes.Named is null && targets.Last is { } last && !IsBlind)
+        {
+            classes.Take(model.ClassOf(last.Values, Level), model.SureAbove);
+        }
+    }
 
     /// <summary>Compares its windows with what this model expects from now on, and soon learns what differences are usual. Null while there is no model: what is usual stays.</summary>
     public void Use(NumbersInUse? model, TimeSpan now)
     {
         if (numbers.Use(model) && model is not null)
         {
-            usual.Compare(model.Differences, WatchedFor(now));
-            fitAt = model.Model is null ? fitAt : now;
+            usual.Compare(model.Differences, clock.Age(now));
+            if (model.Model is not null)
+            {
+                fits.Hurry();
+            }
         }
     }
 
@@ -122,6 +145,7 @@ internal sealed class WatchedDevice
     /// <returns>The window as it is remembered; null during a pause.</returns>
     public HistoryRow? Take(float[] features, NamedClass? named, double sureAbove, TimeSpan now, DateTimeOffset utc)
     {
+        clock.NoteWindow(now);
         classes.Take(named, sureAbove);
         var compared = numbers.Take(features, now);
         var last = new HistoryRow(utc, features, HasBehaviourAlarm);
@@ -131,9 +155,14 @@ internal sealed class WatchedDevice
             return null;
         }
 
-        usual.Take(compared, WatchedFor(now), hasClassAlarm: Alarm?.Kind == "class");
+        usual.Take(compared, clock.Age(now), hasClassAlarm: Alarm?.Kind == "class");
         minute.Offer(last);
-        QuietWindows += last.IsUnusual ? 0 : 1;
+        if (!last.IsUnusual)
+        {
+            QuietWindows++;
+            fits.NoteWindow();
+        }
+
         alarm.NoteWindow(utc);
         return last;
     }
@@ -141,27 +170,30 @@ internal sealed class WatchedDevice
     /// <summary>Lets the window that waits for the history count as unusual, or as usual, if it is of this time.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => minute.Mark(from, to, isUnusual);
 
-    /// <summary>The window that stands for the last minute; null where none is due.</summary>
-    public HistoryRow? TakeRow(DateTimeOffset utc) => minute.TakeDue(utc);
+    /// <summary>The window that stands for the last minute; null where none is due. At the agent's stop every minute is over.</summary>
+    public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
     /// <summary>Whether what is usual should be learned anew.</summary>
-    public bool IsFitDue(TimeSpan now) => now >= fitAt;
+    public bool IsFitDue(TimeSpan now) => fits.IsDue(now, usual.IsInDoubt);
 
     /// <summary>Looks back at what it has shown; the same windows with what <see cref="Use"/> compares.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) => numbers.Recall(rows, now, utc);
 
-    /// <summary>Learns what is usual.</summary>
-    public void Fit(IReadOnlyList<float[]> history, TimeSpan now)
+    /// <summary>Learns what is usual from windows without an alarm, the oldest first.</summary>
+    public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
     {
-        usual.Fit(history);
-        fitAt = now + (history.Count < EnoughRows ? FirstFits : Fits);
+        usual.Learn(rows, clock.Age(now));
+        fits.NoteFit(now, rows.Count, usual.UntilSettling(clock.Age(now)));
     }
+
+    /// <summary>How long the cause of its alarm for a class or for unusual behaviour has lasted.</summary>
+    public TimeSpan CauseLasted(TimeSpan now) => Alarm?.Kind == "class" ? classes.Lasted(clock.Seen(now)) : usual.Lasted(clock.Seen(now));
 
     /// <summary>True where it has an alarm for what it does, which people can judge.</summary>
     public bool HasBehaviourAlarm => alarm.IsForBehaviour;
 
     /// <summary>True where unusual behaviour that nobody has judged has lasted so long that it becomes usual by itself.</summary>
-    public bool IsAcceptDue(TimeSpan now) => Alarm?.Kind == "unusual" && !alarm.IsJudged && usual.Lasted(now) >= terms.AcceptAfter;
+    public bool IsAcceptDue(TimeSpan now) => Alarm?.Kind == "unusual" && !alarm.IsJudged && CauseLasted(now) >= terms.AcceptAfter;
 
     /// <summary>Whether it has no question that people may still answer. After a day nobody remembers.</summary>
     public bool CanBeAsked(DateTimeOffset utc) => Question is null || (utc - Question.Text.Time).Duration() >= Day;
@@ -182,17 +214,23 @@ internal sealed class WatchedDevice
     /// <param name="answer">What they say.</param>
     /// <param name="windows">What it showed.</param>
     /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
-    /// <param name="now">Now.</param>
-    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, TimeSpan now)
+    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
     {
         alarm.Judge(answer);
         targets.Close(answer);
         usual.Judge(windows, answer.IsUsual);
-        fitAt = isFitDue ? now : fitAt;
+        if (isFitDue)
+        {
+            fits.Hurry();
+        }
     }
 
     /// <summary>The agent could not listen from one time until now. That time does not count as silence; the time before it does.</summary>
-    public void Excuse(TimeSpan from, TimeSpan now) => silence.Excuse(from, now);
+    public void Excuse(TimeSpan from, TimeSpan now)
+    {
+        silence.Excuse(from, now);
+        clock.Excuse(from, now);
+    }
 
     /// <summary>Holds alarms and learning until then.</summary>
     public void Pause(TimeSpan until) => pausedUntil = until;
@@ -207,7 +245,7 @@ internal sealed class WatchedDevice
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
     public void Test(TimeSpan now) => alarm.Test(now);
 
-    /// <summary>Looks at the clock; true where something has changed that must outlive a restart. The class does not: it may change every second, and the next window shows it again.</summary>
+    /// <summary>Looks at the clock; true if it is to be stored. Another class is no reason: that may change every second.</summary>
     public bool Tick(TimeSpan now, DateTimeOffset utc)
     {
         if (pausedUntil <= now)
@@ -215,23 +253,30 @@ internal sealed class WatchedDevice
             Resume(now);
         }
 
-        var (before, classBefore) = ((IsSilent, Alarm, pausedUntil is null, classes.Corrected), shownClass);
-        silence.Tick(now, IsPaused);
-        usual.Tick(now, IsPaused || IsSilent);
-        classes.Tick(now, IsPaused || IsSilent);
+        silence.Tick(now, (int)(clock.Age(now) / Day), IsPaused);
+        if (IsPaused || IsSilent || (silence.BlindFields & ~ticked.BlindFields) != 0)
+        {
+            usual.Drop();
+            classes.Drop();
+        }
+
+        var seen = clock.Seen(now);
+        usual.Tick(seen);
+        classes.Tick(seen);
         if (IsPaused)
         {
             alarm.Hold();
         }
         else
         {
-            alarm.Update(now, utc);
+            alarm.Update(now, seen, utc);
         }
 
+        var isOther = ticked != Essence;
+        since = isOther || shownClass != classes.Class ? utc : since;
         shownClass = classes.Class;
-        var isOther = before != (IsSilent, Alarm, pausedUntil is null, classes.Corrected);
-        since = isOther || classBefore != shownClass ? utc : since;
-        return isOther;
+        ticked = Essence;
+        return isOther || silence.IsSaveDue(now) || pending.IsSaveDue(seen);
     }
 
     /// <summary>What it shows, but for the time.</summary>
@@ -240,7 +285,7 @@ internal sealed class WatchedDevice
         Device = Name.Length == 0 ? Channels.LiveTopic.All : Shown,
         Class = classes.Class,
         Confidence = classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
-        From = classes is { Class: not null, Named.From: { } lender } ? lender : null,
+        From = classes.From,
         Unusual = usual.OfLimit is { } share && pausedUntil is null ? Math.Round(Math.Min(share, MostShown), 2) : null,
         Numbers = IsSilent ? null : numbers.Shown,
         Silent = IsSilent,
@@ -251,24 +296,38 @@ internal sealed class WatchedDevice
         Paused = pausedUntil is { } until ? utc + (until - now) : null,
     };
 
-    /// <summary>What must be known after a restart.</summary>
-    public DeviceMemory Save(TimeSpan now, DateTimeOffset utc) => new()
+    /// <summary>What must be known after a restart. From this call on it counts as stored.</summary>
+    public DeviceMemory Save(TimeSpan now, DateTimeOffset utc)
     {
-        Name = Name,
-        Dataset = terms.Dataset,
-        IsAnnounced = terms.IsAnnounced,
-        WatchedSeconds = WatchedFor(now).TotalSeconds,
-        SilentSeconds = IsSilent ? SilentFor(now).TotalSeconds : 0,
-        Silence = silence.Save(),
-        Usual = usual.Save(),
-        Alarm = Alarm,
-        AlarmClass = alarm.Class,
-        CorrectedClass = classes.Corrected,
-        Question = Question,
-        IsJudged = alarm.IsJudged,
-        Since = since,
-        Paused = pausedUntil is { } until ? utc + (until - now) : null,
-    };
+        var seen = clock.Seen(now);
+        var (sight, habit) = silence.Save(now);
+        var (learned, last) = usual.Save(seen);
+        pending.NoteSave(seen);
+        return new()
+        {
+            Name = Name,
+            OwnLevel = Level == DeviceName.LevelOf(Name) ? null : Level,
+            Dataset = terms.Dataset,
+            IsAnnounced = terms.IsAnnounced,
+            WatchedSeconds = clock.Age(now).TotalSeconds,
+            SilentSeconds = IsSilent ? sight.QuietSeconds : 0,
+            Sight = sight,
+            Silence = habit,
+            Usual = learned,
+            FitSeconds = fits.SecondsLeft(now),
+            Unusual = last,
+            Classes = classes.Save(seen),
+            Alarm = Alarm,
+            AlarmClass = alarm.Class,
+            CorrectedClass = classes.Corrected,
+            Question = Question,
+            IsJudged = alarm.IsJudged,
+            Since = since,
+            Paused = utc + (pausedUntil - now),
+            PausedSeconds = (pausedUntil - now)?.TotalSeconds,
+        };
+    }
 
-    private TimeSpan WatchedFor(TimeSpan now) => watchedBefore + (now - begunAt);
+    // A change of these is stored at once.
+    private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, silence.BlindFields, Alarm, IsPaused, classes.Corrected);
 }

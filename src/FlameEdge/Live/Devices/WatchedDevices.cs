@@ -1,5 +1,7 @@
+using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
@@ -14,6 +16,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     public const int Most = 256;
 
     private readonly Dictionary<string, WatchedDevice> byName = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, WatchedDevice> byLevel = new(StringComparer.Ordinal);
     private readonly HashSet<string> unsaved = new(StringComparer.Ordinal);
     private readonly HashSet<string> forgotten = new(StringComparer.Ordinal);
 
@@ -21,7 +24,14 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     public IReadOnlyCollection<WatchedDevice> All => byName.Values;
 
     /// <summary>The device of this level; null for none.</summary>
-    public WatchedDevice? At(string level) => byName.Values.FirstOrDefault(device => device.Level == level);
+    public WatchedDevice? At(string level) => byLevel.GetValueOrDefault(level);
+
+    /// <summary>The device of this name, in whichever Unicode form; null for none.</summary>
+    public WatchedDevice? Named(string name) =>
+        byName.GetValueOrDefault(name) ?? (Ascii.IsValid(name) ? null : byName.GetValueOrDefault(ComposedText.Of(name)));
+
+    /// <summary>The level that a new device of this name gets: the usual one, or a longer one if another device has that.</summary>
+    public string FreeLevel(string name) => DeviceName.LevelsOf(name).First(level => !byLevel.ContainsKey(level));
 
     /// <summary>The devices that a message on a topic means: all of them under <c>all</c>.</summary>
     public List<WatchedDevice> MeantBy(string level) => [.. byName.Values.Where(device => device.Level == level || (level == LiveTopic.All && terms.HasDevices))];
@@ -33,11 +43,25 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     /// <summary>Goes on with those of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories, TimeSpan now, DateTimeOffset utc)
     {
-        foreach (var memory in memories.Take(Most))
+        // A released agent took two Unicode forms of one name for two devices. The one that has sent last goes on.
+        var ordered = memories.OrderBy(static memory => memory.SilentSeconds).ThenByDescending(static memory => memory.WatchedSeconds);
+        foreach (var memory in ordered)
         {
-            var device = new WatchedDevice(memory.Name, terms, now, utc, memory);
-            byName[memory.Name] = device;
-            posts.Restore(device, memory.IsAnnounced);
+            var name = ComposedText.Of(memory.Name);
+            if (byName.ContainsKey(name))
+            {
+                TakeDown(memory.Level);
+            }
+            else if (byName.Count < Most)
+            {
+                var level = byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
+                var device = Add(new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()));
+                posts.Restore(device, memory.IsAnnounced);
+                if (level != memory.Level)
+                {
+                    Note(device);
+                }
+            }
         }
 
         if (terms.HasDevices && byName.Count > 0)
@@ -49,10 +73,12 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     /// <summary>The device of this name, new or known; null where there are too many.</summary>
     public WatchedDevice? Meet(string name, TimeSpan now, DateTimeOffset utc)
     {
-        if (!byName.TryGetValue(name, out var device) && byName.Count < Most)
+        var device = Named(name);
+        if (device is null && byName.Count < Most)
         {
-            byName[name] = device = new(name, terms, now, utc);
-            unsaved.Add(name);
+            var composed = ComposedText.Of(name);
+            device = Add(new(composed, FreeLevel(composed), terms, now, utc));
+            Note(device);
             posts.Announce(device);
         }
 
@@ -63,9 +89,8 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     public void Forget(WatchedDevice device)
     {
         byName.Remove(device.Name);
-        forgotten.Add(device.Level);
-        posts.Forget(device.Level);
-        recent.Forget(device.Level);
+        byLevel.Remove(device.Level);
+        TakeDown(device.Level);
     }
 
     /// <summary>Lets a device's windows of a time count as unusual, or as usual, as far as they are in memory.</summary>
@@ -89,5 +114,19 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         unsaved.Clear();
         forgotten.Clear();
         return memories;
+    }
+
+    private WatchedDevice Add(WatchedDevice device)
+    {
+        byName[device.Name] = device;
+        byLevel[device.Level] = device;
+        return device;
+    }
+
+    private void TakeDown(string level)
+    {
+        forgotten.Add(level);
+        posts.Forget(level);
+        recent.Forget(level);
     }
 }

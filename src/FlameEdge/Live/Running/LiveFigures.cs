@@ -8,6 +8,9 @@ namespace FlameEdge.Hosting.Monitoring;
 /// <param name="Windows">Windows since the monitors began, by dataset.</param>
 public sealed record LiveFigures(IReadOnlyDictionary<string, int> Devices, IReadOnlyDictionary<string, int> Alarms, IReadOnlyDictionary<string, long> Windows)
 {
+    /// <summary>What cannot be seen, in words, by dataset. A dataset whose devices are all seen is left out.</summary>
+    internal IReadOnlyDictionary<string, string> Blind { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
     /// <summary>The sum over monitors; null without any.</summary>
     internal static LiveFigures? Of(IReadOnlyList<DatasetMonitor> monitors)
     {
@@ -20,7 +23,12 @@ public sealed record LiveFigures(IReadOnlyDictionary<string, int> Devices, IRead
         return new(
             Sum(counts.SelectMany(static count => count.Devices)),
             Sum(counts.SelectMany(static count => count.Alarms)),
-            monitors.ToDictionary(static monitor => monitor.Terms.Dataset, static monitor => monitor.Windows, StringComparer.Ordinal));
+            monitors.ToDictionary(static monitor => monitor.Terms.Dataset, static monitor => monitor.Windows, StringComparer.Ordinal))
+        {
+            Blind = monitors.Select(static monitor => (monitor.Terms.Dataset, Text: monitor.Blind))
+                .Where(static one => one.Text is not null)
+                .ToDictionary(static one => one.Dataset, static one => one.Text!, StringComparer.Ordinal), // not null: those are left out
+        };
     }
 
     private static Dictionary<string, int> Sum(IEnumerable<KeyValuePair<string, int>> counts) =>

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Questions;
@@ -11,7 +12,6 @@ namespace FlameEdge.Live.Running;
 /// <summary>A monitor at work: what it finds is kept on disk, then told. Turns are taken one after the other.</summary>
 internal sealed class MonitorRun
 {
-    private const int EnoughForFit = 2000;
     private readonly DatasetMonitor monitor;
     private readonly MonitorHost host;
     private readonly MonitorStore store;
@@ -27,6 +27,7 @@ internal sealed class MonitorRun
     // Devices whose memory is on disk.
     private readonly HashSet<string> known = new(StringComparer.Ordinal);
     private bool hasBegunToAsk;
+    private bool hasTurned;
 
     /// <summary>Makes one.</summary>
     /// <param name="monitor">What watches.</param>
@@ -55,7 +56,19 @@ internal sealed class MonitorRun
     {
         await model.LookAsync(cancellationToken);
         await answers.KeepAsync(cancellationToken);
+        if (!hasTurned)
+        {
+            // The agent was still starting.
+            monitor.Excuse();
+            hasTurned = true;
+        }
+
         var output = monitor.TakeDue();
+        while (monitor.Lines.TryTake(out var line))
+        {
+            host.Tell(line);
+        }
+
         var posts = output.Posts.ToLookup(IsFree(output.Posts));
         await PostAsync(posts[true], cancellationToken);
         try
@@ -83,13 +96,6 @@ internal sealed class MonitorRun
         return KeepAsync(monitor.TakeDue(isEnding: true), cancellationToken);
     }
 
-    /// <summary>Rows at even distances, so that learning takes a moment however long the history is.</summary>
-    internal static IReadOnlyList<float[]> Few(IReadOnlyList<float[]> rows)
-    {
-        var step = (rows.Count / EnoughForFit) + 1;
-        return step == 1 ? rows : [.. rows.Where((_, index) => index % step == 0)];
-    }
-
     // Every start posts the states of known devices anew, so they need not wait for the disk. Where a device has other messages, those come first.
     private Func<LivePost, bool> IsFree(IReadOnlyList<LivePost> posts)
     {
@@ -108,16 +114,15 @@ internal sealed class MonitorRun
     private async Task LearnAsync(CancellationToken cancellationToken)
     {
         var now = host.Time.GetUtcNow();
-        if (monitor.FitDue() is { } level)
+        if (monitor.Lessons.Due() is { } level)
         {
             var stored = await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
-            var isYoung = stored.Count(static row => !row.IsUnusual) < UsualWatch.FewestForRange;
+            var isYoung = stored.Count(static row => !row.IsUnusual) < UsualBehaviour.FewestForRange;
 
             // In its first half hour a device has too few minutes for a range.
             var known = isYoung ? monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
             HistoryRow[] usual = [.. monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
-            monitor.Fit(
-                level, Few([.. (isYoung ? TimeSpread.Of(usual, UsualWatch.FewestForRange) : usual).Select(static row => row.Values)]));
+            monitor.Lessons.Learn(level, isYoung ? TimeSpread.Of(usual, UsualBehaviour.FewestForRange) : usual);
         }
     }
 

@@ -33,7 +33,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, LiveHistory history, Mon
             return;
         }
 
-        var devices = monitor.QuietWindows();
+        var devices = monitor.Lessons.QuietWindows();
         foreach (var gone in _fed.Keys.Except(devices.Select(static device => device.Level), StringComparer.Ordinal).ToList())
         {
             _fed.Remove(gone);
@@ -60,7 +60,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, LiveHistory history, Mon
         }
 
         float[][] windows = [.. rows.Select(static row => row.Values)];
-        if (monitor.Contradict(answer) is { } wrong)
+        if (monitor.Lessons.Contradict(answer) is { } wrong)
         {
             learner.Judge(answer.Level, wrong, answer.IsUsual == false ? ClassJudgement.OtherFault : ClassJudgement.Usual, windows);
         }

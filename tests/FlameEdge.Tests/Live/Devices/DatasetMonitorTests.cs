@@ -219,7 +219,7 @@ public sealed class DatasetMonitorTests
         var played = new PlayedMonitor(Quick);
         var random = new Random(1);
         played.Monitor.Hear("press-1");
-        played.Monitor.Fit("press-1", [.. Enumerable.Range(0, 500).Select(_ => Noise(random))]);
+        played.Learn("press-1", [.. Enumerable.Range(0, 500).Select(_ => Noise(random))]);
         for (var minute = 0; minute < 8 * 24 * 60; minute++)
         {
             played.Monitor.Hear("press-1");

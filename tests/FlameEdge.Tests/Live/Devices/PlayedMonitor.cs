@@ -4,6 +4,7 @@ using FlameEdge.Live;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Live.Devices;
@@ -49,6 +50,14 @@ internal sealed class PlayedMonitor
 
             Turn();
         }
+    }
+
+    /// <summary>Lets a device learn from windows that are spread over the last two days.</summary>
+    public void Learn(string level, IReadOnlyList<float[]> windows)
+    {
+        var step = TimeSpan.FromDays(2) / windows.Count;
+        var first = Time.GetUtcNow() - TimeSpan.FromDays(2);
+        Monitor.Lessons.Learn(level, [.. windows.Select((window, index) => new HistoryRow(first + (index * step), window, false))]);
     }
 
     /// <summary>Takes what is due.</summary>

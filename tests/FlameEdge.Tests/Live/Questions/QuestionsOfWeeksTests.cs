@@ -47,9 +47,9 @@ public sealed class QuestionsOfWeeksTests
             }
 
             played.Turn();
-            while (played.Monitor.FitDue() is { } due)
+            while (played.Monitor.Lessons.Due() is { } due)
             {
-                played.Monitor.Fit(due, [.. Enumerable.Range(0, 100).Select(row => new[] { 0.4f + (row * 0.001f), row * 0.01f })]);
+                played.Learn(due, [.. Enumerable.Range(0, 100).Select(row => new[] { 0.4f + (row * 0.001f), row * 0.01f })]);
             }
 
             foreach (var device in Devices.Where(device => played.Memories[device].Question is { } question && question.Text.Id != open.GetValueOrDefault(device)))

@@ -1,0 +1,34 @@
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>Whether the rows of a history cover enough time to learn from. Rows come in the order of their times.</summary>
+internal static class HistorySpan
+{
+    // With fewer rows the range is so uncertain that false alarms come more often than once a week.
+    private const int FewestRows = 12;
+
+    // A device that sends only for minutes a day never fills a day. Rows of so many days show its habits too.
+    private const int EnoughDays = 5;
+
+    /// <summary>True for rows that make a first limit: three quarters of a day, where a break counts as a quarter at most.</summary>
+    public static bool IsEnoughForLimit(IReadOnlyList<HistoryRow> rows, TimeSpan day) =>
+        rows.Count >= FewestRows && Covered(rows, day / 4, day / 4) >= day * 0.75;
+
+    /// <summary>True for rows that may replace what is known: a whole day without its breaks, or parts of most days of a week.</summary>
+    public static bool HoldsADay(IReadOnlyList<HistoryRow> rows, TimeSpan day) =>
+        rows.Count >= FewestRows
+        && (Covered(rows, day / 4, TimeSpan.Zero) >= day || rows.DistinctBy(row => row.Time.UtcTicks / day.Ticks).Count() >= EnoughDays);
+
+    private static TimeSpan Covered(IReadOnlyList<HistoryRow> rows, TimeSpan longestGap, TimeSpan forBreak)
+    {
+        var covered = TimeSpan.Zero;
+        for (var row = 1; row < rows.Count; row++)
+        {
+            var gap = rows[row].Time - rows[row - 1].Time;
+            covered += gap > longestGap ? forBreak : gap;
+        }
+
+        return covered;
+    }
+}

@@ -1,0 +1,75 @@
+using FlameEdge.Channels;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>What a monitor cannot see, in words for the log, for <c>doctor</c>, and for the alarm of the dataset. Not thread-safe.</summary>
+internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, DevicePosts posts)
+{
+    // The texts of all datasets share the agent's retained birth.
+    private const int LongestText = 120;
+    private static readonly string NoPlace = $"more than {WatchedDevices.Most} devices send, and the further ones are not watched";
+
+    // The slowest sensors send once a day.
+    private static readonly TimeSpan RefusalLasts = TimeSpan.FromHours(25);
+    private string? _ofIntake;
+    private TimeSpan? _refusedAt;
+
+    /// <summary>Lines for the log.</summary>
+    public RequestQueue<string> Lines { get; } = new(WatchedDevices.Most);
+
+    /// <summary>One device that cannot be seen, and how many more there are; null if all are seen.</summary>
+    public string? Summary
+    {
+        get
+        {
+            var blind = devices.All.Where(static device => device.IsBlind).ToList();
+            if (_refusedAt is null && blind.Count == 0)
+            {
+                return null;
+            }
+
+            var first = _refusedAt is null ? RetainedForm.Cut(blind[0].Alarm?.Text, LongestText) : NoPlace;
+            var more = blind.Count - (_refusedAt is null ? 1 : 0);
+            return more == 0 ? first : $"{first}; {more} more cannot be seen";
+        }
+    }
+
+    /// <inheritdoc cref="IWindowObserver.Impair"/>
+    public void Impair(string? why)
+    {
+        _ofIntake = why;
+        Post();
+    }
+
+    /// <summary>A device has sent a value, and there is no place for it.</summary>
+    public void Refuse(string name, TimeSpan now)
+    {
+        if (_refusedAt is null)
+        {
+            Log($"has no place for {ReceivedText.Quote(name)}: {NoPlace}; "
+                + "send the command 'forget' to devices that are gone, or share the devices among several datasets");
+        }
+
+        _refusedAt = now;
+        Post();
+    }
+
+    /// <summary>A device's alarm for missing values has begun, or has another cause.</summary>
+    public void Report(WatchedDevice device) =>
+        Log($"cannot see {ReceivedText.Quote(device.Shown)}: {device.AlarmText}; check the sensor and what it sends");
+
+    /// <summary>Ends the report of a full monitor when a place is free, or no further device has sent for long.</summary>
+    public void Tick(TimeSpan now)
+    {
+        if (_refusedAt is { } at && (devices.All.Count < WatchedDevices.Most || now - at > RefusalLasts))
+        {
+            _refusedAt = null;
+            Post();
+        }
+    }
+
+    private void Log(string text) => Lines.TryAdd($"the monitor of '{terms.Dataset}' {text}");
+
+    private void Post() => posts.Impairment = _ofIntake ?? (_refusedAt is null ? null : NoPlace);
+}

@@ -1,0 +1,105 @@
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>The fields of a device that had values and now come without. A field that is only absent from messages has no gap.</summary>
+/// <remarks>Sets of fields are bits, as in <see cref="FieldSigns"/>.</remarks>
+/// <param name="names">The dataset's fields.</param>
+internal sealed class FieldGaps(IReadOnlyList<string> names)
+{
+    private readonly Dictionary<int, Absence> _gaps = [];
+    private ulong _missing;
+
+    /// <summary>Fields that have ever had a value.</summary>
+    public ulong Valued { get; private set; }
+
+    /// <summary>Fields whose gap has passed the limit.</summary>
+    public ulong Blind { get; private set; }
+
+    /// <summary>Goes on where an earlier run stopped. Fields that the dataset no longer has are left out.</summary>
+    public void Restore(SightMemory memory, TimeSpan now)
+    {
+        foreach (var (field, name) in names.Index())
+        {
+            Valued |= memory.Valued?.Contains(name) == true ? 1UL << field : 0;
+            Blind |= memory.Blind?.Contains(name) == true ? 1UL << field : 0;
+            if (memory.MissingSeconds?.TryGetValue(name, out var seconds) == true)
+            {
+                _gaps[field] = new(now, TimeSpan.FromSeconds(seconds));
+                _gaps[field].Confirm(now);
+                _missing |= 1UL << field;
+            }
+        }
+    }
+
+    /// <summary>Takes what a message has brought; true if it ends a gap.</summary>
+    public bool Hear(FieldSigns signs, TimeSpan now)
+    {
+        Valued |= signs.Valued;
+        Blind &= ~signs.Valued;
+        var ended = _missing & signs.Valued;
+        var lacking = signs.Missing & Valued & ~signs.Valued;
+        _missing = (_missing & ~ended) | lacking;
+        for (var field = 0; (ended | lacking) != 0 && field < names.Count; field++)
+        {
+            if (Has(ended, field))
+            {
+                _gaps.Remove(field);
+            }
+            else if (Has(lacking, field))
+            {
+                _gaps.TryAdd(field, new(now));
+                _gaps[field].Confirm(now);
+            }
+        }
+
+        return ended != 0;
+    }
+
+    /// <summary>Finds the gaps that have passed the limit.</summary>
+    public void Tick(TimeSpan now, TimeSpan limit)
+    {
+        foreach (var (field, gap) in _gaps)
+        {
+            Blind |= gap.Lasted(now) > limit ? 1UL << field : 0;
+        }
+    }
+
+    /// <summary>The longest gap of some fields; zero for none.</summary>
+    public TimeSpan Longest(ulong fields, TimeSpan now) =>
+        _gaps.Count == 0 ? TimeSpan.Zero : _gaps.Max(gap => Has(fields, gap.Key) ? gap.Value.Lasted(now) : TimeSpan.Zero);
+
+    /// <inheritdoc cref="Absence.Excuse"/>
+    public void Excuse(TimeSpan from, TimeSpan to)
+    {
+        foreach (var gap in _gaps.Values)
+        {
+            gap.Excuse(from, to);
+        }
+    }
+
+    /// <summary>Lets all gaps start again from zero.</summary>
+    public void Restart(TimeSpan now)
+    {
+        Blind = 0;
+        foreach (var gap in _gaps.Values)
+        {
+            gap.Restart(now);
+        }
+    }
+
+    /// <summary>The names of some fields.</summary>
+    public string[] NamesOf(ulong fields) => [.. names.Where((_, field) => Has(fields, field))];
+
+    /// <summary>What must be known after a restart.</summary>
+    public SightMemory Save(TimeSpan now) => new()
+    {
+        Valued = NamesOf(Valued),
+        Blind = Blind == 0 ? null : NamesOf(Blind),
+        MissingSeconds = _gaps.Count == 0
+            ? null
+            : _gaps.ToDictionary(gap => names[gap.Key], gap => gap.Value.Lasted(now).TotalSeconds, StringComparer.Ordinal),
+    };
+
+    private static bool Has(ulong fields, int field) => ((fields >> field) & 1) != 0;
+}

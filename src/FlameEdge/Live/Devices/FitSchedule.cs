@@ -1,0 +1,41 @@
+namespace FlameEdge.Live.Devices;
+
+/// <summary>When a device learns anew what is usual: each hour, more often at first, and never without a new window.</summary>
+/// <param name="secondsLeft">The time to the next fit when an earlier run stopped; null if it is not known.</param>
+/// <param name="now">The monitor's clock.</param>
+internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
+{
+    // Below an hour's rows each few minutes add much.
+    private const int EnoughRows = 60;
+    private static readonly TimeSpan Fits = TimeSpan.FromHours(1);
+    private static readonly TimeSpan FirstFits = TimeSpan.FromMinutes(5);
+    private TimeSpan _dueAt = now + (secondsLeft is { } seconds ? TimeSpan.FromSeconds(seconds) : FirstFits);
+    private bool _hasNews;
+    private bool _isUrgent;
+
+    /// <summary>Whether to learn now.</summary>
+    /// <param name="at">The monitor's clock.</param>
+    /// <param name="isInDoubt">True while the last windows may lead to an alarm. They must not become usual before that is decided.</param>
+    public bool IsDue(TimeSpan at, bool isInDoubt) => _isUrgent || (_hasNews && at >= _dueAt && !isInDoubt);
+
+    /// <summary>A window without an alarm has come.</summary>
+    public void NoteWindow() => _hasNews = true;
+
+    /// <summary>An answer or another model has changed what the history means.</summary>
+    public void Hurry() => _isUrgent = true;
+
+    /// <summary>The device has learned.</summary>
+    /// <param name="at">The monitor's clock.</param>
+    /// <param name="rows">From how many rows.</param>
+    /// <param name="latest">The next fit comes after this time at the latest; null for no such bound.</param>
+    public void NoteFit(TimeSpan at, int rows, TimeSpan? latest)
+    {
+        var wait = rows < EnoughRows ? FirstFits : Fits;
+        _dueAt = at + (latest < wait ? latest.Value : wait);
+        _hasNews = false;
+        _isUrgent = false;
+    }
+
+    /// <summary>The time to the next fit.</summary>
+    public double SecondsLeft(TimeSpan at) => _isUrgent ? 0 : Math.Max(0, (_dueAt - at).TotalSeconds);
+}

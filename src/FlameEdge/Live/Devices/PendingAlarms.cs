@@ -1,0 +1,29 @@
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Decides when an alarm that is about to begin or to end is stored: a kill loses at most a minute of its time.</summary>
+/// <param name="usual">Unusual behaviour.</param>
+/// <param name="classes">Classes.</param>
+/// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
+internal sealed class PendingAlarms(UsualWatch usual, ClassWatch classes, TimeSpan now)
+{
+    // Single windows of a fast sensor pass the limit often. They are not worth a write.
+    private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SavedEvery = TimeSpan.FromMinutes(1);
+    private TimeSpan? _storedUsual = usual.ChangingSince;
+    private TimeSpan? _storedClass = classes.ChangingSince;
+    private TimeSpan _storedAt = now;
+
+    /// <summary>True if a change has gone on for a minute since it was stored, or a stored one has not come true.</summary>
+    public bool IsSaveDue(TimeSpan at) => IsDue(usual.ChangingSince, _storedUsual, at) || IsDue(classes.ChangingSince, _storedClass, at);
+
+    /// <summary>The device is being stored.</summary>
+    public void NoteSave(TimeSpan at)
+    {
+        _storedUsual = usual.ChangingSince;
+        _storedClass = classes.ChangingSince;
+        _storedAt = at;
+    }
+
+    private bool IsDue(TimeSpan? since, TimeSpan? stored, TimeSpan at) =>
+        (stored is not null && stored != since) || (at - since >= Shortest && at - _storedAt >= SavedEvery);
+}

@@ -1,0 +1,31 @@
+using FlameEdge.Live.Detecting;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Which values of a device have not come, and for how long. Released agents stored none of this.</summary>
+internal sealed record SightMemory
+{
+    /// <summary>How long the agent has listened since the last value, also before that is an alarm.</summary>
+    public double QuietSeconds { get; init; }
+
+    /// <summary>True if this silence has passed its limit, or the device is offline.</summary>
+    public bool IsSilent { get; init; }
+
+    /// <summary>True if messages without values have come in this time.</summary>
+    public bool IsSending { get; init; }
+
+    /// <summary>True if the device has reported that it is offline.</summary>
+    public bool IsOffline { get; init; }
+
+    /// <summary>Fields that have ever had a value.</summary>
+    public string[]? Valued { get; init; }
+
+    /// <summary>How long fields have come without a value; null for none.</summary>
+    public Dictionary<string, double>? MissingSeconds { get; init; }
+
+    /// <summary>Those of them that have passed the limit; null for none.</summary>
+    public string[]? Blind { get; init; }
+
+    /// <summary>The state of the alarm; null while there is none.</summary>
+    public HeldMemory? Held { get; init; }
+}

@@ -1,0 +1,47 @@
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>What devices learn from their history and from answers, for those who read the disk. Thread-safe.</summary>
+/// <param name="gate">Guards the devices.</param>
+/// <param name="devices">The devices.</param>
+/// <param name="clock">The monitor's clock.</param>
+internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeSpan> clock)
+{
+    /// <summary>A device that should learn what is usual for it; null for none.</summary>
+    public string? Due()
+    {
+        lock (gate)
+        {
+            var now = clock();
+            return devices.All.FirstOrDefault(device => device.IsFitDue(now))?.Level;
+        }
+    }
+
+    /// <summary>Lets a device learn what is usual from its windows without an alarm, the oldest first.</summary>
+    public void Learn(string level, IReadOnlyList<HistoryRow> rows)
+    {
+        lock (gate)
+        {
+            devices.At(level)?.Learn(rows, clock());
+        }
+    }
+
+    /// <summary>All devices, each with the number of its windows since the start that had no alarm.</summary>
+    public IReadOnlyList<(string Level, long Windows)> QuietWindows()
+    {
+        lock (gate)
+        {
+            return [.. devices.All.Select(static device => (device.Level, device.QuietWindows))];
+        }
+    }
+
+    /// <inheritdoc cref="DeviceAlarm.Contradict"/>
+    public string? Contradict(GivenAnswer answer)
+    {
+        lock (gate)
+        {
+            return devices.At(answer.Level)?.Contradict(answer);
+        }
+    }
+}

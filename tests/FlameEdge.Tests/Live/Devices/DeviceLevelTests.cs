@@ -1,0 +1,73 @@
+using FlameEdge.Telemetry;
+using FlameEdge.Topology.Reading;
+using static FlameEdge.Tests.Live.Devices.PlayedRoom;
+
+namespace FlameEdge.Tests.Live.Devices;
+
+/// <summary>Two devices never share a topic, and a device keeps the one that it has.</summary>
+public sealed class DeviceLevelTests
+{
+    // Names without Latin letters differ only by their hash, and the digits come after the cut.
+    private static readonly string[] Twins =
+    [
+        .. Enumerable.Range(0, 2000).Select(static number => $"\u51B7{(char)(0x4E00 + number)}")
+            .GroupBy(DeviceName.LevelOf, StringComparer.Ordinal).First(static names => names.Count() > 1).Take(2),
+    ];
+
+    private readonly PlayedAgent _agent = Of(silentAfter: "20s");
+
+    [Fact]
+    public async Task The_later_of_two_gets_a_longer_name_and_keeps_it_when_the_first_is_gone()
+    {
+        var usual = DeviceName.LevelOf(Twins[0]);
+        _agent.Measure(4, device: Twins[0]);
+        await _agent.SecondsAsync(40, () => _agent.Measure(4, device: Twins[1]));
+        var longer = _agent.Monitor.LevelOf(Twins[1]);
+
+        Assert.Matches("^device-[0-9a-f]{10}$", longer);
+        Assert.Equal((usual, Twins[1]), (Assert.Single(_agent.Raised).Level, _agent.Shown(longer)!.Device));
+        Assert.Empty(_agent.Ended);
+
+        _agent.Monitor.Command(usual, "forget");
+        await _agent.TurnAsync();
+        await _agent.StartAsync();
+        Assert.Equal([longer], _agent.Monitor.Levels());
+    }
+
+    [Fact]
+    public async Task The_one_that_a_released_agent_has_stored_keeps_the_topic_though_the_other_sends_first()
+    {
+        await _agent.StartWithAsync(Stored(Twins[1]));
+
+        _agent.Measure(4, device: Twins[0]);
+
+        Assert.Equal(DeviceName.LevelOf(Twins[1]), _agent.Monitor.LevelOf(Twins[1]));
+        Assert.NotEqual(_agent.Monitor.LevelOf(Twins[1]), _agent.Monitor.LevelOf(Twins[0]));
+    }
+
+    [Fact]
+    public void Two_memories_of_one_topic_get_two_topics()
+    {
+        var played = new PlayedMonitor(memories: Twins.Select(static name => new FlameEdge.Live.Devices.DeviceMemory { Name = name, Dataset = "presses" }));
+
+        played.Turn();
+
+        Assert.Equal(Twins, played.Monitor.Levels().Select(level => played.State(level)!.Device));
+        Assert.Equal(Twins[1], Assert.Single(played.Memories).Value.Name);
+    }
+
+    [Fact]
+    public void A_safe_name_that_another_device_has_as_its_topic_gets_a_safe_longer_one()
+    {
+        var name = new string('X', 50);
+        _agent.Measure(4, device: name);
+        var taken = _agent.Monitor.LevelOf(name);
+
+        _agent.Measure(4, device: taken);
+
+        Assert.Equal(2, _agent.Monitor.Levels().Distinct().Count(SafeName.IsSafe));
+    }
+
+    private static string Stored(string name, int silentSeconds = 0) =>
+        $$"""{"name":"{{name}}","dataset":"rooms","isPosted":true,"watchedSeconds":500,"silentSeconds":{{silentSeconds}}}""";
+}

@@ -1,0 +1,145 @@
+using System.Text;
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.Live;
+using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.Running;
+using FlameEdge.Live.Settings;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.State;
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Testing;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Tests.Live;
+
+/// <summary>The way of a sensor's message through intake, monitor and store to the broker, on a test clock and in one thread.</summary>
+internal sealed class PlayedAgent
+{
+    private readonly TelemetrySettings _dataset;
+    private readonly MonitorSettings _settings;
+    private TelemetryIntake _intake;
+    private MonitorRun _run;
+
+    public PlayedAgent(TelemetrySettings dataset, MonitorSettings settings, Func<IWindowClassifier>? model = null)
+    {
+        _dataset = dataset;
+        _settings = settings;
+        Model = model;
+        Board = new() { Check = static (topic, payload) => topic.RequirePostable(payload), Posted = Note };
+        (_intake, _run) = Begin([]);
+    }
+
+    public TestClock Time { get; } = new(new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero));
+
+    public MemoryStateStore State { get; } = new();
+
+    public TestBoard Board { get; }
+
+    public List<string> Log { get; } = [];
+
+    /// <summary>Each alarm that was raised, once, with the time of its message.</summary>
+    public List<(TimeSpan At, string Level, LiveAlarm Alarm)> Raised { get; } = [];
+
+    /// <summary>When an alarm was taken down.</summary>
+    public List<(TimeSpan At, string Level)> Ended { get; } = [];
+
+    /// <summary>False while the connection is down.</summary>
+    public bool IsListening { get; set; } = true;
+
+    public DatasetMonitor Monitor => _run.Monitor;
+
+    private Func<IWindowClassifier>? Model { get; }
+
+    public LiveAlarm? Alarm(string level) =>
+        Board.Retained.TryGetValue((level, LiveKind.Alarm), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) : null;
+
+    public LiveState? Shown(string level) =>
+        Board.Retained.TryGetValue((level, LiveKind.State), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveState) : null;
+
+    public void Send(string topic, string text, bool isRetained = false) => Send(topic, Encoding.UTF8.GetBytes(text), isRetained);
+
+    /// <summary>Delivers a message, if the dataset has subscribed to its topic.</summary>
+    public void Send(string topic, byte[] payload, bool isRetained = false)
+    {
+        if (_intake.Filters.Any(filter => TopicFilter.Matches(filter, topic)))
+        {
+            _intake.Take(new(topic, payload) { IsRetained = isRetained });
+        }
+    }
+
+    /// <summary>Lets the monitor take a turn.</summary>
+    public Task TurnAsync()
+    {
+        if (!IsListening)
+        {
+            Monitor.Excuse();
+        }
+
+        return _run.TurnAsync(CancellationToken.None);
+    }
+
+    /// <summary>Lets time pass in steps. After each step the sensors send, and the monitor takes a turn.</summary>
+    public async Task PlayAsync(TimeSpan length, TimeSpan step, Action? send = null)
+    {
+        for (var passed = TimeSpan.Zero; passed < length; passed += step)
+        {
+            Time.Advance(step);
+            send?.Invoke();
+            await TurnAsync();
+        }
+    }
+
+    /// <summary>Stops in order. Without this call, the next start is one after a kill.</summary>
+    public Task StopAsync() => _run.EndAsync(CancellationToken.None);
+
+    /// <summary>Starts again with what is on disk.</summary>
+    public async Task StartAsync()
+    {
+        var taken = _intake.Taken.ToBytes();
+        (_intake, _run) = Begin(await new MonitorStore(State).LoadAsync(CancellationToken.None));
+        _intake.Taken.Restore(taken);
+        await TurnAsync();
+    }
+
+    private (TelemetryIntake Intake, MonitorRun Run) Begin(IReadOnlyList<DeviceMemory> memories)
+    {
+        var monitor = new DatasetMonitor(MonitorTerms.Of(_settings, _dataset), Time);
+        monitor.Restore(memories);
+        monitor.Use(Model?.Invoke());
+        var host = new MonitorHost
+        {
+            Agent = new("line-3"),
+            Board = Board,
+            State = State,
+            DataFolder = ".",
+            Open = static (_, _, _, _) => throw new InvalidOperationException("the test has no model files"),
+            IsListening = () => IsListening,
+            Refuse = static (_, _, _) => Task.CompletedTask,
+            Tell = Log.Add,
+            Time = Time,
+        };
+        return (new(_dataset, Time, Log.Add) { Observer = monitor }, new(monitor, host));
+    }
+
+    private void Note(LiveTopic topic, string? json)
+    {
+        if (topic.Kind != LiveKind.Alarm)
+        {
+            return;
+        }
+
+        var raised = Raised.FindAll(one => one.Level == topic.Device);
+        var isOn = raised.Count > 0 && !Ended.Exists(one => one.Level == topic.Device && one.At >= raised[^1].At);
+        if (json is null && isOn)
+        {
+            Ended.Add((Time.Elapsed, topic.Device));
+        }
+        else if (json is not null && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { } alarm
+            && (!isOn || raised[^1].Alarm.Time != alarm.Time))
+        {
+            Raised.Add((Time.Elapsed, topic.Device, alarm));
+        }
+    }
+}
