@@ -29,6 +29,20 @@ public sealed class TelemetryReporterTests
     }
 
     [Fact]
+    public void A_monitor_that_goes_blind_is_posted_at_once_and_its_recovery_a_minute_later()
+    {
+        var reporter = new TelemetryReporter(time);
+        reporter.Update(Of(messages: 5));
+        Assert.True(reporter.Update(Of(messages: 5)));
+
+        Assert.True(reporter.Update(Of(messages: 5).ToDictionary(static one => one.Key, static one => one.Value with { Blind = "a" })));
+
+        Assert.False(reporter.Update(Of(messages: 5)));
+        time.Advance(TimeSpan.FromMinutes(1));
+        Assert.True(reporter.Update(Of(messages: 5)));
+    }
+
+    [Fact]
     public void A_fault_is_posted_also_if_no_message_has_come()
     {
         var reporter = new TelemetryReporter(time);

@@ -105,6 +105,7 @@ internal static class DoctorVerb
                 new(true, "clocks", "need not be the same: each side measures leases with its own clock"),
                 .. ConfigFindings.Of(agents.Where(agent => agent.IsUp)),
                 .. TelemetryFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),
+                .. MonitorFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),
             ];
         }
         catch (ChannelException error)

@@ -120,8 +120,12 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Encoding.UTF8.GetBytes(new JsonObject { ["event"] = "refused", ["topic"] = topic, ["why"] = why }.ToJsonString()),
         cancellationToken);
 
-    private async Task<IReadOnlyDictionary<string, TelemetryFigures>> CountAsync(CancellationToken cancellationToken) =>
-        (await collector.StatusAsync(cancellationToken)).ToDictionary(status => status.Name, FiguresOf, StringComparer.Ordinal);
+    private async Task<IReadOnlyDictionary<string, TelemetryFigures>> CountAsync(CancellationToken cancellationToken)
+    {
+        var blind = monitors.Figures?.Blind;
+        return (await collector.StatusAsync(cancellationToken)).ToDictionary(
+            status => status.Name, status => FiguresOf(status) with { Blind = blind?.GetValueOrDefault(status.Name) }, StringComparer.Ordinal);
+    }
 
     private static TelemetryFigures FiguresOf(TelemetryStatus status) => new()
     {

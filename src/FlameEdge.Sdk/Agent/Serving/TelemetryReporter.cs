@@ -42,9 +42,15 @@ internal sealed class TelemetryReporter(TimeProvider time)
         lock (gate)
         {
             // The first messages are reported at the next update: half a burst would be shown for a minute.
-            hasBegun = latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null);
+            hasBegun = latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null)
+                || announced.Values.Any(static dataset => dataset.Blind is not null);
             latest = figures;
-            if (!hasBegun || (announcedAt is { } last && time.GetElapsedTime(last) < Interval) || !figures.Any(dataset => IsWorthReporting(announced.GetValueOrDefault(dataset.Key), dataset.Value)))
+
+            // A monitor that goes blind is reported at once. Its recovery waits, so a device that comes and goes causes few messages.
+            var isUrgent = figures.Any(dataset => dataset.Value.Blind is not null && announced.GetValueOrDefault(dataset.Key)?.Blind is null);
+            var isEarly = announcedAt is { } last && time.GetElapsedTime(last) < Interval;
+            var hasNews = figures.Any(dataset => IsWorthReporting(announced.GetValueOrDefault(dataset.Key), dataset.Value));
+            if (!isUrgent && (!hasBegun || isEarly || !hasNews))
             {
                 return false;
             }
@@ -73,6 +79,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
         before is null
         || (before.Messages == 0 && now.Messages > 0)
         || now.Fault != before.Fault
+        || now.Blind != before.Blind
         || now.Dropped.Keys.Except(before.Dropped.Keys).Any()
         || HasChanged(before.Rows.Values.Sum(), now.Rows.Values.Sum())
         || HasChanged(before.Dropped.Values.Sum(), now.Dropped.Values.Sum());

@@ -15,6 +15,9 @@ public sealed record TelemetryFigures
     /// <summary>What was dropped since the agent's start, by reason and field, such as <c>malformed temperature</c>.</summary>
     public required IReadOnlyDictionary<string, long> Dropped { get; init; }
 
+    /// <summary>A device whose values its monitor misses, and how many more there are. Missing if there is none.</summary>
+    public string? Blind { get; init; }
+
     /// <summary>Why its messages are not read, or its rows not stored, such as a full disk. Missing if they are.</summary>
     public string? Fault { get; init; }
 }

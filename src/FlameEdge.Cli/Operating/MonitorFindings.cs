@@ -1,0 +1,29 @@
+using FlameEdge.Agent;
+using FlameEdge.Cli.Live;
+using FlameEdge.Control.Fleet;
+
+namespace FlameEdge.Cli.Operating;
+
+/// <summary>Monitors that cannot see some of their devices, in lines of <c>doctor</c>.</summary>
+internal static class MonitorFindings
+{
+    private const int MostLines = 20;
+    private const string Remedy = "check the sensors; `flame-edge live --list` shows all devices";
+
+    /// <summary>A line for each such monitor, and one that counts those beyond twenty.</summary>
+    public static IEnumerable<Finding> Of(IEnumerable<AgentBirth> agents)
+    {
+        List<Finding> blind =
+        [
+            .. from agent in agents.OrderBy(static agent => agent.Agent, StringComparer.Ordinal)
+               from dataset in (agent.Telemetry?.ToList() ?? []).OrderBy(static dataset => dataset.Key, StringComparer.Ordinal)
+               where dataset.Value.Blind is not null
+               select Bad($"monitor {dataset.Key} on {agent.Agent}", PlainText.Of(dataset.Value.Blind!)), // not null: see above
+        ];
+        return blind.Count <= MostLines
+            ? blind
+            : [.. blind[..MostLines], Bad("monitors", $"{blind.Count - MostLines} more cannot see some of their devices")];
+    }
+
+    private static Finding Bad(string what, string text) => new(false, what, $"{text}; {Remedy}", ExitCode.BadData);
+}
