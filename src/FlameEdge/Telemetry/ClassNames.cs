@@ -5,6 +5,8 @@ namespace FlameEdge.Telemetry;
 /// <summary>Finds the class that a device or a person means.</summary>
 internal sealed class ClassNames(IReadOnlyList<string> classes)
 {
+    private readonly string[] _names = [.. classes.Select(static name => ComposedText.Of(name.Trim()))];
+
     /// <summary>The classes in words, for a message.</summary>
     public string All => string.Join(", ", classes);
 
@@ -12,15 +14,15 @@ internal sealed class ClassNames(IReadOnlyList<string> classes)
     public int? Find(string text)
     {
         var name = Bare(text);
-        int[] found = [.. Enumerable.Range(0, classes.Count).Where(index => classes[index].Trim().Equals(name, StringComparison.OrdinalIgnoreCase))];
-        return found.Where(index => classes[index].Trim() == name).Append(-1).First() is >= 0 and var exact ? exact : found is [var only] ? only : null;
+        int[] found = [.. Enumerable.Range(0, _names.Length).Where(at => _names[at].Equals(name, StringComparison.OrdinalIgnoreCase))];
+        return Array.IndexOf(_names, name) is >= 0 and var exact ? exact : found is [var only] ? only : null;
     }
 
     /// <summary>True where the text is the class's name but for spaces and quotes.</summary>
-    public bool IsExact(string text, int index) => classes[index].Trim() == Bare(text);
+    public bool IsExact(string text, int index) => _names[index] == Bare(text);
 
     /// <summary>" (did you mean 'x'?)", or nothing.</summary>
     public string Hint(string text) => NearestName.Of(Bare(text), classes) is { } near ? $" (did you mean '{near}'?)" : string.Empty;
 
-    private static string Bare(string text) => text.Trim().Trim('"').Trim();
+    private static string Bare(string text) => ComposedText.Of(text.Trim().Trim('"').Trim());
 }

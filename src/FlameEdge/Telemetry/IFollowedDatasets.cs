@@ -6,7 +6,8 @@ namespace FlameEdge.Telemetry;
 /// <summary>Datasets of which some can be learned from while they are collected.</summary>
 internal interface IFollowedDatasets
 {
-    /// <summary>Lets somebody learn from a dataset from now on, through all changes of its settings; null for nobody. The rows that are there already come first where <paramref name="withPast"/> says so.</summary>
+    /// <summary>Sets the learner of a dataset's later windows, through all changes of its settings. Null removes it.</summary>
+    /// <remarks>With <paramref name="withPast"/>, the learner first receives the rows that are there already.</remarks>
     /// <exception cref="DatasetException">The dataset is not collected here.</exception>
     Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken);
 

@@ -6,6 +6,9 @@ internal interface IWindowObserver
     /// <summary>Another number after each answer of people that is kept.</summary>
     long AnsweredAt => 0;
 
+    /// <summary>True if it watches any device, also one from before a restart that has not sent yet.</summary>
+    bool KnowsAny => false;
+
     /// <summary>A device has sent a message, with values or without.</summary>
     void Hear(string device, FieldSigns fields);
 

@@ -1,6 +1,9 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>The last value of each field that comes on a topic of its own, of one device. A sample is complete when all have come anew, or when one comes again before the others: those have not changed.</summary>
+/// <summary>The last value of each field of one device, for fields that a message lacks or that have topics of their own.</summary>
+/// <remarks>
+/// Values on topics of their own make a sample when all have come anew, or when one comes again before the others: those have not changed.
+/// </remarks>
 /// <param name="isOwn">Which fields have a topic of their own: [fields].</param>
 internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
 {
@@ -20,15 +23,31 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
         return completed ?? (isNew.SequenceEqual(isOwn) ? Sample() : null);
     }
 
-    /// <summary>Puts the last values beside samples of the other fields.</summary>
-    public void Fill(TelemetrySamples samples)
+    /// <summary>Puts the last values in the place of fields that the samples lack.</summary>
+    /// <param name="samples">The samples, which are changed.</param>
+    /// <param name="isNewest">True if their own values are the last ones from here on; false for a late message.</param>
+    public void Fill(TelemetrySamples samples, bool isNewest)
     {
         for (var field = 0; field < latest.Length; field++)
         {
-            if (isOwn[field])
+            if (isOwn[field] || samples.Absent?[field] == true)
             {
                 Array.Fill(samples.Fields[field], latest[field]);
             }
+            else if (isNewest)
+            {
+                latest[field] = samples.Fields[field][^1];
+            }
+        }
+    }
+
+    /// <summary>Makes fields missing until their next value.</summary>
+    /// <param name="fields">Bit n stands for field n.</param>
+    public void Forget(ulong fields)
+    {
+        for (var field = 0; field < latest.Length && fields != 0; field++, fields >>= 1)
+        {
+            latest[field] = (fields & 1) == 1 ? double.NaN : latest[field];
         }
     }
 

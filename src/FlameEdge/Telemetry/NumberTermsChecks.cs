@@ -55,12 +55,14 @@ internal static class NumberTermsChecks
     // Without a rate nobody knows how many windows there will be; then the collector drops and counts what exceeds its memory.
     private static IEnumerable<(string Key, string Why)> Times(TelemetrySettings settings, NumberTerms terms)
     {
-        if (settings.RateHz is not { } rate || !(rate > 0) || WindowBuffer.LengthsOf(settings).Step is not (> 0 and var step))
+        var apart = WindowBuffer.IsByTime(settings)
+            ? settings.Window.Step ?? settings.Window.Seconds
+            : WindowBuffer.LengthsOf(settings).Step / settings.RateHz;
+        if (apart is not (> 0 and < double.PositiveInfinity and var seconds))
         {
             yield break;
         }
 
-        var seconds = step / rate;
         foreach (var (key, time) in terms.Lags.Select(static lag => ("lags", lag)).Concat(terms.Ahead is { } ahead ? [("ahead", ahead)] : []))
         {
             var windows = time.TotalSeconds / seconds;

@@ -11,7 +11,7 @@ internal sealed record RowForm(string[] Values, string Sampling)
 {
     /// <summary>The form of rows that these settings make.</summary>
     public static RowForm Of(TelemetrySettings settings) =>
-        new([.. WindowFeatures.NamesOf(settings)], SamplingOf(settings.RateHz, WindowBuffer.LengthsOf(settings).Samples));
+        new([.. WindowFeatures.NamesOf(settings)], FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}"));
 
     /// <summary>What two forms have alike where their windows are cut alike.</summary>
     public static string SamplingOf(double? rateHz, int samples) => FormattableString.Invariant($"{rateHz}|{samples}");

@@ -12,7 +12,10 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 
     /// <summary>What to subscribe to. Labels come in the same stream: one counts for what comes after it.</summary>
     public IReadOnlyList<string> Filters { get; } =
-        [.. new[] { settings.Filter }.Concat(settings.Topics.Values).Append(settings.Label.Topic).OfType<string>().Where(static filter => filter.Length > 0).Distinct()];
+    [
+        .. new[] { settings.Filter }.Concat(settings.Topics.Values).Append(settings.Label.Topic).Append(settings.OfflineTopic)
+            .OfType<string>().Where(static filter => filter.Length > 0).Distinct(),
+    ];
 
     /// <summary>What a topic brings.</summary>
     public TopicRoute Of(string topic)
@@ -21,6 +24,7 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
         {
             route = new(
                 settings.Label.Topic is { } label && TopicFilter.Matches(label, topic),
+                settings.OfflineTopic is { } offline && TopicFilter.Matches(offline, topic),
                 settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
                 [.. Enumerable.Range(0, fields.Count).Where(field => settings.Topics.TryGetValue(fields[field], out var own) && TopicFilter.Matches(own, topic))]);
             if (known.Count == MostRemembered)
@@ -37,6 +41,11 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 
 /// <summary>What a topic brings.</summary>
 /// <param name="IsLabel">Names of classes.</param>
+/// <param name="IsOffline">Reports that a device is offline or online.</param>
 /// <param name="IsShared">Messages with several fields.</param>
 /// <param name="Own">The fields whose own topic it is, by their index.</param>
-internal sealed record TopicRoute(bool IsLabel, bool IsShared, IReadOnlyList<int> Own);
+internal sealed record TopicRoute(bool IsLabel, bool IsOffline, bool IsShared, int[] Own)
+{
+    /// <summary>True if it brings values of any field.</summary>
+    public bool HasReadings => IsShared || Own.Length > 0;
+}

@@ -2,10 +2,14 @@ namespace FlameEdge.Telemetry;
 
 /// <summary>The latest measured values of one device in time.</summary>
 /// <param name="reach">Seconds for which they are remembered.</param>
-internal sealed class ValueLine(double reach)
+/// <param name="hold">Seconds for which a value counts at most, until the next one. Null if it counts only near its own time.</param>
+internal sealed class ValueLine(double reach, double? hold = null)
 {
     // Enough for a median that one gap does not move.
     private const int StepsAtMost = 31;
+
+    // A late window needs older values than the newest one does.
+    private const int KeptForLate = 8;
     private readonly List<(double Seconds, double[] Values)> _known = [];
     private readonly Queue<double> _steps = [];
 
@@ -15,10 +19,13 @@ internal sealed class ValueLine(double reach)
     /// <summary>When the first of them was measured, forgotten or not.</summary>
     public double Since { get; private set; }
 
+    /// <summary>Seconds from then to the newest.</summary>
+    public double Span => _known.Count == 0 ? 0 : _known[^1].Seconds - Since;
+
     /// <summary>Seconds by which a value may be earlier or later than asked for: half of the usual distance between two.</summary>
     public double Tolerance { get; private set; }
 
-    /// <summary>Adds the newest values. False where time goes back: what came before is forgotten, for an hour that is repeated has two of each.</summary>
+    /// <summary>Adds the newest values. False if time goes back: what came before is then forgotten.</summary>
     /// <param name="seconds">When they were measured.</param>
     /// <param name="values">[labels]</param>
     /// <param name="most">How many are remembered, at least 2.</param>
@@ -38,15 +45,41 @@ internal sealed class ValueLine(double reach)
 
         Since = _known.Count == 0 ? seconds : Since;
         _known.Add((seconds, values));
-        var first = _known.FindIndex(one => one.Seconds >= seconds - reach - Tolerance);
 
-        // A label may be that of the window before.
-        _known.RemoveRange(0, Math.Max(0, Math.Max(Math.Min(first, _known.Count - 2), _known.Count - most)));
+        // A label or a held value may be that of the window before.
+        var unneeded = From(seconds - reach - Tolerance) - 1 - (reach > 0 ? KeptForLate : 0);
+        _known.RemoveRange(0, Math.Max(0, Math.Max(unneeded, _known.Count - most)));
         return !isBack;
     }
 
-    /// <summary>The values that are nearest to a time; null where none is near.</summary>
+    /// <summary>Puts values that came late in their place.</summary>
+    /// <inheritdoc cref="Add" path="/param"/>
+    public void Insert(double seconds, double[] values, int most)
+    {
+        Since = _known.Count == 0 ? seconds : Math.Min(Since, seconds);
+        _known.Insert(From(seconds), (seconds, values));
+        _known.RemoveRange(0, Math.Max(0, _known.Count - most));
+    }
+
+    /// <summary>True if values that are so many seconds apart are those of different windows, or may be held.</summary>
+    public bool Separates(TimeSpan distance) => hold is not null || distance.TotalSeconds > Tolerance;
+
+    /// <summary>The values at a time: the held ones, or the nearest. Null if there are none.</summary>
     public double[]? At(double seconds)
+    {
+        if (hold is not null)
+        {
+            var last = From(Math.BitIncrement(seconds)) - 1;
+            return last >= 0 && seconds - _known[last].Seconds <= hold ? _known[last].Values : null;
+        }
+
+        var low = From(seconds);
+        var at = low == _known.Count || (low > 0 && seconds - _known[low - 1].Seconds < _known[low].Seconds - seconds) ? low - 1 : low;
+        return at >= 0 && Math.Abs(_known[at].Seconds - seconds) <= Tolerance ? _known[at].Values : null;
+    }
+
+    // The place of the first values that are not older.
+    private int From(double seconds)
     {
         var (low, high) = (0, _known.Count);
         while (low < high)
@@ -55,7 +88,6 @@ internal sealed class ValueLine(double reach)
             (low, high) = _known[middle].Seconds < seconds ? (middle + 1, high) : (low, middle);
         }
 
-        var at = low == _known.Count || (low > 0 && seconds - _known[low - 1].Seconds < _known[low].Seconds - seconds) ? low - 1 : low;
-        return at >= 0 && Math.Abs(_known[at].Seconds - seconds) <= Tolerance ? _known[at].Values : null;
+        return low;
     }
 }

@@ -14,22 +14,49 @@ internal sealed class WaitingWindows
 
     // What lists and objects take beside the numbers.
     private const int Overhead = 96;
+
+    // Windows from which the share of those without a partner means something.
+    private const int EnoughToAdvise = 20;
     private readonly NumberTerms _terms;
     private readonly LearnedColumns _columns;
-    private readonly Action<string, string, long> _drop;
+    private readonly Action<DropReason, string, long> _drop;
     private readonly Dictionary<string, Device> _devices = new(StringComparer.Ordinal);
     private readonly int _rowBytes;
     private readonly int _valueBytes;
     private long _bytes;
     private long _labelled;
+    private long _unmatched;
+    private long _arrived;
 
     /// <param name="settings">Of a dataset whose labels are measured values.</param>
     /// <param name="drop">Takes what becomes no row: the reason, what to do, and how many windows.</param>
-    public WaitingWindows(TelemetrySettings settings, Action<string, string, long> drop)
+    public WaitingWindows(TelemetrySettings settings, Action<DropReason, string, long> drop)
     {
         (_terms, _columns, _drop) = (NumberTerms.Of(settings)!, LearnedColumns.Of(settings), drop); // The caller knows the labels.
         (_rowBytes, _valueBytes) = (BytesOf(settings), Overhead + (_terms.Labels.Count * sizeof(double)));
     }
+
+    /// <summary>True if most windows find no value at the times of <c>ahead</c> or <c>lags</c>, and <c>hold</c> is not set.</summary>
+    public bool NeedsHold => _terms.Hold is null && _unmatched + _labelled >= EnoughToAdvise && _unmatched > _labelled;
+
+    /// <summary>How much time the dataset has seen, while that is too little for the first row; else null.</summary>
+    public string? Progress
+    {
+        get
+        {
+            var needed = (_terms.Ahead?.TotalSeconds ?? 0) + LongestLag;
+            var line = _devices.Values.Select(static device => device.Line).MaxBy(static line => line.Span);
+            var keys = _terms.Lags.Count == 0 ? "'ahead' needs" : _terms.Ahead is null ? "'lags' needs" : "'ahead' and 'lags' need";
+
+            // Many windows without any time between them come from a clock that stands still. Waiting does not help then.
+            return _labelled > 0 || needed == 0 || line is null || line.Span > needed + (4 * line.Tolerance)
+                || (line.Span == 0 && line.Count > EnoughToAdvise)
+                ? null
+                : $"it has seen {TimeSpent.Text(line.Span)} of the {TimeSpent.Text(needed)} that {keys}";
+        }
+    }
+
+    private double LongestLag => _terms.Lags.Count > 0 ? _terms.Lags[^1].TotalSeconds : 0;
 
     /// <summary>Memory that one waiting window takes.</summary>
     public static int BytesOf(TelemetrySettings settings) => Overhead + (LearnedColumns.Of(settings).All.Count * sizeof(float));
@@ -39,15 +66,16 @@ internal sealed class WaitingWindows
     /// <param name="seconds">When it ended, by one clock for all windows of the device.</param>
     /// <param name="values">What was measured in it: [labels], NaN where a value is missing.</param>
     /// <param name="features">All that it shows.</param>
-    public NumberWindow Take(string name, double seconds, double[] values, float[] features)
+    /// <param name="isLate">True if newer windows of the device were taken before it. Else an earlier time starts afresh.</param>
+    public NumberWindow Take(string name, double seconds, double[] values, float[] features, bool isLate = false)
     {
         if (!_devices.TryGetValue(name, out var device))
         {
-            _devices[name] = device = new(new(_terms.Lags.Count > 0 ? _terms.Lags[^1].TotalSeconds : 0), []);
+            _devices[name] = device = new(new(LongestLag, _terms.Hold?.TotalSeconds), new());
         }
 
         var before = _labelled; // Rows whose label is known without this window.
-        Remember(device, seconds, values);
+        Remember(device, seconds, values, isLate);
         var rows = Labelled(device, seconds).ToList();
         var inputs = InputsOf(device, seconds, values, features);
         if (inputs is not null && _terms.Ahead is { } ahead)
@@ -62,28 +90,53 @@ internal sealed class WaitingWindows
         return new(values, inputs, rows);
     }
 
-    private void Remember(Device device, double seconds, double[] values)
+    /// <summary>Frees what is kept of a device.</summary>
+    public void Forget(string name)
+    {
+        if (_devices.Remove(name, out var device))
+        {
+            _bytes -= (long)device.Line.Count * _valueBytes;
+            DropWaiting(device, "a device has lost its place, so its last windows get no later value");
+        }
+    }
+
+    private void Remember(Device device, double seconds, double[] values, bool isLate)
     {
         var (line, count) = (device.Line, device.Line.Count);
-        if (!line.Add(seconds, values, (int)Math.Clamp(((MostBytes - _bytes) / _valueBytes) + count, 2, MostOfDevice)) && device.Waiting.Count > 0)
+        var most = (int)Math.Clamp(((MostBytes - _bytes) / _valueBytes) + count, 2, MostOfDevice);
+        if (isLate)
         {
-            _drop("no label", "the time stamps of a device went back, so the windows before get no later value", device.Waiting.Count);
-            _bytes -= (long)device.Waiting.Count * _rowBytes;
-            device.Waiting.Clear();
+            line.Insert(seconds, values, most);
+        }
+        else if (!line.Add(seconds, values, most))
+        {
+            DropWaiting(device, "the time stamps of a device went back, so the windows before get no later value");
         }
 
         _bytes += (long)(line.Count - count) * _valueBytes;
     }
 
+    private void DropWaiting(Device device, string why)
+    {
+        if (device.Waiting.Count > 0)
+        {
+            _drop(DropReason.NoLabel, why, device.Waiting.Count);
+            _bytes -= (long)device.Waiting.Count * _rowBytes;
+            device.Waiting.Clear();
+        }
+    }
+
     private IEnumerable<TelemetryRow> Labelled(Device device, double seconds)
     {
-        while (device.Waiting.TryPeek(out var waiting) && waiting.Due <= seconds)
+        var ahead = _terms.Ahead.GetValueOrDefault();
+        while (device.Waiting.TryPeek(out var waiting, out _) && waiting.Due <= seconds)
         {
             device.Waiting.Dequeue();
             _bytes -= _rowBytes;
-            if (_terms.Ahead!.Value.TotalSeconds <= device.Line.Tolerance || device.Line.At(waiting.Due) is not { } values) // Else none waits.
+            if (!device.Line.Separates(ahead) || device.Line.At(waiting.Due) is not { } values)
             {
-                _drop("no label", $"a window has no label, for no other one came {Durations.Text(_terms.Ahead.Value)} later, give or take {device.Line.Tolerance:0.###} s: messages were missing then, or 'ahead' is shorter than a window", 1);
+                _unmatched++;
+                _drop(DropReason.NoLabel, WithoutLabel(ahead, device.Line), 1);
             }
             else if (IsWhole(values))
             {
@@ -91,6 +144,11 @@ internal sealed class WaitingWindows
             }
         }
     }
+
+    private string WithoutLabel(TimeSpan ahead, ValueLine line) => _terms.Hold is { } hold
+        ? $"a window has no label, for the last value before its time was older than 'hold', {Durations.Text(hold)}"
+        : $"a window has no label, for no other one came {Durations.Text(ahead)} later, give or take {line.Tolerance:0.###} s: "
+            + "messages were missing then, or 'ahead' is shorter than a window";
 
     // An older value that is missing would be the mean in each row after a gap.
     private float[]? InputsOf(Device device, double seconds, double[] values, float[] features)
@@ -100,7 +158,8 @@ internal sealed class WaitingWindows
             return null;
         }
 
-        double[]?[] older = [.. _terms.Lags.Select(lag => lag.TotalSeconds > device.Line.Tolerance ? device.Line.At(seconds - lag.TotalSeconds) : null)];
+        double[]?[] older =
+            [.. _terms.Lags.Select(lag => device.Line.Separates(lag) ? device.Line.At(seconds - lag.TotalSeconds) : null)];
         if (Array.TrueForAll(older, static lag => lag is not null && !Array.Exists(lag, double.IsNaN)))
         {
             return _columns.Join(features, values, older!); // All are there.
@@ -109,7 +168,10 @@ internal sealed class WaitingWindows
         // A device that has just begun lacks nothing.
         if (seconds - device.Line.Since > _terms.Lags[^1].TotalSeconds + device.Line.Tolerance)
         {
-            _drop("no older value", $"a window has no value of {Names} {string.Join(" or ", _terms.Lags.Select(Durations.Text))} before: messages were missing then, or 'lags' has a time that is shorter than a window", 1);
+            _unmatched++;
+            _drop(DropReason.NoOlderValue,
+                $"a window has no value of {Names} {string.Join(" or ", _terms.Lags.Select(Durations.Text))} before: "
+                + "messages were missing then, or 'lags' has a time that is shorter than a window", 1);
         }
 
         return null;
@@ -120,7 +182,7 @@ internal sealed class WaitingWindows
         var isWhole = !Array.Exists(values, double.IsNaN);
         if (!isWhole)
         {
-            _drop("no label", $"a window has no value of {Names}; check that the messages bring it", 1);
+            _drop(DropReason.NoLabel, $"a window has no value of {Names}; check that the messages bring it", 1);
         }
 
         return isWhole;
@@ -131,19 +193,21 @@ internal sealed class WaitingWindows
         // The oldest stay: each of them gets its label, and younger ones take its place.
         if (device.Waiting.Count == MostOfDevice || _bytes + _rowBytes > MostBytes)
         {
-            _drop("too far ahead", $"{MostOfDevice} windows of a device, or {MostBytes >> 20} MB of all devices, wait for the value {Durations.Text(_terms.Ahead!.Value)} later; write a shorter 'ahead', or make windows longer", 1); // None waits without it.
+            _drop(DropReason.TooFarAhead,
+                $"{MostOfDevice} windows of a device, or {MostBytes >> 20} MB of all devices, wait for the value "
+                + $"{Durations.Text(_terms.Ahead.GetValueOrDefault())} later; write a shorter 'ahead', or make windows longer", 1);
             return;
         }
 
         _bytes += _rowBytes;
-        device.Waiting.Enqueue(window);
+        device.Waiting.Enqueue(window, (window.Due, _arrived++));
     }
 
     private TelemetryRow Row(Waiting window, double[] values) => new(window.Inputs, 0) { Values = values, Last = window.Last, Waited = _labelled++ - window.Before };
 
     private string Names => string.Join(" or ", _terms.Labels.Select(static label => $"'{label.Column}'"));
 
-    private sealed record Device(ValueLine Line, Queue<Waiting> Waiting);
+    private sealed record Device(ValueLine Line, PriorityQueue<Waiting, (double Due, long Arrival)> Waiting);
 
     /// <param name="Inputs">What is learned from.</param>
     /// <param name="Due">When its label is measured.</param>

@@ -15,6 +15,17 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     /// <summary>Samples that have come after the window that was given last.</summary>
     public int Later => fields[0].Count - lengths.Samples;
 
+    /// <summary>Samples of the open window.</summary>
+    public int Count => fields[0].Count;
+
+    /// <summary>True for a dataset whose windows have a fixed time and any number of samples. This buffer is not for those.</summary>
+    public static bool IsByTime(TelemetrySettings settings) => settings is { Window: { Samples: null, Seconds: not null }, RateHz: null };
+
+    /// <summary>The length of a window, as stored rows name it: its samples, or its seconds with an <c>s</c>.</summary>
+    public static string LengthText(TelemetrySettings settings) => IsByTime(settings)
+        ? FormattableString.Invariant($"{settings.Window.Seconds}s")
+        : FormattableString.Invariant($"{LengthsOf(settings).Samples}");
+
     /// <summary>Samples of a window, and from one window's start to the next's.</summary>
     public static (int Samples, int Step) LengthsOf(TelemetrySettings settings)
     {
@@ -39,14 +50,19 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
             fields[field].AddRange(message.Fields[field]);
         }
 
-        while (fields[0].Count >= lengths.Samples)
+        return Complete();
+    }
+
+    /// <summary>Puts a late message before so many samples, or first, and returns the windows it completes.</summary>
+    public IEnumerable<double[][]> Insert(TelemetrySamples message, int newer)
+    {
+        var at = Math.Max(0, Count - newer);
+        for (var field = 0; field < fields.Length; field++)
         {
-            yield return [.. fields.Select(samples => samples.GetRange(0, lengths.Samples).ToArray())];
-            foreach (var samples in fields)
-            {
-                samples.RemoveRange(0, lengths.Step);
-            }
+            fields[field].InsertRange(at, message.Fields[field]);
         }
+
+        return Complete();
     }
 
     /// <summary>Forgets what is not a window yet.</summary>
@@ -60,9 +76,24 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
         expectedSeconds = null;
     }
 
-    // Two samples of slack: sensors round their stamps.
-    private bool IsGap(double? time) =>
+    /// <summary>True if a message of this time does not continue the open window.</summary>
+    /// <remarks>Two samples of slack: sensors round their stamps.</remarks>
+    public bool IsGap(double? time) =>
         fields[0].Count > 0 && time is { } found && expectedSeconds is { } expected && settings.RateHz is { } rate && Math.Abs(found - expected) > 2 / rate;
+
+    private IEnumerable<double[][]> Complete() => Count < lengths.Samples ? [] : Windows();
+
+    private IEnumerable<double[][]> Windows()
+    {
+        while (Count >= lengths.Samples)
+        {
+            yield return [.. fields.Select(samples => samples.GetRange(0, lengths.Samples).ToArray())];
+            foreach (var samples in fields)
+            {
+                samples.RemoveRange(0, lengths.Step);
+            }
+        }
+    }
 
     private static int Rounded(double samples) => samples is >= 0 and < 1 << 20 ? (int)Math.Round(samples) : 1 << 20;
 }

@@ -1,28 +1,81 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
 
 /// <summary>Checks the settings that make windows of samples.</summary>
 internal static class WindowChecks
 {
-    private const int MaximumSamples = 65_536;
+    /// <summary>Samples of one window.</summary>
+    public const int MaximumSamples = 65_536;
+
+    private const double LongestSeconds = 7 * 86_400;
+    private const double ShortestSeconds = 0.01;
+
+    // Each window by time is computed from all its samples.
+    private const int MostOverlapping = 100;
 
     /// <summary>Each check: the key below the item, whether it is right, and what it must be.</summary>
-    public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings)
+    public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings) =>
+        OfLength(settings).Concat(OfFeatures(settings)).Concat(OfReadings(settings));
+
+    /// <summary>The checks without which no window can be made.</summary>
+    public static IEnumerable<(string Key, bool IsSound, string Why)> OfLength(TelemetrySettings settings)
     {
         var window = settings.Window;
-        yield return ("window", (window.Samples is null) != (window.Seconds is null), "give samples, or seconds");
-        yield return ("window.seconds", window.Seconds is null || (window.Seconds > 0 && settings.RateHz is not null), "it must be above 0, and rateHz be given");
-        if ((window.Samples is null) == (window.Seconds is null) || (window.Seconds is not null && settings.RateHz is null))
+        if ((window.Samples is null) == (window.Seconds is null))
+        {
+            yield return ("window", false, "give samples, or seconds");
+        }
+        else if (WindowBuffer.IsByTime(settings))
+        {
+            yield return ("window.seconds", window.Seconds is >= ShortestSeconds and <= LongestSeconds,
+                "without rateHz it must be from 0.01 to 604800, which is a week");
+            yield return ("window.step",
+                window.Step is not { } step || (step <= window.Seconds && step * MostOverlapping >= window.Seconds),
+                "it must be at least a hundredth of the window and at most the window");
+        }
+        else
+        {
+            var (samples, step) = WindowBuffer.LengthsOf(settings);
+            yield return (window.Samples is null ? "window.seconds" : "window.samples", samples is >= 1 and <= MaximumSamples,
+                $"a window has 1 to {MaximumSamples} samples");
+            yield return ("window.step", step >= 1 && step <= samples, "it must be at least one sample and at most the window");
+        }
+    }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> OfFeatures(TelemetrySettings settings)
+    {
+        var (features, bands) = (settings.Features, settings.Bands);
+        yield return ("features",
+            features.Count + bands.Count > 0 && features.TrueForAll(WindowFeatures.Known.Contains)
+                && features.Distinct().Count() == features.Count,
+            $"name some of {string.Join(", ", WindowFeatures.Known)}, each once");
+        if (bands.Count == 0)
         {
             yield break;
         }
 
-        var (samples, step) = WindowBuffer.LengthsOf(settings);
-        yield return (window.Samples is null ? "window.seconds" : "window.samples", samples is >= 1 and <= MaximumSamples, $"a window has 1 to {MaximumSamples} samples");
-        yield return ("window.step", step is >= 1 && step <= samples, "it must be at least one sample and at most the window");
-        yield return ("features", settings.Features.Count + settings.Bands.Count > 0 && settings.Features.TrueForAll(WindowFeatures.Known.Contains) && settings.Features.Distinct().Count() == settings.Features.Count, $"name some of {string.Join(", ", WindowFeatures.Known)}, each once");
-        yield return ("bands", settings.Bands.Count == 0 || samples >= 2, "a spectrum needs a window of at least 2 samples");
-        yield return ("bands", settings.Bands.Count == 0 || (settings.Bands.Count is >= 2 and <= 65 && settings.RateHz is { } rate && settings.Bands[0] >= 0 && settings.Bands[^1] <= rate / 2 && settings.Bands.Zip(settings.Bands.Skip(1)).All(pair => pair.First < pair.Second)), "two or more rising limits in Hz, at most half of rateHz, which must be given");
+        yield return ("bands", settings.RateHz is null || WindowBuffer.LengthsOf(settings).Samples >= 2,
+            "a spectrum needs a window of at least 2 samples");
+        yield return ("bands",
+            bands.Count is >= 2 and <= 65 && bands[0] >= 0 && bands[^1] <= settings.RateHz / 2
+                && bands.Zip(bands.Skip(1)).All(static pair => pair.First < pair.Second),
+            "two or more rising limits in Hz, at most half of rateHz, which must be given");
+    }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> OfReadings(TelemetrySettings settings)
+    {
+        yield return ("hold", settings.Hold is null || NumberTerms.TimeOf(settings.Hold) is not null,
+            "it must be a time such as 30m or 12h, up to 366d");
+        yield return ("counters", settings.Counters.TrueForAll(settings.NumberFields.Contains),
+            "each must be one of the fields, or the field of a rule or of measured values");
+        if (settings.OfflineTopic is { } topic)
+        {
+            var problem = TopicFilter.Problem(topic);
+            yield return ("offlineTopic", problem is null, problem ?? string.Empty);
+            yield return ("offlineTopic", settings.DeviceLevels.TrueForAll(level => level < topic.Split('/').Length),
+                "it must name the device at the level that 'deviceLevel' gives");
+        }
     }
 }

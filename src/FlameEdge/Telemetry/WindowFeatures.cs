@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Numerics.Tensors;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Models.Telemetry;
 
@@ -15,16 +16,18 @@ public static class WindowFeatures
     /// <summary>Values per row.</summary>
     public static int CountOf(TelemetrySettings settings) => settings.Fields.Count * (settings.Features.Count + Math.Max(0, settings.Bands.Count - 1));
 
-    /// <summary>A row's columns in order, such as <c>vibration.x rms</c>.</summary>
+    /// <summary>A row's columns in order, such as <c>vibration.x rms</c>, or <c>energy per hour mean</c> for a counter.</summary>
     public static IEnumerable<string> NamesOf(TelemetrySettings settings) =>
-        settings.Fields.SelectMany(field => settings.Features.Select(feature => $"{field} {feature}")
-            .Concat(settings.Bands.Zip(settings.Bands.Skip(1), (from, to) => $"{field} {from}-{to} Hz")));
+        settings.Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field)
+            .SelectMany(field => settings.Features.Select(feature => $"{field} {feature}")
+                .Concat(settings.Bands.Zip(settings.Bands.Skip(1), (from, to) => $"{field} {from}-{to} Hz")));
 
     /// <summary>A row: all features of the first field, then of the next.</summary>
     /// <param name="settings">Which features.</param>
     /// <param name="window">[fields][samples], NaN where a value is missing; what follows the settings' fields is left out.</param>
+    /// <param name="weights">The seconds for which each sample counts; null if all count alike.</param>
     /// <returns>The features of the values that are there; NaN for all of a field that has none.</returns>
-    internal static float[] Of(TelemetrySettings settings, double[][] window)
+    internal static float[] Of(TelemetrySettings settings, double[][] window, double[]? weights = null)
     {
         var row = new List<float>(CountOf(settings));
         foreach (var samples in window.Take(settings.Fields.Count))
@@ -33,6 +36,13 @@ public static class WindowFeatures
             if (present.Length == 0)
             {
                 row.AddRange(Enumerable.Repeat(float.NaN, CountOf(settings) / settings.Fields.Count));
+                continue;
+            }
+
+            if (weights is not null)
+            {
+                // Such windows have no rate, and so no bands.
+                row.AddRange(settings.Features.Select(new WeightedShape(samples, weights).Value).Select(Finite));
                 continue;
             }
 

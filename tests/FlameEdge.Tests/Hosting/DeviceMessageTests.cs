@@ -25,7 +25,9 @@ public sealed class DeviceMessageTests
         var status = await collector.UntilAsync(status => status.Messages == 8);
 
         Assert.Equal([("cold", 1), ("hot", 1)], status.RowsByClass.Select(rows => (rows.Key, rows.Value)).Order());
-        Assert.Equal([("no label state", 1), ("unknown label state", 1)], status.DroppedByField.Select(drop => (drop.Key, (int)drop.Value)).Order());
+        Assert.Equal(
+            [("class changed", 1), ("no label state", 1), ("unknown label state", 1)],
+            status.DroppedByField.Select(drop => (drop.Key, (int)drop.Value)).Order());
         await FeaturesAsync(collector, 1f, 9f);
         Assert.Contains("'hott' on hall/a is none of the classes cold, hot (did you mean 'hot'?)", Assert.Single(told, text => text.Contains("hott", StringComparison.Ordinal)), StringComparison.Ordinal);
         Assert.Single(told, text => text.Contains("counts as the class 'hot'", StringComparison.Ordinal));
@@ -138,9 +140,10 @@ public sealed class DeviceMessageTests
         var status = await collector.UntilAsync(status => status.Messages == 21);
 
         Assert.Equal((21, 20, 1), (status.Dropped["malformed"], status.DroppedByField["malformed temp"], status.DroppedByField["malformed hum"]));
-        Assert.Equal(2, told.Count);
+        Assert.Equal(3, told.Count);
+        Assert.Contains("all messages are dropped", told[1], StringComparison.Ordinal);
         Assert.Contains("no field 'temp' (did you mean 'Temp'?)", told[0], StringComparison.Ordinal);
-        Assert.Contains("""field 'hum' holds '"wet"', which is no number""", told[1], StringComparison.Ordinal);
+        Assert.Contains("""field 'hum' holds '"wet"', which is no number""", told[2], StringComparison.Ordinal);
     }
 
     private static TelemetrySettings Settings(params string[] fields) => new()

@@ -65,6 +65,8 @@ public sealed class TelemetryCollectorTests
 
         public long AnsweredAt { get; init; }
 
+        public bool Knows(string device) => All.Contains(device);
+
         public void Hear(string device, FieldSigns fields) => All.Add(device);
 
         public void Take(string device, float[] features) => All.Add($"{device} {features[0]}");
@@ -161,7 +163,7 @@ public sealed class TelemetryCollectorTests
     public async Task More_messages_than_the_rate_and_more_devices_than_fit_are_dropped()
     {
         var settings = Settings();
-        settings.MaximumRate = 300;
+        settings.MaximumRate = 5;
         await using var collector = await StartAsync(settings);
         for (var device = 0; device < 310; device++)
         {

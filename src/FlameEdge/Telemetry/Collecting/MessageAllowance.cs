@@ -1,32 +1,26 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>A bucket of one second's messages that fills as time goes by.</summary>
-internal sealed class MessageAllowance
+/// <summary>A bucket of one minute's messages that fills as time goes by. It lets a gateway send its backlog after an outage.</summary>
+/// <param name="perSecond">Messages a second.</param>
+internal sealed class MessageAllowance(double perSecond)
 {
-    private readonly double perSecond;
-    private readonly TimeProvider time;
-    private double left;
-    private long filledAt;
+    private const double HeldSeconds = 60;
+    private readonly double _most = Math.Max(1, perSecond * HeldSeconds);
+    private double _left = double.PositiveInfinity;
+    private double _filledAt;
 
-    public MessageAllowance(double perSecond, TimeProvider time)
+    /// <summary>Takes one message out; false if none is left.</summary>
+    /// <param name="now">Seconds on a steady clock.</param>
+    public bool TryTake(double now)
     {
-        this.perSecond = left = perSecond;
-        this.time = time;
-        filledAt = time.GetTimestamp();
-    }
-
-    /// <summary>Takes one message out; false where none is left.</summary>
-    public bool TryTake()
-    {
-        var now = time.GetTimestamp();
-        left = Math.Min(Math.Max(1, perSecond), left + (time.GetElapsedTime(filledAt, now).TotalSeconds * perSecond));
-        filledAt = now;
-        if (left < 1)
+        _left = Math.Min(_most, _left + ((now - _filledAt) * perSecond));
+        _filledAt = now;
+        if (_left < 1)
         {
             return false;
         }
 
-        left--;
+        _left--;
         return true;
     }
 }

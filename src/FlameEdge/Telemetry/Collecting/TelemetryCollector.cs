@@ -31,8 +31,17 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     /// <summary>Collects by these settings from now on. Unchanged datasets go on undisturbed; those that are no longer named stop, and their rows stay on disk.</summary>
     /// <exception cref="StateException">The state cannot be read or written.</exception>
+    /// <exception cref="ArgumentException">A dataset has no valid window. Nothing is changed then.</exception>
     public async Task ApplyAsync(IReadOnlyList<TelemetrySettings> settings, CancellationToken cancellationToken)
     {
+        foreach (var dataset in settings)
+        {
+            if (WindowChecks.OfLength(dataset).Where(static check => !check.IsSound).ToList() is [var (key, _, why), ..])
+            {
+                throw new ArgumentException($"telemetry '{dataset.Name}' has no valid '{key}': {why}", nameof(settings));
+            }
+        }
+
         using (await gate.EnterAsync(cancellationToken))
         {
             var wanted = settings.ToDictionary(TextOf, StringComparer.Ordinal);
@@ -67,7 +76,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         }
     }
 
-    /// <summary>Lets somebody learn from a dataset from now on, through all changes of its settings; null for nobody.</summary>
+    /// <summary>Sets the learner of a dataset's later windows, through all changes of its settings. Null removes it.</summary>
     internal async Task FollowAsync(DatasetId dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
     {
         using (await gate.EnterAsync(cancellationToken))
@@ -111,7 +120,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>Hands the dataset's learner what people have answered.</summary>
     internal Task TellAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) => Find(dataset)?.TellAnswersAsync(cancellationToken) ?? Task.CompletedTask;
 
-    /// <summary>Who learns from a dataset; null for nobody.</summary>
+    /// <summary>The learner of a dataset; null for none.</summary>
     internal IWindowLearner? LearnerOf(string dataset)
     {
         lock (learners)
@@ -194,6 +203,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     private static string Advice(TelemetryStatus status, TelemetrySettings settings) => status switch
     {
         { Messages: 0 } => $"no message has come on {string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: check the topic, and that the sensors send",
+        { Waiting: { } waiting, DroppedPercent: 0 } => $"{waiting}: wait longer ('rounds.patience')",
         { DroppedByField.Count: > 0 } => $"{status.Messages} messages have come, of which were dropped: {string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
         _ => $"{status.Messages} messages have come: wait longer ('rounds.patience'), or lower 'reservoir.least'",
     };

@@ -1,18 +1,40 @@
+using FlameEdge.Telemetry.Readings;
+
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>What has come of one device and is no row yet.</summary>
-/// <param name="Name">The topic's level that names it; empty where all messages are of one device.</param>
-/// <param name="Windows">Its samples.</param>
-/// <param name="Latest">The last values of fields that have topics of their own.</param>
-internal sealed record TelemetryDevice(string Name, WindowBuffer Windows, LatestValues Latest)
+/// <param name="name">Its name; empty where all messages are of one device.</param>
+internal sealed class TelemetryDevice(string name)
 {
-    /// <summary>Its name as a topic's level, as answers and learners have it.</summary>
-    public string Level { get; } = DeviceName.LevelOf(Name);
+    public string Name { get; } = name;
 
-    /// <summary>Lets what has come so far make no window with what comes next.</summary>
-    public void Cut()
-    {
-        Windows.Clear();
-        Latest.Clear();
-    }
+    /// <summary>Its name as a topic's level, for datasets without a monitor.</summary>
+    public string Level { get; } = DeviceName.LevelOf(name);
+
+    /// <summary>The name that its topic gives. It differs if messages name their devices.</summary>
+    public string TopicName { get; set; } = name;
+
+    /// <summary>When its last message came, in seconds on the clock of arrivals.</summary>
+    public double HeardAt { get; set; }
+
+    /// <summary>Its last messages in a row that had none of the fields.</summary>
+    public long WithoutFields { get; set; }
+
+    /// <summary>Orders its readings; null if messages bring no time.</summary>
+    public required ReadingOrder? Order { get; init; }
+
+    /// <summary>The last value of each field.</summary>
+    public required LatestValues Latest { get; init; }
+
+    /// <summary>[fields], null for a field that is no counter.</summary>
+    public required CounterRate?[] Counters { get; init; }
+
+    /// <summary>[fields], null for a counter and for a field that only labels need.</summary>
+    public required RisingField?[] Rising { get; init; }
+
+    /// <summary>Its open window.</summary>
+    public required IWindowCutter Windows { get; init; }
+
+    /// <summary>The open window of readings that are too late for the other, and the last of them; null for none.</summary>
+    public (IWindowCutter Windows, TimedReading Last)? Backlog { get; set; }
 }

@@ -4,39 +4,58 @@ namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Counts what is dropped by reason and field, and reports the first of each kind.</summary>
 /// <param name="dataset">The dataset's name, for the reports.</param>
-/// <param name="tell">Takes the reports.</param>
-internal sealed class TelemetryDrops(string dataset, Action<string> tell)
+/// <param name="report">Takes the reports.</param>
+internal sealed class TelemetryDrops(string dataset, Action<string> report)
 {
-    private readonly Dictionary<string, long> byReason = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, long> byField = new(StringComparer.Ordinal);
-    private readonly HashSet<string> warned = new(StringComparer.Ordinal);
+    // Kinds of warnings may be named by what devices send.
+    private const int MostWarnings = 1024;
+    private readonly Dictionary<string, long> _byReason = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _byField = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _warned = new(StringComparer.Ordinal);
 
     /// <summary>Counts by reason.</summary>
-    public IReadOnlyDictionary<string, long> ByReason => new Dictionary<string, long>(byReason, StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, long> ByReason => new Dictionary<string, long>(_byReason, StringComparer.Ordinal);
 
     /// <summary>Counts by reason and field, such as <c>malformed temperature</c>.</summary>
-    public IReadOnlyDictionary<string, long> ByField => new Dictionary<string, long>(byField, StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, long> ByField => new Dictionary<string, long>(_byField, StringComparer.Ordinal);
 
-    /// <summary>Counts something that is dropped.</summary>
-    /// <param name="reason">One of a few words.</param>
+    /// <summary>Counts something that is dropped, and reports the first.</summary>
+    /// <param name="reason">Why.</param>
     /// <param name="field">The field it is about; empty for none.</param>
     /// <param name="why">What came, where, and the remedy: a sentence without its full stop.</param>
     /// <param name="count">How often it happened.</param>
-    public void Add(string reason, string field, string why, long count = 1)
+    public void Add(DropReason reason, string field, string why, long count = 1)
     {
-        FlameEdgeMeter.Drop(reason, count);
-        var key = field.Length == 0 ? reason : $"{reason} {field}";
-        byReason[reason] = byReason.GetValueOrDefault(reason) + count;
-        byField[key] = byField.GetValueOrDefault(key) + count;
-        Warn(key, $"{why}. It is dropped; more of the kind are counted, not reported");
+        var key = field.Length == 0 ? reason.Name : $"{reason.Name} {field}";
+        Count(reason, key, count);
+        if (!_warned.Contains(key))
+        {
+            Warn(key, $"{why}. It is dropped; more of the kind are counted, not reported");
+        }
     }
+
+    /// <summary>Counts something that is dropped in the usual course of things, without a report.</summary>
+    public void Count(DropReason reason, long count = 1) => Count(reason, reason.Name, count);
 
     /// <summary>Reports something once.</summary>
     public void Warn(string kind, string text)
     {
-        if (warned.Add(kind))
+        if (_warned.Count < MostWarnings && _warned.Add(kind))
         {
-            tell($"telemetry '{dataset}': {text}.");
+            Report(text);
+        }
+    }
+
+    /// <summary>Reports something.</summary>
+    public void Report(string text) => report($"telemetry '{dataset}': {text}.");
+
+    private void Count(DropReason reason, string key, long count)
+    {
+        if (count > 0)
+        {
+            FlameEdgeMeter.Drop(reason.Name, count);
+            _byReason[reason.Name] = _byReason.GetValueOrDefault(reason.Name) + count;
+            _byField[key] = _byField.GetValueOrDefault(key) + count;
         }
     }
 }

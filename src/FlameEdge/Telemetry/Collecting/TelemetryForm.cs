@@ -12,8 +12,9 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
     /// <summary>The form of rows that these settings make.</summary>
     public static TelemetryForm Of(TelemetrySettings settings) => new(
         [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)],
-        NumberTerms.Of(settings) is { } numbers ? [TextOf(numbers)] : [.. settings.Classes],
-        string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}"));
+        NumberTerms.Of(settings) is { } numbers ? [TextOf(numbers) + CountersOf(numbers, settings)] : [.. settings.Classes],
+        FormattableString.Invariant(
+            $"{RowForm.Of(settings).Sampling}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}"));
 
     /// <summary>True where a row means the same in both, value by value.</summary>
     public bool Matches(TelemetryForm other) => Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
@@ -36,6 +37,10 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
     /// <summary>Counts by class in the order of the other form; a count for all classes together stays.</summary>
     public long[] Convert(long[] seen, TelemetryForm other) =>
         seen.Length != Classes.Length || seen.Length == 1 ? seen : [.. other.Classes.Select(name => Array.IndexOf(Classes, name) is var at and >= 0 ? seen[at] : 0)];
+
+    // The increase of a counter is another label than its value.
+    private static string CountersOf(NumberTerms numbers, TelemetrySettings settings) =>
+        string.Concat(numbers.Labels.Where(one => settings.Counters.Contains(one.Column)).Select(static one => $"\n{one.Column}/h"));
 
     // No class can have such a name.
     private static string TextOf(NumberTerms numbers) => $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";

@@ -1,61 +1,81 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Readings;
 
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Makes labelled rows of sensors' messages; what cannot be used is counted. Not thread-safe.</summary>
+/// <remarks>
+/// This class reads a message. <see cref="SensorMessages"/> finds its devices and orders their readings,
+/// <see cref="DeviceReadings"/> makes windows of those, and <see cref="WindowRows"/> makes the rows.
+/// </remarks>
 internal sealed class TelemetryIntake
 {
-    /// <summary>Devices of one dataset; further ones are dropped.</summary>
-    public const int MostDevices = 256;
-
     private const int LongestLabel = 200;
     private const int Phases = 3;
-    private const int MostLatest = 100;
-    private readonly TelemetrySettings settings;
-    private readonly PayloadReader reader;
-    private readonly TopicRoutes routes;
-    private readonly DeviceNames names;
-    private readonly WindowLabels labels;
-    private readonly MessageAllowance allowance;
-    private readonly WindowNumbers? numbers;
-    private readonly Dictionary<string, TelemetryDevice> devices = new(StringComparer.Ordinal);
-    private readonly bool[] isOwn;
-    private readonly Queue<float[]> latest = [];
-    private bool remembersLatest;
+    private readonly TelemetrySettings _settings;
+    private readonly TimeProvider _time;
+    private readonly long _start;
+    private readonly PayloadReader _reader;
+    private readonly TopicRoutes _routes;
+    private readonly DeviceNames _names;
+    private readonly MessageAllowance _allowance;
+    private readonly WindowRows _rows;
+    private readonly DeviceReadings _readings;
+    private readonly DevicePlaces _places;
+    private readonly OfflineDevices _offline;
+    private readonly SensorMessages _messages;
+    private readonly MessageSigns _signs;
 
-    public TelemetryIntake(TelemetrySettings settings, TimeProvider time, Action<string> tell)
+    public TelemetryIntake(TelemetrySettings settings, TimeProvider time, Action<string> report)
     {
-        this.settings = settings;
-        reader = new(settings);
-        names = new(settings);
-        routes = new(settings, reader.Fields);
-        Drops = new(settings.Name, tell);
-        labels = new(settings, reader.Fields, Drops);
-        allowance = new(settings.MaximumRate, time);
-        numbers = settings.LearnsNumbers ? new(settings, reader.Fields, time, Drops) : null;
-        isOwn = [.. reader.Fields.Select(settings.Topics.ContainsKey)];
+        (_settings, _time, _start) = (settings, time, time.GetTimestamp());
+        _reader = new(settings);
+        _names = new(settings);
+        _signs = new(settings);
+        _routes = new(settings, _reader.Fields);
+        _allowance = new(settings.MaximumRate);
+        Drops = new(settings.Name, report);
+        _rows = new(settings, _reader.Fields, Drops);
+        _places = new(NewDevice, _rows.Forget);
+        Health = new(Drops, _places);
+        _readings = new(settings, _reader.Fields, _rows, Drops, Health.Recent);
+        _offline = new(_places);
+        _messages = new(settings, _places, _readings, _offline, Drops, Health);
     }
 
     /// <summary>What to subscribe to.</summary>
-    public IReadOnlyList<string> Filters => routes.Filters;
+    public IReadOnlyList<string> Filters => _routes.Filters;
 
-    /// <summary>Who sees all windows, labelled or not; null for nobody.</summary>
-    public IWindowObserver? Observer { get; set; }
-
-    /// <summary>Who learns from them while they come; null for nobody.</summary>
-    public IWindowLearner? Learner { get; set; }
-
-    /// <summary>The latest windows, whatever they show. Without a monitor they are remembered from the first call on.</summary>
-    public IReadOnlyCollection<float[]> Latest()
+    /// <summary>Sees all windows, labelled or not; null for none. A new one receives the present impairment and offline reports.</summary>
+    public IWindowObserver? Observer
     {
-        remembersLatest = true;
-        return latest;
+        get => _rows.Observer;
+        set
+        {
+            if (value != _rows.Observer)
+            {
+                _rows.Observer = _places.Observer = value;
+                Health.Update();
+                value?.Impair(Health.Impairment);
+                _offline.AnnounceAll();
+            }
+        }
+    }
+
+    /// <summary>Learns from the windows while they come; null for none.</summary>
+    public IWindowLearner? Learner
+    {
+        get => _rows.Learner;
+        set => _rows.Learner = value;
     }
 
     /// <summary>What was not used, and why.</summary>
     public TelemetryDrops Drops { get; }
+
+    /// <summary>Whether most of it is used.</summary>
+    public IntakeHealth Health { get; }
 
     /// <summary>Readings that a broker may repeat.</summary>
     public TakenReadings Taken { get; } = new();
@@ -64,176 +84,242 @@ internal sealed class TelemetryIntake
     public long Messages { get; private set; }
 
     /// <summary>Windows so far, with a class or without.</summary>
-    public long Windows { get; private set; }
+    public long Windows => _rows.Count;
 
     /// <summary>Windows that were given up because messages were missing.</summary>
-    public long Gaps => devices.Values.Sum(device => device.Windows.GapCount);
+    public long Gaps => _readings.Gaps;
 
-    /// <summary>Takes a message in; the rows that it completes.</summary>
+    /// <summary>True while readings may wait for a missing one. <see cref="Tick"/> is then due each second.</summary>
+    public bool IsHolding => _messages.IsHolding;
+
+    /// <summary>How far the dataset is on the way to its first window or row; null if it does not wait for time or samples.</summary>
+    public string? Waiting => Windows > 0
+        ? _rows.Numbers?.Waiting
+        : FirstWindow.Progress(_settings, _places.All.Select(static device => device.Windows.Filled).DefaultIfEmpty().Max());
+
+    private double Now => _time.GetElapsedTime(_start).TotalSeconds;
+
+    /// <inheritdoc cref="WindowRows.Latest"/>
+    public IReadOnlyCollection<float[]> Latest() => _rows.Latest();
+
+    /// <summary>Takes a message in, and returns the rows that it completes. An error costs only this message.</summary>
     public IReadOnlyList<TelemetryRow> Take(TopicMessage message)
     {
-        var route = routes.Of(message.Topic);
-        if (route.IsLabel)
+        var now = Now;
+        Health.Recent.Advance(now);
+        if (message.LostBefore > 0)
         {
-            TakeLabel(message);
-            return [];
+            Lose(DropReason.TooSlow, string.Empty, "messages have come faster than the agent could read them", message.LostBefore);
         }
 
-        var isRepeated = Taken.IsRepeated(message);
-        Messages += isRepeated ? 0 : 1;
-        if (!isRepeated && !allowance.TryTake())
+        try
         {
-            Drops.Add("too many", string.Empty, $"more than {settings.MaximumRate} messages a second have come; raise 'maximumRate' where the device can keep up");
-            return [];
+            Route(message, now);
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            Lose(DropReason.Failed, error.GetType().Name, $"a message on {ReceivedText.Quote(message.Topic)} has caused {error}");
+        }
+
+        return Finish();
+    }
+
+    /// <summary>Does what is due by time alone, and returns the rows that this completes.</summary>
+    /// <param name="isEnding">Uses all readings that wait for a missing one.</param>
+    public IReadOnlyList<TelemetryRow> Tick(bool isEnding = false)
+    {
+        _places.Expire(Now);
+        try
+        {
+            _messages.Release(isEnding ? double.PositiveInfinity : Now);
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            Lose(DropReason.Failed, error.GetType().Name, $"a reading has caused {error}");
+        }
+
+        return Finish();
+    }
+
+    private TelemetryDevice NewDevice(string name) => _readings.Create(name);
+
+    private IReadOnlyList<TelemetryRow> Finish()
+    {
+        if (Health.Update())
+        {
+            Observer?.Impair(Health.Impairment);
+        }
+
+        return _rows.TakeRows();
+    }
+
+    private void Route(TopicMessage message, double now)
+    {
+        var route = _routes.Of(message.Topic);
+        var arrived = new ArrivedMessage(message.Topic, _names.Of(message.Topic), now, message.IsRetained);
+        var payload = message.Payload.Span;
+        if (route.IsLabel)
+        {
+            TakeLabel(arrived, payload);
+        }
+        else if (route.IsOffline && OfflineText.IsOffline(payload) is var isOffline && (isOffline is not null || !route.HasReadings))
+        {
+            TakeReport(arrived, isOffline, payload);
+        }
+        else if (Taken.IsRepeated(message))
+        {
+            TakeRepeated(arrived, route, payload);
+        }
+        else
+        {
+            TakeReadings(arrived, route, payload);
+        }
+    }
+
+    private void TakeLabel(ArrivedMessage message, ReadOnlySpan<byte> payload)
+    {
+        var text = payload.Length <= LongestLabel ? Encoding.UTF8.GetString(payload) : string.Empty;
+
+        // An empty message takes back the retained one: from here on the class is not known.
+        var label = payload.IsEmpty ? null : _rows.Labels.Read(text, string.Empty, message.Topic);
+        if ((payload.IsEmpty || label is not null) && _rows.Labels.Set(message.Name, label))
+        {
+            foreach (var device in _places.Under(message.Name))
+            {
+                _readings.Cut(device);
+            }
+        }
+    }
+
+    private void TakeReport(ArrivedMessage message, bool? isOffline, ReadOnlySpan<byte> payload)
+    {
+        if (isOffline is not null || payload.IsEmpty)
+        {
+            _offline.Take(message.Name, isOffline == true, message.IsRetained);
+            return;
+        }
+
+        Drops.Add(DropReason.Malformed, "offlineTopic",
+            $"{ReceivedText.Quote(payload)} on {ReceivedText.Quote(message.Topic)} means neither offline nor online; check 'offlineTopic'");
+    }
+
+    // Nothing has been measured, but the last value of a field with its own topic is known from here on.
+    private void TakeRepeated(ArrivedMessage message, TopicRoute route, ReadOnlySpan<byte> payload)
+    {
+        Drops.Count(DropReason.Repeated);
+        foreach (var field in route.Own)
+        {
+            if (_reader.ReadValue(field, payload, new()) is { } value
+                && _places.Admit(message.Name, message.Arrival) is { } device && device.Counters[field] is null)
+            {
+                device.Latest.Take(field, value, isReading: false);
+            }
+        }
+    }
+
+    private void TakeReadings(ArrivedMessage message, TopicRoute route, ReadOnlySpan<byte> payload)
+    {
+        Messages++;
+        if (!_allowance.TryTake(message.Arrival))
+        {
+            Lose(DropReason.TooMany, string.Empty,
+                $"more than {_settings.MaximumRate} messages a second have come; raise 'maximumRate' where the device can keep up");
+            return;
         }
 
         var faults = new PayloadFaults();
-        var samples = route.IsShared && !isRepeated ? reader.Read(message.Topic, message.Payload.Span, faults) : [];
-        var values = route.Own.Select(field => (Field: field, Value: reader.ReadValue(field, message.Payload.Span, faults))).Where(own => own.Value is not null).ToList();
-        foreach (var (field, count, why) in isRepeated ? [] : faults.All)
+        var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
+        var (isUsed, unreadable) = (samples.Count > 0, default(FieldSigns));
+        foreach (var field in route.Own)
         {
-            Drops.Add("malformed", field, $"{why}{numbers?.Hint(field)} (on {ReceivedText.Quote(message.Topic)})", count);
-        }
-
-        if (samples.Count + values.Count == 0)
-        {
-            // What cannot be used shows all the same that the device sends.
-            if (!isRepeated && devices.ContainsKey(NameOf(message.Topic)))
+            if (_reader.ReadValue(field, payload, faults) is { } value)
             {
-                Observer?.Hear(NameOf(message.Topic), FieldSigns.All);
+                isUsed = true;
+                _messages.TakeValue(message, field, value);
             }
-
-            return [];
+            else if (!payload.StartsWith("{"u8))
+            {
+                // An object may simply lack the field.
+                unreadable = MessageSigns.Join(unreadable, _signs.Of(field, hasValue: false));
+            }
         }
 
-        if (DeviceOf(message.Topic) is not { } device)
+        if (samples.Count > 0)
         {
-            Drops.Add("too many devices", string.Empty, $"more than {MostDevices} devices send; share them among several datasets");
-            return [];
+            NotePhases(samples, message.Topic);
+            _messages.Take(message, samples);
         }
 
-        if (!isRepeated)
+        if (!isUsed && faults.WithoutSamples.Count == 0 && faults.Offline.Count == 0)
         {
-            Observer?.Hear(device.Name, FieldSigns.All);
+            faults.WithoutSamples.Add((message.Name, unreadable));
         }
 
-        NotePhases(samples, message.Topic);
-
-        // With a filter, its messages make the samples, and the other topics only the last values beside them.
-        var completed = values.Select(own => device.Latest.Take(own.Field, own.Value!.Value, !isRepeated)).OfType<double[][]>().ToList(); // not null: those were left out
-        foreach (var found in samples)
+        foreach (var (kind, text) in faults.Warnings)
         {
-            device.Latest.Fill(found);
+            Drops.Warn(kind, text);
         }
 
-        return [.. (settings.Filter.Length > 0 ? samples : completed.ConvertAll(sample => new TelemetrySamples(null, sample))).SelectMany(found => RowsOf(device, found, message.Topic))];
+        if (faults.WithoutSamples.Count + faults.Offline.Count > 0 || faults.All.Any())
+        {
+            TakeFaults(message, faults, isUsed);
+        }
+    }
+
+    private void TakeFaults(ArrivedMessage message, PayloadFaults faults, bool isUsed)
+    {
+        var found = faults.All.ToList();
+        var damage = found.Exists(static fault => fault.Field.Length == 0) ? MessageDamage.Unreadable
+            : found.Exists(fault => fault.Field == _settings.TimeField) ? MessageDamage.Time
+            : MessageDamage.None;
+        var isOfDataset = isUsed || faults.Offline.Count > 0;
+        foreach (var (device, signs) in faults.WithoutSamples)
+        {
+            isOfDataset |= _messages.TakeWithoutSample(message, device.Length > 0 ? device : message.Name, signs, damage);
+        }
+
+        faults.Offline.ForEach(device => _offline.Take(device, isOffline: true, message.IsRetained));
+        if (!isOfDataset)
+        {
+            Health.CountStranger();
+        }
+
+        if (!isOfDataset && _places.HasAny)
+        {
+            Drops.Add(DropReason.OtherDevice, string.Empty,
+                $"{ReceivedText.Quote(message.Topic)} has never brought any of the fields, so it counts as another kind of device"
+                + (found.Count > 0 ? $" ({found[0].Why})" : string.Empty));
+            return;
+        }
+
+        foreach (var (field, count, why) in found)
+        {
+            Drops.Add(DropReason.Malformed, field, $"{why}{_rows.Numbers?.Hint(field)} (on {ReceivedText.Quote(message.Topic)})", count);
+        }
+
+        Drops.Count(DropReason.NoValues, !isUsed && found.Count == 0 && faults.Offline.Count == 0 ? 1 : 0);
     }
 
     // Three values without a rate may as well be the phases or axes of one moment.
     private void NotePhases(IReadOnlyList<TelemetrySamples> samples, string topic)
     {
-        if (settings is not { Format: "json", RateHz: null } || samples.FirstOrDefault(static found => found.Count == Phases) is not { } three)
+        if (_settings is not { Format: "json", RateHz: null } || samples.FirstOrDefault(static one => one.Count == Phases) is not { } three)
         {
             return;
         }
 
         var field = Array.FindIndex(three.Fields, static values => values.Distinct().Count() > 1);
-        if (field >= 0 && reader.Fields[field] is var name)
+        if (field >= 0 && _reader.Fields[field] is var name)
         {
-            Drops.Warn("three values", $"'{name}' holds three values on {topic}, which count as samples taken one after the other. If they are phases or axes of one moment, name '{name}.0', '{name}.1' and '{name}.2' in 'fields'");
+            Drops.Warn("three values",
+                $"'{name}' holds three values on {topic}, which count as samples taken one after the other. "
+                + $"If they are phases or axes of one moment, name '{name}.0', '{name}.1' and '{name}.2' in 'fields'");
         }
     }
 
-    private void TakeLabel(TopicMessage message)
+    private void Lose(DropReason reason, string field, string why, long count = 1)
     {
-        var text = message.Payload.Length <= LongestLabel ? Encoding.UTF8.GetString(message.Payload.Span) : string.Empty;
-        var device = NameOf(message.Topic);
-
-        // An empty message takes back the retained one: from here on nobody knows.
-        var label = message.Payload.IsEmpty ? null : labels.Read(text, string.Empty, message.Topic);
-        if ((message.Payload.IsEmpty || label is not null) && labels.Set(device, label))
-        {
-            // A window that shows both would be of neither class.
-            devices.GetValueOrDefault(device)?.Cut();
-        }
+        Drops.Add(reason, field, why, count);
+        Health.Recent.Lose(reason, count);
     }
-
-    private IEnumerable<TelemetryRow> RowsOf(TelemetryDevice device, TelemetrySamples samples, string topic)
-    {
-        if (settings.ClassField is { } field)
-        {
-            var label = samples.Label is { } text ? labels.Read(text, field, topic) : null;
-            if (labels.Set(device.Name, label))
-            {
-                device.Cut();
-            }
-
-            if (samples.Label is not null && label is null)
-            {
-                yield break;
-            }
-        }
-
-        foreach (var window in device.Windows.Add(samples))
-        {
-            Windows++;
-            if (!HasValues(window) || (labels.Of(window, device.Name) is var label && label is null && numbers is null && Observer is null && Learner is null && !remembersLatest))
-            {
-                continue;
-            }
-
-            var features = WindowFeatures.Of(settings, window);
-
-            // A live job then finds the windows for its scale at once.
-            if (remembersLatest || (Observer is not null && settings.Classes.Count > 0))
-            {
-                latest.Enqueue(features);
-                if (latest.Count > MostLatest)
-                {
-                    latest.Dequeue();
-                }
-            }
-
-            var measured = numbers?.Take(device, samples, window, features);
-
-            // First: the monitor asks it what it makes of the window.
-            Learner?.See(device.Level, features);
-            Observer?.Take(device.Name, features, measured?.Values ?? []);
-            if (label is { } known)
-            {
-                Learner?.Learn(device.Level, features, settings.Classes[known]);
-                yield return new(features, known);
-            }
-
-            foreach (var row in measured?.Labelled ?? [])
-            {
-                yield return row;
-            }
-        }
-    }
-
-    // A field that never comes is most likely misspelled, or its topic is.
-    private bool HasValues(double[][] window)
-    {
-        var isEmpty = settings.Fields.Select((_, index) => window[index].All(double.IsNaN)).ToList();
-        foreach (var field in settings.Fields.Where((_, index) => isEmpty[index]))
-        {
-            Drops.Warn($"empty {field}", $"field '{field}' has had no value for a whole window and counts as missing there; check that {settings.Topics.GetValueOrDefault(field, settings.Filter)} brings it");
-        }
-
-        return isEmpty.Contains(false);
-    }
-
-    private TelemetryDevice? DeviceOf(string topic)
-    {
-        var name = NameOf(topic);
-        if (!devices.TryGetValue(name, out var device) && devices.Count < MostDevices)
-        {
-            devices[name] = device = new(name, new(settings, reader.Fields.Count), new(isOwn));
-        }
-
-        return device;
-    }
-
-    private string NameOf(string topic) => names.Of(topic);
 }

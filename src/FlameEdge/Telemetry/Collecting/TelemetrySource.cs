@@ -15,6 +15,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private static readonly TimeSpan UnsavedFor = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan HoldingLook = TimeSpan.FromSeconds(1);
 
     private readonly TelemetrySettings settings;
     private readonly NumberTerms? numbers;
@@ -26,6 +27,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private readonly TelemetryFaults faults;
     private readonly TaskGroup tasks;
     private readonly AsyncLock gate = new();
+    private readonly Signal holding = new();
     private long savedAt;
 
     private TelemetrySource(TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell)
@@ -108,7 +110,8 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
     /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
     public void Start(ITopicFeed feed) =>
-        tasks.StartAndRestart(RestartAfter, time, token => TaskGroup.RunAsync(token, both => CollectAsync(feed, both), SaveAsync));
+        tasks.StartAndRestart(
+            RestartAfter, time, token => TaskGroup.RunAsync(token, all => CollectAsync(feed, all), SaveAsync, ReleaseAsync));
 
     /// <summary>Stops, and writes what is not on disk yet. A job may still be loading, and a failed write can be tried again.</summary>
     public async ValueTask DisposeAsync()
@@ -116,6 +119,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         await tasks.DisposeAsync();
         using var bound = new CancellationTokenSource(Farewell, time);
         using var held = await gate.EnterAsync(bound.Token);
+        Keep(intake.Tick(isEnding: true));
         await store.SaveAsync(reservoir.Seen, intake.Taken, bound.Token);
     }
 
@@ -164,7 +168,9 @@ internal sealed class TelemetrySource : IAsyncDisposable
         {
             DroppedByField = intake.Drops.ByField,
             IsLearnable = settings.Label.IsGiven || byClass.Count > 0,
-            Fault = faults.Text,
+            Fault = faults.Text ?? intake.Health.Impairment,
+            DroppedPercent = intake.Health.DroppedPercent,
+            Waiting = intake.Waiting,
         };
     }
 
@@ -175,7 +181,13 @@ internal sealed class TelemetrySource : IAsyncDisposable
         {
             using var held = await gate.EnterAsync(cancellationToken);
             faults.ReadingWorks();
-            Keep(message);
+            var wasHolding = intake.IsHolding;
+            Keep(intake.Take(message));
+            if (intake.IsHolding && !wasHolding)
+            {
+                holding.Send();
+            }
+
             if (store.UnsavedCount >= UnsavedAtMost && faults.IsStoring)
             {
                 await WriteAsync(cancellationToken);
@@ -183,27 +195,31 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    private void Keep(TopicMessage message)
+    private void Keep(IReadOnlyList<TelemetryRow> rows)
     {
-        if (message.LostBefore > 0)
+        foreach (var row in rows)
         {
-            intake.Drops.Add("too slow", string.Empty, "messages have come faster than the agent could read them", message.LostBefore);
-        }
-
-        try
-        {
-            foreach (var row in intake.Take(message))
+            if (reservoir.Offer(row) is { } kept)
             {
-                if (reservoir.Offer(row) is { } kept)
-                {
-                    store.Put(kept.Place, kept.Row);
-                }
+                store.Put(kept.Place, kept.Row);
             }
         }
-        catch (Exception error) when (error is not OutOfMemoryException)
+    }
+
+    // A reading that waits for a missing one is used in time, also if no further message comes.
+    private async Task ReleaseAsync(CancellationToken cancellationToken)
+    {
+        while (true)
         {
-            // One message must not end the subscription of all devices.
-            intake.Drops.Add("failed", error.GetType().Name, $"a message on {ReceivedText.Quote(message.Topic)} has caused {error}");
+            var next = holding.Next;
+            bool isHolding;
+            using (await gate.EnterAsync(cancellationToken))
+            {
+                Keep(intake.Tick());
+                isHolding = intake.IsHolding;
+            }
+
+            await (isHolding ? Task.Delay(HoldingLook, time, cancellationToken) : next.WaitAsync(cancellationToken));
         }
     }
 
@@ -217,6 +233,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
             // A subscription that has lasted so long works, also if no device sends.
             faults.ReadingWorks();
+            Keep(intake.Tick());
             if (time.GetElapsedTime(savedAt) >= UnsavedFor || !faults.IsStoring)
             {
                 await WriteAsync(cancellationToken);

@@ -6,7 +6,7 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="RowsByClass">The same by class, or under the names of the measured values.</param>
 /// <param name="Windows">Windows since the start, whether labelled and kept or not.</param>
 /// <param name="Messages">Messages since the start.</param>
-/// <param name="Dropped">Messages since the start that were not worked on, by reason: <c>malformed</c>, <c>too many</c>, <c>too many devices</c>, <c>unknown label</c>; and windows with <c>no label</c>, with <c>no older value</c> or whose label is <c>too far ahead</c>.</param>
+/// <param name="Dropped">Messages and windows since the start that were not used, by reason, such as <c>malformed</c>.</param>
 /// <param name="Gaps">Windows given up because messages were missing.</param>
 public sealed record TelemetryStatus(
     string Name, int Rows, IReadOnlyDictionary<string, int> RowsByClass, long Windows, long Messages, IReadOnlyDictionary<string, long> Dropped, long Gaps)
@@ -14,8 +14,14 @@ public sealed record TelemetryStatus(
     /// <summary>True where something gives labels, so that jobs can learn from it.</summary>
     public bool IsLearnable { get; init; } = true;
 
-    /// <summary>Why its messages are not read, or its rows not stored; null if they are.</summary>
+    /// <summary>Why its messages are not read or mostly dropped, or its rows not stored; null without such a fault.</summary>
     internal string? Fault { get; init; }
+
+    /// <summary>The share of its recent messages that were lost, from 0 to 100.</summary>
+    internal int DroppedPercent { get; init; }
+
+    /// <summary>How far it is on the way to its first window or row; null if it does not wait for time or samples.</summary>
+    internal string? Waiting { get; init; }
 
     /// <summary>The same as <see cref="Dropped"/> by reason and field, such as <c>malformed temperature</c>.</summary>
     public IReadOnlyDictionary<string, long> DroppedByField { get; init; } = new Dictionary<string, long>(StringComparer.Ordinal);

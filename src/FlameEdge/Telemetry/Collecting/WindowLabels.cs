@@ -5,6 +5,8 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>Finds the class of each window: the one that its device shows at present, by its messages or the label topic, else the one that a rule gives.</summary>
 internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
 {
+    // The label topic also brings the labels of devices that have no place in this dataset.
+    private const int MostNames = 16 * DevicePlaces.Most;
     private readonly ClassNames names = new(settings.Classes);
     private readonly Dictionary<string, int> present = new(StringComparer.Ordinal);
     private readonly int[] ruleFields = [.. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field))];
@@ -17,7 +19,9 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     {
         if (names.Find(text) is not { } label)
         {
-            drops.Add("unknown label", field, $"the label {ReceivedText.Quote(text)} on {topic} is none of the classes {names.All}{names.Hint(text)}; correct it, or add it to 'classes'");
+            drops.Add(DropReason.UnknownLabel, field,
+                $"the label {ReceivedText.Quote(text)} on {topic} is none of the classes {names.All}{names.Hint(text)}; "
+                + "correct it, or add it to 'classes'");
             return null;
         }
 
@@ -29,11 +33,14 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
         return label;
     }
 
+    /// <summary>The class that a device shows at present; null for none.</summary>
+    public int? ShownBy(string device) => present.TryGetValue(device, out var shown) ? shown : null;
+
     /// <summary>Sets or forgets the class that a device shows; true where it has changed.</summary>
     public bool Set(string device, int? label)
     {
         var known = present.TryGetValue(device, out var former);
-        if (known ? former == label : label is null || present.Count == TelemetryIntake.MostDevices)
+        if (known ? former == label : label is null || present.Count == MostNames)
         {
             return false;
         }
@@ -48,26 +55,26 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     }
 
     /// <summary>The class of a window; null for none, which is counted and reported.</summary>
-    /// <param name="window">[fields][samples]</param>
+    /// <param name="window">The window.</param>
     /// <param name="device">Whose it is.</param>
-    public int? Of(double[][] window, string device)
+    public int? Of(SampleWindow window, TelemetryDevice device)
     {
         if (!settings.Label.IsGiven || settings.LearnsNumbers)
         {
             return null; // It is watched, or learned from without classes.
         }
 
-        if (present.TryGetValue(device, out var shown))
+        if ((ShownBy(device.Name) ?? (settings.Label.Topic is null ? null : ShownBy(device.TopicName))) is { } shown)
         {
             return shown;
         }
 
         foreach (var (rule, field) in settings.Label.Rules.Zip(ruleFields))
         {
-            var mean = WindowFeatures.MeanOf(window[field]);
+            var mean = window.MeanOf(field);
             if (double.IsNaN(mean))
             {
-                drops.Add("no label", rule.Field, $"a window has no value of '{rule.Field}', so its rule cannot decide the class");
+                drops.Add(DropReason.NoLabel, rule.Field, $"a window has no value of '{rule.Field}', so its rule cannot decide the class");
                 return null;
             }
 
@@ -82,7 +89,7 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
             return settings.Classes.IndexOf(otherwise);
         }
 
-        drops.Add("no label", settings.Label.Field ?? string.Empty, settings.Label switch
+        drops.Add(DropReason.NoLabel, settings.Label.Field ?? string.Empty, settings.Label switch
         {
             { Topic: { } topic } => $"a window has no class, since none has come on {topic}; publish one there, retained, or give 'label.otherwise'",
             { Field: { } name } => $"a window has no class, since '{name}' is missing or null in its messages; give 'label.otherwise' to keep such windows",

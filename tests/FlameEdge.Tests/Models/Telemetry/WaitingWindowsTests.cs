@@ -94,7 +94,8 @@ public sealed class WaitingWindowsTests
         settings.Fields = [.. Enumerable.Range(0, 64).Select(static field => $"f{field}")];
         settings.Features = [.. WindowFeatures.Known];
         var most = (int)(WaitingWindows.MostBytes / WaitingWindows.BytesOf(settings));
-        var (windows, features) = (new WaitingWindows(settings, (reason, _, count) => dropped.AddRange(Enumerable.Repeat(reason, (int)count))), new float[64 * 7]);
+        var windows = new WaitingWindows(settings, (reason, _, count) => dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
+        var features = new float[64 * 7];
         void Fill(int start) => Enumerable.Range(start, 3000).ToList().ForEach(second => Array.ForEach(["a", "b", "c", "d"], device => windows.Take(device, second, [second], features)));
 
         Fill(0);
@@ -121,7 +122,7 @@ public sealed class WaitingWindowsTests
 
     private List<TelemetryRow> Take(TelemetrySettings settings, (string Device, double Seconds)[] arrivals, int missing = -1)
     {
-        var windows = new WaitingWindows(settings, (reason, _, count) => dropped.AddRange(Enumerable.Repeat(reason, (int)count)));
+        var windows = new WaitingWindows(settings, (reason, _, count) => dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
         return [.. arrivals.SelectMany((arrival, at) => windows.Take(
             arrival.Device,
             arrival.Seconds,

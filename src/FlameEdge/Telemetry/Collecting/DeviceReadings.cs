@@ -1,0 +1,187 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Readings;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Makes windows of each device's ordered readings, and passes them on. Not thread-safe.</summary>
+/// <param name="settings">The dataset.</param>
+/// <param name="fields">The fields of a sample.</param>
+/// <param name="rows">Takes the windows.</param>
+/// <param name="drops">Counts what is not used.</param>
+/// <param name="recent">Counts readings that are lost after they were taken in.</param>
+internal sealed class DeviceReadings(
+    TelemetrySettings settings, IReadOnlyList<string> fields, WindowRows rows, TelemetryDrops drops, RecentLosses recent)
+{
+    // Late readings belong to one backlog while they are at most so many steps apart, and arrive within so many seconds.
+    private const int BacklogSteps = 4;
+    private const double BacklogSeconds = 60;
+
+    private readonly bool[] _isOwn = [.. fields.Select(settings.Topics.ContainsKey)];
+    private readonly List<SampleWindow> _complete = [];
+
+    /// <summary>Windows that were given up because messages were missing.</summary>
+    public long Gaps { get; private set; }
+
+    /// <summary>A device that has sent nothing yet.</summary>
+    public TelemetryDevice Create(string name) => new(name)
+    {
+        Order = settings.HasTimes ? new(settings.RateHz, DropWrongTime) : null,
+        Latest = new(_isOwn),
+        Counters = [.. fields.Select(field => settings.Counters.Contains(field) ? new CounterRate() : null)],
+        Rising = [.. fields.Select(name => settings.Fields.Contains(name) && !settings.Counters.Contains(name) ? new RisingField() : null)],
+        Windows = NewWindows(),
+    };
+
+    /// <summary>Takes the value on a field's own topic. Without a filter, such values make the samples.</summary>
+    public void TakeValue(TelemetryDevice device, int field, double value, ArrivedMessage message)
+    {
+        NoteRise(device, field, value, message.Arrival);
+
+        // The arrival of a retained value is not its time.
+        value = device.Counters[field]?.Of(message.IsRetained ? double.NaN : value, message.Arrival, isArrival: true) ?? value;
+        if (device.Latest.Take(field, value, isReading: true) is { } sample && settings.Filter.Length == 0)
+        {
+            AddToWindow(device, new(new(null, sample), message.Topic, message.Arrival));
+        }
+    }
+
+    /// <summary>Takes a reading of the shared topics.</summary>
+    public void Take(TelemetryDevice device, TimedReading reading)
+    {
+        if (reading.IsNewStretch)
+        {
+            CountGap(device.Windows.Clear(), reading);
+        }
+
+        var samples = reading.Samples;
+        for (var field = 0; field < _isOwn.Length; field++)
+        {
+            if (!_isOwn[field] && samples.Absent?[field] != true)
+            {
+                NoteRise(device, field, reading.Behind == 0 ? samples.Fields[field][^1] : double.NaN, reading.Seconds);
+                device.Counters[field]?.Convert(samples.Fields[field], reading, settings.RateHz);
+            }
+        }
+
+        device.Latest.Fill(samples, isNewest: reading.Behind == 0);
+        if (HasUsableLabel(device, reading))
+        {
+            AddToWindow(device, reading);
+        }
+    }
+
+    /// <summary>Lets what has come so far make no window with what comes next: it would show two classes.</summary>
+    public void Cut(TelemetryDevice device)
+    {
+        drops.Count(DropReason.ClassChanged, device.Windows.Clear());
+        device.Latest.Clear();
+    }
+
+    private IWindowCutter NewWindows() =>
+        WindowBuffer.IsByTime(settings) ? new TimedWindows(settings, fields) : new CountedWindows(settings, fields.Count);
+
+    private bool HasUsableLabel(TelemetryDevice device, TimedReading reading)
+    {
+        if (settings.ClassField is not { } field)
+        {
+            return true;
+        }
+
+        var label = reading.Samples.Label is { } text ? rows.Labels.Read(text, field, reading.Topic) : null;
+        var isUnknown = reading.Samples.Label is not null && label is null;
+        if (isUnknown)
+        {
+            recent.TakeBack(DropReason.UnknownLabel);
+        }
+
+        if (reading.Behind == 0 && rows.Labels.Set(device.Name, label))
+        {
+            Cut(device);
+        }
+        else if (!isUnknown && label != rows.Labels.ShownBy(device.Name))
+        {
+            DropLate(1, reading);
+            return false;
+        }
+
+        return !isUnknown;
+    }
+
+    private void AddToWindow(TelemetryDevice device, TimedReading reading)
+    {
+        _complete.Clear();
+        var isBacklog = reading.Behind > 0 && !device.Windows.TryInsert(reading, _complete);
+        if (isBacklog)
+        {
+            AddToBacklog(device, reading);
+        }
+        else if (reading.Behind == 0 && device.Windows.Add(reading, _complete) is { } lost)
+        {
+            CountGap(lost, reading);
+        }
+
+        if (device.Backlog is { } backlog && reading.Arrival - backlog.Last.Arrival > BacklogSeconds)
+        {
+            DropLate(backlog.Windows.Clear(), backlog.Last);
+            device.Backlog = null;
+        }
+
+        foreach (var window in _complete)
+        {
+            rows.Take(device, isBacklog ? window with { IsLate = true } : window);
+        }
+    }
+
+    private void AddToBacklog(TelemetryDevice device, TimedReading reading)
+    {
+        var (windows, last) = device.Backlog ?? (NewWindows(), reading);
+        var after = reading.Seconds - last.Seconds;
+        if (after < 0 || after > BacklogSteps * device.Order?.Step)
+        {
+            DropLate(windows.Clear(), last);
+        }
+
+        DropLate(windows.Add(reading, _complete) ?? 0, last);
+        device.Backlog = (windows, reading);
+    }
+
+    private void NoteRise(TelemetryDevice device, int field, double value, double seconds)
+    {
+        if (rows.Observer is not null && device.Rising[field]?.HasRisenForADay(value, seconds) == true)
+        {
+            drops.Warn($"rising {fields[field]}",
+                $"field '{fields[field]}' has only risen for a day, so the monitor cannot learn what is usual for it. "
+                + "If it is a counter, name it in 'counters'");
+        }
+    }
+
+    private void CountGap(int lost, TimedReading reading)
+    {
+        Gaps++;
+        var remedy = WindowBuffer.IsByTime(settings)
+            ? "if the sensor sends only changes, set 'hold' to its longest pause"
+            : "if that happens often, check the sensor's connection and 'rateHz'";
+        Drop(DropReason.Gap, lost, $"a gap in the times on {ReceivedText.Quote(reading.Topic)} has ended an incomplete window; {remedy}");
+    }
+
+    private void DropLate(int count, TimedReading reading)
+    {
+        if (count > 0)
+        {
+            Drop(DropReason.Late, count, $"a reading on {ReceivedText.Quote(reading.Topic)} came too late for its window");
+        }
+    }
+
+    private void DropWrongTime(TimedReading reading) => Drop(DropReason.WrongTime, 1,
+        $"the time of a reading on {ReceivedText.Quote(reading.Topic)} does not fit the times before and after it; "
+        + "check the sensor's clock");
+
+    private void Drop(DropReason reason, int count, string why)
+    {
+        if (count > 0)
+        {
+            drops.Add(reason, string.Empty, why, count);
+            recent.TakeBack(reason, count);
+        }
+    }
+}

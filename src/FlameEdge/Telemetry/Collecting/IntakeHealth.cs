@@ -1,0 +1,54 @@
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Decides whether a dataset as a whole is not seen. The start and the end are each one line of the log.</summary>
+/// <param name="drops">Takes the lines.</param>
+/// <param name="places">The dataset's devices.</param>
+internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
+{
+    private static readonly string s_full =
+        $"more than {DevicePlaces.Most} devices send, and the others are not read; forget unused ones, or use several datasets";
+
+    private string? _dropping;
+    private long _strangers;
+
+    /// <summary>What has become of the recent readings.</summary>
+    public RecentLosses Recent { get; } = new();
+
+    /// <summary>Why the dataset is not seen; null while it is. The text stays the same while its cause lasts.</summary>
+    public string? Impairment { get; private set; }
+
+    /// <summary>The share of recent readings that were lost, from 0 to 100, rounded up.</summary>
+    public int DroppedPercent => HasOnlyStrangers ? 100 : Recent.Count == 0 ? 0 : (int)Math.Ceiling(100.0 * Recent.Lost / Recent.Count);
+
+    // Beside working devices they are of another kind. Without any, the settings are wrong.
+    private bool HasOnlyStrangers => _strangers > 0 && !places.HasAny;
+
+    /// <summary>Counts a message of a sender that has never had any of the fields.</summary>
+    public void CountStranger() => _strangers++;
+
+    /// <summary>Judges the present counts. True if <see cref="Impairment"/> has changed.</summary>
+    public bool Update()
+    {
+        // It begins above a half and ends below a quarter, so a share near one limit does not switch it on and off.
+        if (_dropping is null && Recent.Count >= RecentLosses.Enough && 2 * Recent.Lost > Recent.Count)
+        {
+            _dropping = $"most recent messages are dropped, the last as '{Recent.Reason.Name}'";
+        }
+        else if (4 * Recent.Lost < Recent.Count)
+        {
+            _dropping = null;
+        }
+
+        var why = places.HasRefused ? s_full
+            : _strangers >= RecentLosses.Enough && HasOnlyStrangers ? "all messages are dropped, since none has any of the fields"
+            : _dropping;
+        if (why == Impairment)
+        {
+            return false;
+        }
+
+        Impairment = why;
+        drops.Report(why is null ? "its messages are used again" : $"{why}. `flame-edge doctor` has the counts");
+        return true;
+    }
+}

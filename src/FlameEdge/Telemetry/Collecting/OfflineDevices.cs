@@ -1,0 +1,81 @@
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Passes the reports on <c>offlineTopic</c> to the monitor. Names are those that the topics give.</summary>
+/// <param name="places">The dataset's devices, and their monitor.</param>
+internal sealed class OfflineDevices(DevicePlaces places)
+{
+    // The topic also brings the reports of devices that are not in this dataset.
+    private const int MostNames = 16 * DevicePlaces.Most;
+
+    // True while the device is offline; false once it has sent again without taking its report back.
+    private readonly Dictionary<string, bool> _reported = new(StringComparer.Ordinal);
+
+    /// <summary>Takes a report.</summary>
+    public void Take(string name, bool isOffline, bool isRetained)
+    {
+        if (!isOffline)
+        {
+            _reported.Remove(name);
+            return;
+        }
+
+        // The broker repeats a retained report at each connection, also one that the device's readings have disproved.
+        var isKnown = _reported.TryGetValue(name, out var stands);
+        if (isRetained && isKnown && !stands)
+        {
+            return;
+        }
+
+        if (isKnown || _reported.Count < MostNames)
+        {
+            _reported[name] = true;
+        }
+
+        Announce(name);
+    }
+
+    /// <summary>A device's message was heard. A retained one may be older than the report, which then still counts.</summary>
+    public void NoteMessage(TelemetryDevice device, bool isRetained)
+    {
+        NoteMessage(device, device.Name, isRetained);
+        if (device.TopicName != device.Name)
+        {
+            NoteMessage(device, device.TopicName, isRetained);
+        }
+    }
+
+    /// <summary>Passes all standing reports to a new monitor: retained ones arrive before it starts.</summary>
+    public void AnnounceAll()
+    {
+        foreach (var name in _reported.Where(static report => report.Value).Select(static report => report.Key))
+        {
+            Announce(name);
+        }
+    }
+
+    private void NoteMessage(TelemetryDevice device, string name, bool isRetained)
+    {
+        if (!_reported.GetValueOrDefault(name))
+        {
+            return;
+        }
+
+        if (isRetained)
+        {
+            places.Observer?.HearOffline(device.Name);
+        }
+        else
+        {
+            _reported[name] = false;
+        }
+    }
+
+    private void Announce(string name)
+    {
+        var names = places.Under(name).Select(static device => device.Name).Append(name).Distinct(StringComparer.Ordinal);
+        foreach (var device in names.Where(places.Knows))
+        {
+            places.Observer?.HearOffline(device);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Readings;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Passes what was read of a message to its devices and to the monitor, and counts what is not used. Not thread-safe.</summary>
+/// <param name="settings">The dataset.</param>
+/// <param name="places">Its devices.</param>
+/// <param name="readings">Takes the ordered readings.</param>
+/// <param name="offline">The devices' reports that they are offline.</param>
+/// <param name="drops">Counts what is not used.</param>
+/// <param name="health">Counts the recent readings.</param>
+internal sealed class SensorMessages(
+    TelemetrySettings settings, DevicePlaces places, DeviceReadings readings,
+    OfflineDevices offline, TelemetryDrops drops, IntakeHealth health)
+{
+    // Many devices send other things between their readings. Only a longer run of such messages is a fault.
+    private const int MostWithoutFields = 10;
+
+    private readonly MessageSigns _signs = new(settings);
+    private readonly List<TimedReading> _due = [];
+
+    /// <summary>True if a device may have readings that wait for a missing one.</summary>
+    public bool IsHolding { get; private set; }
+
+    /// <summary>Takes the value on a field's own topic; NaN for a missing one.</summary>
+    public void TakeValue(ArrivedMessage message, int field, double value)
+    {
+        if (Admit(message.Name, message) is not { } device || !Hear(device, _signs.Of(field, !double.IsNaN(value)), message))
+        {
+            return;
+        }
+
+        health.Recent.Use(1);
+        health.Recent.TakeBack(DropReason.NoValues, double.IsNaN(value) ? 1 : 0);
+        readings.TakeValue(device, field, value, message);
+    }
+
+    /// <summary>Takes the samples of a message on the shared topics.</summary>
+    public void Take(ArrivedMessage message, IReadOnlyList<TelemetrySamples> samples)
+    {
+        if (samples is [var only])
+        {
+            TakeOf(only.Device ?? message.Name, samples, message);
+            return;
+        }
+
+        foreach (var device in samples.GroupBy(one => one.Device ?? message.Name, StringComparer.Ordinal))
+        {
+            var isNewestFirst = device.Zip(device.Skip(1)).All(static pair => pair.First.TimeSeconds > pair.Second.TimeSeconds);
+            TakeOf(device.Key, [.. isNewestFirst ? device.Reverse() : device], message);
+        }
+    }
+
+    /// <summary>Takes a device that a message names without a sample. False for another kind of device.</summary>
+    /// <param name="message">The message.</param>
+    /// <param name="name">The device.</param>
+    /// <param name="signs">What the message had of its fields.</param>
+    /// <param name="damage">What else is wrong with the message.</param>
+    public bool TakeWithoutSample(ArrivedMessage message, string name, FieldSigns signs, MessageDamage damage)
+    {
+        if (!places.Knows(name))
+        {
+            // If messages name their devices, an unreadable one has only its topic.
+            var hasFields = damage == MessageDamage.Unreadable
+                ? places.Under(name).Any()
+                : damage == MessageDamage.Time || signs != default;
+            health.Recent.Lose(DropReason.Malformed, hasFields ? 1 : 0);
+            return hasFields;
+        }
+
+        if (Admit(name, message) is { } device && Hear(device, signs, message))
+        {
+            device.Latest.Forget(signs.Missing);
+            var isFault = damage != MessageDamage.None || signs.Missing != 0 || device.WithoutFields > MostWithoutFields;
+            health.Recent.Lose(DropReason.Malformed, isFault ? 1 : 0);
+        }
+
+        return true;
+    }
+
+    /// <summary>Uses the readings that have waited long enough for a missing one.</summary>
+    /// <param name="now">Seconds on the clock of arrivals. Infinity uses all.</param>
+    public void Release(double now)
+    {
+        IsHolding = false;
+        foreach (var device in places.All)
+        {
+            _due.Clear();
+            device.Order?.Release(now, _due);
+            UseDue(device);
+        }
+    }
+
+    private void TakeOf(string name, IReadOnlyList<TelemetrySamples> samples, ArrivedMessage message)
+    {
+        if (Admit(name, message) is not { } device)
+        {
+            return;
+        }
+
+        _due.Clear();
+        FieldSigns? signs = null;
+        for (var at = 0; at < samples.Count; at++)
+        {
+            var reading = new TimedReading(samples[at], message.Topic, message.Arrival);
+            if (device.Order is null)
+            {
+                _due.Add(reading);
+            }
+            else if (!device.Order.TryAdd(reading, _due))
+            {
+                // It is no sign of life either: a gateway may repeat the last reading of a dead sensor.
+                drops.Count(DropReason.Repeated);
+                continue;
+            }
+
+            signs = MessageSigns.Join(signs ?? default, _signs.Of(samples[at]));
+            health.Recent.Use(1);
+        }
+
+        if (signs is { } heard && Hear(device, heard, message))
+        {
+            UseDue(device);
+        }
+    }
+
+    private void UseDue(TelemetryDevice device)
+    {
+        IsHolding |= device.Order?.IsHolding == true;
+        foreach (var reading in _due)
+        {
+            if (reading.Samples.Fields.All(static values => Array.TrueForAll(values, double.IsNaN)))
+            {
+                health.Recent.TakeBack(DropReason.NoValues);
+            }
+
+            readings.Take(device, reading);
+        }
+    }
+
+    private TelemetryDevice? Admit(string name, ArrivedMessage message)
+    {
+        var device = places.Admit(name, message.Arrival);
+        if (device is null)
+        {
+            DropDevice(name);
+            return null;
+        }
+
+        device.TopicName = message.Name;
+        return device;
+    }
+
+    // After a restart the monitor may be full of devices that have not sent yet.
+    private bool Hear(TelemetryDevice device, FieldSigns signs, ArrivedMessage message)
+    {
+        device.WithoutFields = signs == default ? device.WithoutFields + 1 : 0;
+        if (places.Observer is { } observer)
+        {
+            observer.Hear(device.Name, signs);
+            if (signs.Valued != 0 && !observer.Knows(device.Name))
+            {
+                places.Refuse(device.Name, message.Arrival);
+                DropDevice(device.Name);
+                return false;
+            }
+        }
+
+        if (signs.Valued != 0)
+        {
+            offline.NoteMessage(device, message.IsRetained);
+        }
+
+        return true;
+    }
+
+    private void DropDevice(string name) => drops.Add(DropReason.TooManyDevices, string.Empty,
+        $"more than {DevicePlaces.Most} devices send, and {ReceivedText.Quote(name)} has no place; share them among several datasets");
+}

@@ -1,0 +1,129 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry.Collecting;
+
+/// <summary>Makes labelled rows of windows, and shows each window to the monitor and the learner. Not thread-safe.</summary>
+/// <param name="settings">The dataset.</param>
+/// <param name="fields">The fields of a window.</param>
+/// <param name="drops">Counts windows that become no row.</param>
+internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
+{
+    private const int MostLatest = 100;
+    private readonly Queue<float[]> _latest = [];
+    private readonly List<TelemetryRow> _rows = [];
+    private bool _remembersLatest;
+
+    /// <summary>The class that each device shows.</summary>
+    public WindowLabels Labels { get; } = new(settings, fields, drops);
+
+    /// <summary>The windows that wait for measured values; null if the labels are classes.</summary>
+    public WindowNumbers? Numbers { get; } = settings.LearnsNumbers ? new(settings, fields, drops) : null;
+
+    /// <summary>Sees all windows, labelled or not; null for none.</summary>
+    public IWindowObserver? Observer { get; set; }
+
+    /// <summary>Learns from them while they come; null for none.</summary>
+    public IWindowLearner? Learner { get; set; }
+
+    /// <summary>Windows so far, with a class or without.</summary>
+    public long Count { get; private set; }
+
+    /// <summary>The latest windows, whatever they show. Without a monitor they are remembered from the first call on.</summary>
+    public IReadOnlyCollection<float[]> Latest()
+    {
+        _remembersLatest = true;
+        return _latest;
+    }
+
+    /// <summary>The rows that were made since the last call.</summary>
+    public IReadOnlyList<TelemetryRow> TakeRows()
+    {
+        TelemetryRow[] rows = [.. _rows];
+        _rows.Clear();
+        return rows;
+    }
+
+    /// <summary>Takes a complete window.</summary>
+    public void Take(TelemetryDevice device, SampleWindow window)
+    {
+        Count++;
+        if (!HasValues(window.Fields))
+        {
+            drops.Count(DropReason.EmptyWindow);
+            return;
+        }
+
+        var label = Labels.Of(window, device);
+        if (label is null && Numbers is null && Observer is null && Learner is null && !_remembersLatest)
+        {
+            return;
+        }
+
+        var features = WindowFeatures.Of(settings, window.Fields, window.Weights);
+        var measured = Numbers?.Take(device, window, features);
+        var level = Learner is null ? device.Level : Observer?.LevelOf(device.Name) ?? device.Level;
+
+        // A monitor judges the present, and a late window shows the past.
+        if (!window.IsLate)
+        {
+            Remember(features);
+
+            // The learner is first: the monitor asks it for the window's class.
+            Learner?.See(level, features);
+            Observer?.Take(device.Name, features, measured?.Values ?? []);
+        }
+
+        if (label is { } known)
+        {
+            Learner?.Learn(level, features, settings.Classes[known]);
+            _rows.Add(new(features, known));
+        }
+
+        _rows.AddRange(measured?.Labelled ?? []);
+    }
+
+    /// <summary>Frees what is kept of a device.</summary>
+    public void Forget(TelemetryDevice device)
+    {
+        if (settings.ClassField is not null)
+        {
+            Labels.Set(device.Name, null);
+        }
+
+        Numbers?.Forget(device);
+    }
+
+    // A live job then finds the windows for its scale at once.
+    private void Remember(float[] features)
+    {
+        if (_remembersLatest || (Observer is not null && settings.Classes.Count > 0))
+        {
+            _latest.Enqueue(features);
+            if (_latest.Count > MostLatest)
+            {
+                _latest.Dequeue();
+            }
+        }
+    }
+
+    // A field that never comes is most likely misspelled, or its topic is. A counter's first value has no rate.
+    private bool HasValues(double[][] window)
+    {
+        var hasValues = false;
+        foreach (var (index, field) in settings.Fields.Index())
+        {
+            if (!Array.TrueForAll(window[index], double.IsNaN))
+            {
+                hasValues = true;
+            }
+            else if (!settings.Counters.Contains(field))
+            {
+                drops.Warn($"empty {field}",
+                    $"field '{field}' has had no value for a whole window and counts as missing there; "
+                    + $"check that {settings.Topics.GetValueOrDefault(field, settings.Filter)} brings it");
+            }
+        }
+
+        return hasValues;
+    }
+}

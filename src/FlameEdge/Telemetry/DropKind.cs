@@ -1,0 +1,14 @@
+namespace FlameEdge.Telemetry;
+
+/// <summary>What a drop means for its dataset.</summary>
+internal enum DropKind
+{
+    /// <summary>A message with readings is lost, also for a monitor.</summary>
+    Message,
+
+    /// <summary>A window gives no row. A monitor still sees it.</summary>
+    Window,
+
+    /// <summary>Nothing is wrong: the message was not for this dataset, or brought nothing new.</summary>
+    Harmless,
+}

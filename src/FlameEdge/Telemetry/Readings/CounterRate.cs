@@ -1,0 +1,64 @@
+namespace FlameEdge.Telemetry.Readings;
+
+/// <summary>Turns the values of one counter into their increase per hour.</summary>
+internal sealed class CounterRate
+{
+    // Messages that waited on their way arrive within moments, and their arrivals would give enormous rates.
+    private const double LeastBetweenArrivals = 1;
+
+    private (double Seconds, double Value)? _last;
+    private (double Seconds, double Value)? _beforeFall;
+    private double _rate = double.NaN;
+
+    /// <summary>The increase per hour since the last value. NaN for the first value, a missing one, and a fall.</summary>
+    /// <param name="value">The counter; NaN if it is missing.</param>
+    /// <param name="seconds">When it was read.</param>
+    /// <param name="isArrival">True if that is only the time of the message's arrival.</param>
+    public double Of(double value, double seconds, bool isArrival)
+    {
+        if (double.IsNaN(value))
+        {
+            return value;
+        }
+
+        // Some meters report 0 once while they start, and then their total again.
+        var before = value >= _beforeFall?.Value ? _beforeFall : _last;
+        if (before is { } recent && value >= recent.Value && seconds - recent.Seconds is >= 0 and var span
+            && (isArrival ? span < LeastBetweenArrivals : span == 0))
+        {
+            return _rate;
+        }
+
+        _beforeFall = value < before?.Value ? before : null;
+        _last = (seconds, value);
+        _rate = before is { } known && value >= known.Value && seconds > known.Seconds
+            ? (value - known.Value) / (seconds - known.Seconds) * ReadingTimes.Hour
+            : double.NaN;
+        return _rate;
+    }
+
+    /// <summary>Replaces the counter's samples in a reading by their rates.</summary>
+    /// <param name="samples">The samples of this counter.</param>
+    /// <param name="reading">Their reading.</param>
+    /// <param name="rateHz">Samples a second. Without it, all samples get the rate up to the last one.</param>
+    public void Convert(double[] samples, TimedReading reading, double? rateHz)
+    {
+        var isArrival = reading.Samples.TimeSeconds is null;
+        if (reading.Behind > 0)
+        {
+            // The rate of the next newer reading holds this increase already.
+            Array.Fill(samples, double.NaN);
+        }
+        else if (rateHz is { } rate && !isArrival)
+        {
+            for (var at = 0; at < samples.Length; at++)
+            {
+                samples[at] = Of(samples[at], reading.Seconds + (at / rate), isArrival);
+            }
+        }
+        else
+        {
+            Array.Fill(samples, Of(samples[^1], reading.Seconds, isArrival));
+        }
+    }
+}

@@ -1,0 +1,201 @@
+namespace FlameEdge.Telemetry.Readings;
+
+/// <summary>Puts one device's readings into the order of their times, and finds repeated ones and wrong times. Not thread-safe.</summary>
+/// <remarks>Most readings pass at once. Only one that follows a short gap, or has a doubtful time, waits for others.</remarks>
+/// <param name="rateHz">The dataset's samples a second; null if it names none.</param>
+/// <param name="dropWrong">Takes each reading whose time is wrong.</param>
+internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWrong)
+{
+    /// <summary>Seconds for which a reading waits for a missing one, unless its device's readings have been later than that.</summary>
+    public const double LeastPatience = 5;
+
+    // A longer gap is an outage, and nothing waits for it.
+    private const int MostMissing = 4;
+    private const int ToSetClock = 3;
+    private const double Hour = ReadingTimes.Hour;
+
+    private readonly ReadingTimes _times = new(rateHz);
+    private readonly List<TimedReading> _early = [];
+    private readonly List<TimedReading> _doubted = [];
+    private double _patience = LeastPatience;
+    private double _shift;
+
+    /// <summary>True while readings wait for a missing one. <see cref="Release"/> ends that in time.</summary>
+    public bool IsHolding => _early.Count > 0;
+
+    /// <summary>The usual seconds between two readings; 0 while that is not known.</summary>
+    public double Step => _times.Step;
+
+    /// <summary>Takes a reading. False if it is a repeat, which is not used.</summary>
+    /// <param name="reading">The reading.</param>
+    /// <param name="due">Receives the readings that can be used, in order.</param>
+    public bool TryAdd(TimedReading reading, List<TimedReading> due)
+    {
+        if (reading.Samples.TimeSeconds is null)
+        {
+            Release(double.PositiveInfinity, due);
+            reading.Seconds = _times.IsEmpty ? reading.Arrival : _times.Newest;
+            due.Add(reading);
+            return true;
+        }
+
+        reading.Seconds += _shift;
+        if (_times.IsRepeated(reading) || Holds(_early, reading) || Holds(_doubted, reading))
+        {
+            return false;
+        }
+
+        if (_doubted.Count > 0 && AgreesWithDoubted(reading))
+        {
+            Insert(_doubted, reading);
+            if (_doubted.Count == ToSetClock)
+            {
+                SetClock(due);
+            }
+
+            return true;
+        }
+
+        DismissDoubted(due);
+        Place(reading, due);
+        return true;
+    }
+
+    /// <summary>Lets the readings pass that need not wait any longer.</summary>
+    /// <param name="now">Seconds on the clock of arrivals. Infinity lets all pass.</param>
+    /// <param name="due">Receives them.</param>
+    public void Release(double now, List<TimedReading> due)
+    {
+        while (_early.Count > 0 && !(FollowsShortGap(_early[0]) && _early.Count <= MostMissing && now - _early[0].Arrival < _patience))
+        {
+            Pass(_early[0], due);
+            _early.RemoveAt(0);
+        }
+    }
+
+    private void Place(TimedReading reading, List<TimedReading> due)
+    {
+        if (_times.IsEmpty || (reading.Seconds < _times.Newest && _times.IsInGap(reading.Seconds)))
+        {
+            Pass(reading, due);
+        }
+        else if (IsDoubtful(reading))
+        {
+            _doubted.Add(reading);
+        }
+        else
+        {
+            Insert(_early, reading);
+            Release(reading.Arrival, due);
+        }
+    }
+
+    private bool IsDoubtful(TimedReading reading)
+    {
+        var ahead = reading.Seconds - _times.Newest;
+        var elapsed = reading.Arrival - _times.NewestArrival;
+
+        // An hourly sensor has the same local time twice when summer time ends.
+        return ahead < 0 || ahead > elapsed + _times.Reach || (ahead == 0 && elapsed > Hour / 2 && IsAnHourBack(reading));
+    }
+
+    private bool IsAnHourBack(TimedReading reading) =>
+        _times.IsSteady && Math.Abs(_times.Newest + Step - reading.Seconds - Hour) <= Step / 4;
+
+    private bool FollowsShortGap(TimedReading reading) =>
+        _times.IsSteady && (reading.Seconds - _times.Newest) / Step is > 1.5 and < MostMissing + 1.5;
+
+    private bool AgreesWithDoubted(TimedReading reading)
+    {
+        var last = _doubted[^1];
+        var after = reading.Seconds - last.Seconds;
+        if (last.Seconds > _times.Newest && _doubted[0].Seconds > _times.Newest)
+        {
+            return after >= -_times.Reach && reading.Seconds - _times.Newest > -after;
+        }
+
+        // A slow sensor has fewer than three readings in the doubled hour, so the next ones count too.
+        return after >= 0 && after <= _times.Reach + reading.Arrival - last.Arrival
+            && (reading.Seconds <= _times.Newest || (IsAnHourBack(_doubted[0]) && Math.Abs(after - Step) <= Step / 4));
+    }
+
+    // The clock was not set. Each of them was only late, or its time is wrong.
+    private void DismissDoubted(List<TimedReading> due)
+    {
+        foreach (var reading in _doubted)
+        {
+            if (Math.Abs(reading.Seconds - _times.Newest) <= _times.Reach && !_times.Has(reading.Seconds))
+            {
+                Pass(reading, due);
+            }
+            else
+            {
+                dropWrong(reading);
+            }
+        }
+
+        _doubted.Clear();
+    }
+
+    // After a step back of up to two hours, later times are moved so that they continue the earlier ones.
+    private void SetClock(List<TimedReading> due)
+    {
+        Release(double.PositiveInfinity, due);
+        var first = _doubted[0];
+        var back = first.Seconds > _times.Newest ? 0 : _times.Newest + Math.Max(Step, first.Arrival - _times.NewestArrival) - first.Seconds;
+        if (Math.Abs(back - Hour) <= Hour / 4 && first.Seconds + Hour >= _times.Newest)
+        {
+            back = Hour;
+        }
+        else if (back > (2 * Hour) + Step)
+        {
+            back = 0;
+            first.IsNewStretch = true;
+            _times.Clear();
+        }
+
+        _shift += back;
+        foreach (var reading in _doubted)
+        {
+            reading.Seconds += back;
+            Pass(reading, due);
+        }
+
+        _doubted.Clear();
+    }
+
+    private void Pass(TimedReading reading, List<TimedReading> due)
+    {
+        var delay = _times.Add(reading);
+        if (reading.Behind is > 0 and <= MostMissing)
+        {
+            _patience = Math.Max(_patience, Math.Min(2 * delay, MostMissing * Step));
+        }
+
+        due.Add(reading);
+    }
+
+    private static bool Holds(List<TimedReading> readings, TimedReading reading)
+    {
+        foreach (var other in readings)
+        {
+            if (other.Seconds == reading.Seconds && other.Hash == reading.Hash)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static void Insert(List<TimedReading> readings, TimedReading reading)
+    {
+        var at = readings.Count;
+        while (at > 0 && readings[at - 1].Seconds > reading.Seconds)
+        {
+            at--;
+        }
+
+        readings.Insert(at, reading);
+    }
+}

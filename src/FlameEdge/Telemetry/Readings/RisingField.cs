@@ -1,0 +1,41 @@
+namespace FlameEdge.Telemetry.Readings;
+
+/// <summary>Notices a field that only rises, as a counter does.</summary>
+internal sealed class RisingField
+{
+    private const double Day = 24 * ReadingTimes.Hour;
+
+    // A sensor that sends seldom may rise a few times by chance.
+    private const int LeastRises = 12;
+
+    private double _last = double.NaN;
+    private double _since;
+    private int _rises;
+
+    /// <summary>Takes a value. True once, when the field has risen for a day without a fall.</summary>
+    public bool HasRisenForADay(double value, double seconds)
+    {
+        if (double.IsNaN(value) || _rises < 0)
+        {
+            return false;
+        }
+
+        if (double.IsNaN(_last) || value < _last || seconds < _since)
+        {
+            (_since, _rises) = (seconds, 0);
+        }
+        else if (value > _last)
+        {
+            _rises = Math.Min(_rises + 1, LeastRises);
+        }
+
+        _last = value;
+        if (_rises < LeastRises || seconds - _since < Day)
+        {
+            return false;
+        }
+
+        _rises = -1;
+        return true;
+    }
+}

@@ -1,0 +1,122 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry.Readings;
+
+/// <summary>Windows of a fixed time, for sensors without a steady rate. A value counts until the next reading.</summary>
+/// <remarks>The first reading after a window's end completes it. A time without a reading of its own makes no window.</remarks>
+internal sealed class TimedWindows : IWindowCutter
+{
+    private readonly double _length;
+    private readonly double _step;
+    private readonly double _longestPause;
+    private readonly bool[] _isCounter;
+
+    // In the order of time. The first may be from before the open window: its value counts until the second.
+    private readonly List<(double Seconds, double[][] Fields)> _readings = [];
+    private double _start;
+    private int _samples;
+    private int _unused;
+
+    /// <param name="settings">A dataset with <c>window.seconds</c> and without <c>rateHz</c>.</param>
+    /// <param name="fields">The fields of a sample.</param>
+    public TimedWindows(TelemetrySettings settings, IReadOnlyList<string> fields)
+    {
+        _length = settings.Window.Seconds.GetValueOrDefault();
+        _step = settings.Window.Step ?? _length;
+        _longestPause = Math.Max(2 * _length, NumberTerms.TimeOf(settings.Hold)?.TotalSeconds ?? 0);
+        _isCounter = [.. fields.Select(settings.Counters.Contains)];
+    }
+
+    /// <inheritdoc/>
+    public double Filled => _readings.Count == 0 ? 0 : Math.Max(0, _readings[^1].Seconds - _start) / _length;
+
+    /// <inheritdoc/>
+    public int? Add(TimedReading reading, List<SampleWindow> complete)
+    {
+        // The limit of samples keeps memory bounded if the sensor's clock stands still.
+        var isGap = _readings.Count > 0 && (reading.Seconds < _readings[^1].Seconds
+            || reading.Seconds - _readings[^1].Seconds > _longestPause || _samples >= WindowChecks.MaximumSamples);
+        int? lost = isGap ? Clear() : null;
+        _start = _readings.Count == 0 ? reading.Seconds : _start;
+        Keep(_readings.Count, reading);
+        while (reading.Seconds >= _start + _length)
+        {
+            if (_readings[^2].Seconds >= _start)
+            {
+                complete.Add(Window());
+                _unused = 1;
+                _start += _step;
+            }
+            else
+            {
+                _start += _step * (Math.Floor((reading.Seconds - _start - _length) / _step) + 1);
+            }
+
+            ForgetOld();
+        }
+
+        return lost;
+    }
+
+    /// <inheritdoc/>
+    public bool TryInsert(TimedReading reading, List<SampleWindow> complete)
+    {
+        var fits = _readings.Count > 0 && reading.Seconds >= _readings[0].Seconds && reading.Seconds <= _readings[^1].Seconds
+            && _samples < WindowChecks.MaximumSamples;
+        if (fits)
+        {
+            Keep(_readings.FindLastIndex(other => other.Seconds <= reading.Seconds) + 1, reading);
+            ForgetOld();
+        }
+
+        return fits;
+    }
+
+    /// <inheritdoc/>
+    public int Clear()
+    {
+        var lost = _unused;
+        _readings.Clear();
+        (_samples, _unused) = (0, 0);
+        return lost;
+    }
+
+    private void Keep(int at, TimedReading reading)
+    {
+        _readings.Insert(at, (reading.Seconds, reading.Samples.Fields));
+        _samples += reading.Samples.Count;
+        _unused++;
+    }
+
+    private void ForgetOld()
+    {
+        var old = 0;
+        while (old + 1 < _readings.Count && _readings[old].Seconds < _start && _readings[old + 1].Seconds <= _start)
+        {
+            _samples -= _readings[old++].Fields[0].Length;
+        }
+
+        _readings.RemoveRange(0, old);
+    }
+
+    // The newest reading is at or after the window's end, and all others are before it.
+    private SampleWindow Window()
+    {
+        var end = _start + _length;
+        var fields = Array.ConvertAll(_isCounter, _ => new List<double>(_samples));
+        var weights = new List<double>(_samples);
+        for (var at = 0; at + 1 < _readings.Count; at++)
+        {
+            var (reading, next) = (_readings[at], _readings[at + 1]);
+            var count = reading.Fields[0].Length;
+            weights.AddRange(Enumerable.Repeat((Math.Min(next.Seconds, end) - Math.Max(reading.Seconds, _start)) / count, count));
+            for (var field = 0; field < fields.Length; field++)
+            {
+                // A counter's rate is that of the time before its reading.
+                fields[field].AddRange(_isCounter[field] ? Enumerable.Repeat(next.Fields[field][0], count) : reading.Fields[field]);
+            }
+        }
+
+        return new(Array.ConvertAll(fields, static values => values.ToArray()), end) { Weights = [.. weights] };
+    }
+}

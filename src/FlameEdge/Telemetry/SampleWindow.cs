@@ -1,0 +1,19 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>The samples of a complete window.</summary>
+/// <param name="Fields">[fields][samples], NaN where a value is missing.</param>
+/// <param name="EndSeconds">When it ended, on the clock of its device's readings.</param>
+internal sealed record SampleWindow(double[][] Fields, double EndSeconds)
+{
+    /// <summary>The seconds for which each sample counts: [samples]. Null if all count alike.</summary>
+    public double[]? Weights { get; init; }
+
+    /// <summary>True if the device has newer windows already.</summary>
+    public bool IsLate { get; init; }
+
+    /// <summary>The mean of a field's values; NaN if it has none.</summary>
+    public double MeanOf(int field) =>
+        Weights is null ? WindowFeatures.MeanOf(Fields[field]) : new WeightedShape(Fields[field], Weights).Value("mean");
+}

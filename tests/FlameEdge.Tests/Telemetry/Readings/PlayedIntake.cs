@@ -1,0 +1,94 @@
+using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Tests.Telemetry.Readings;
+
+/// <summary>An intake on the test's clock and thread, with an observer that writes down what it receives.</summary>
+internal sealed class PlayedIntake : IWindowObserver
+{
+    /// <param name="keys">Keys of the dataset beside its name, as JSON with single quotes.</param>
+    /// <param name="isWatched">False leaves the observer out.</param>
+    public PlayedIntake(string keys, bool isWatched = true)
+    {
+        var reading = Read(keys);
+        Assert.Empty(reading.Refused);
+        Settings = reading.Sources[0];
+        Intake = new(Settings, Clock, Log.Add) { Observer = isWatched ? this : null };
+    }
+
+    public TestClock Clock { get; } = new();
+
+    public TelemetrySettings Settings { get; }
+
+    public TelemetryIntake Intake { get; }
+
+    public List<string> Log { get; } = [];
+
+    public List<TelemetryRow> Rows { get; } = [];
+
+    public List<(string Device, FieldSigns Signs)> Heard { get; } = [];
+
+    public List<float[]> Windows { get; } = [];
+
+    public List<string> Offline { get; } = [];
+
+    /// <summary>Each impairment, and null for each end of one.</summary>
+    public List<string?> Impairments { get; } = [];
+
+    /// <summary>The devices that the observer knows.</summary>
+    public HashSet<string> Known { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The first feature of each window.</summary>
+    public float[] Firsts => [.. Windows.Select(static window => window[0])];
+
+    /// <summary>All drops, such as <c>late 1, repeated 2</c>.</summary>
+    public string Dropped =>
+        string.Join(", ", Intake.Drops.ByReason.Select(static drop => $"{drop.Key} {drop.Value}").Order(StringComparer.Ordinal));
+
+    public bool KnowsAny => Known.Count > 0;
+
+    public static TelemetryReading Read(string keys) =>
+        TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{{'name':'test',{keys}}}]".Replace('\'', '"')));
+
+    /// <summary>Sends a message whose JSON has single quotes.</summary>
+    public void Send(string topic, string text, bool isRetained = false) =>
+        Rows.AddRange(Intake.Take(new TopicMessage(topic, Encoding.UTF8.GetBytes(text.Replace('\'', '"'))) { IsRetained = isRetained }));
+
+    /// <summary>Sends a value <c>v</c> with its time <c>t</c> on the topic <c>s</c>.</summary>
+    public void Send(double time, double value) => Send("s", FormattableString.Invariant($"{{'t':{time},'v':{value}}}"));
+
+    public void Pass(double seconds)
+    {
+        Clock.Advance(TimeSpan.FromSeconds(seconds));
+        Rows.AddRange(Intake.Tick());
+    }
+
+    public void Hear(string device, FieldSigns fields)
+    {
+        Heard.Add((device, fields));
+        if (Known.Count < DevicePlaces.Most)
+        {
+            Known.Add(device);
+        }
+    }
+
+    public void HearOffline(string device) => Offline.Add(device);
+
+    public void Impair(string? why)
+    {
+        if (why is not null || Impairments.Count > 0)
+        {
+            Impairments.Add(why);
+        }
+    }
+
+    public bool Knows(string device) => Known.Contains(device);
+
+    public string LevelOf(string device) => $"level-of-{device}";
+
+    public void Take(string device, float[] features) => Windows.Add(features);
+}
