@@ -1,9 +1,7 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
-using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Topology;
-using FlameEdge.Waiting;
 using MQTTnet;
 
 namespace FlameEdge.Mqtt;
@@ -13,24 +11,14 @@ namespace FlameEdge.Mqtt;
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
 internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : ITopicFeed
 {
-    // A second of a thousand messages; who is further behind works on the newest.
-    private const int Capacity = 1024;
     private readonly Lock gate = new();
-    private (IReadOnlyList<string> Filters, ChannelWriter<TopicMessage> Writer)[] readers = [];
+    private (IReadOnlyList<string> Filters, FeedQueue Queue)[] readers = [];
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var lost = 0L;
-        var messages = Queues.DropOldest<TopicMessage>(Capacity, onDropped: _ =>
-        {
-            Interlocked.Increment(ref lost);
-            if (queueName is not null)
-            {
-                Queues.CountDrop(queueName);
-            }
-        });
-        var reader = (filters, messages.Writer);
+        var queue = new FeedQueue(queueName);
+        var reader = (filters, queue);
         lock (gate)
         {
             readers = [.. readers, reader];
@@ -39,16 +27,16 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         try
         {
             await bulk.SubscribeAsync([.. filters], cancellationToken);
-            await foreach (var message in messages.Reader.ReadAllAsync(cancellationToken))
+            await foreach (var message in queue.Reader.ReadAllAsync(cancellationToken))
             {
-                yield return message with { LostBefore = Interlocked.Exchange(ref lost, 0) };
+                yield return queue.Taken(message);
             }
         }
         finally
         {
             lock (gate)
             {
-                readers = [.. readers.Where(other => other.Writer != messages.Writer)];
+                readers = [.. readers.Where(other => other.Queue != queue)];
             }
 
             await bulk.UnsubscribeAsync([.. filters], CancellationToken.None);
@@ -59,12 +47,12 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
     public void Take(MqttApplicationMessage message)
     {
         ReadOnlyMemory<byte>? payload = null;
-        foreach (var (filters, writer) in readers)
+        foreach (var (filters, queue) in readers)
         {
             if (filters.Any(filter => TopicFilter.Matches(filter, message.Topic)))
             {
                 // Copied: the client reuses its buffer.
-                writer.TryWrite(new(message.Topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
+                queue.Add(new(message.Topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
             }
         }
     }
