@@ -1,5 +1,6 @@
 using FlameEdge.Agent;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Cli.Operating;
 
@@ -7,6 +8,9 @@ namespace FlameEdge.Cli.Operating;
 internal static class TelemetryFindings
 {
     private const int MostLines = 20;
+
+    // Released agents do not report whether they still fill their first window, so fewer messages without a row are no fault.
+    private const int ManyMessages = 100;
 
     /// <summary>A line for each dataset, and one that adds up those beyond twenty; none where nothing is collected.</summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentBirth> agents)
@@ -27,26 +31,55 @@ internal static class TelemetryFindings
         }
     }
 
-    // Sensors may be silent for good reasons. Messages that bring nothing are a mistake, even where earlier rows are on board.
     private static bool IsWell(TelemetryFigures figures) =>
-        figures.Fault is null && (figures.Dropped.Count == 0 || figures.Messages == 0 || BringsRows(figures));
+        figures.Fault is null && OwnMessages(figures) > 0 && !DropsMost(figures) && !LacksRows(figures)
+        && Dropped(figures, static reason => reason == DropReason.Failed) == 0;
 
-    private static bool BringsRows(TelemetryFigures figures) =>
-        (figures.Windows ?? figures.Rows.Values.Sum()) > 0 && figures.Dropped.Values.Sum() < figures.Messages;
+    // Repeated retained messages are dropped without being counted as messages.
+    private static long OwnMessages(TelemetryFigures figures) =>
+        figures.Messages - Dropped(figures, static reason => reason == DropReason.OtherDevice);
+
+    // An agent that reports its recent losses also reports a full dataset as a fault. Of a released one, all drops since its start count.
+    private static bool DropsMost(TelemetryFigures figures) => figures.DroppedPercent is { } percent
+        ? percent > 50 || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > OwnMessages(figures)
+        : 2 * Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > OwnMessages(figures)
+            || Dropped(figures, static reason => reason == DropReason.TooManyDevices) > 0;
+
+    private static bool LacksRows(TelemetryFigures figures) =>
+        (figures.Windows ?? figures.Rows.Values.Sum()) == 0 && figures.Waiting is null
+        && (OwnMessages(figures) >= ManyMessages || Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > 0);
+
+    private static long Dropped(TelemetryFigures figures, Func<DropReason?, bool> counts) =>
+        figures.Dropped.Where(drop => counts(DropReason.Of(drop.Key))).Sum(static drop => drop.Value);
 
     private static string Words(TelemetryFigures figures, string agent)
     {
-        var rows = figures.Windows is { } windows ? $"{windows} windows" : figures.Rows.Count == 0 ? "no rows" : $"{figures.Rows.Values.Sum()} rows ({List(figures.Rows)})";
-        var dropped = figures.Dropped.Count == 0 ? string.Empty : $"; dropped: {List(figures.Dropped)}";
-        var remedy = (IsWell(figures), figures.Messages) switch
-        {
-            _ when figures.Fault is { } fault => $"; {fault}",
-            (false, _) => $"; the log of {agent} shows what came and how to correct it",
-            (_, 0) => "; no message since the agent's start: check the topic and that the sensors send",
-            _ => string.Empty,
-        };
-        return $"{rows} of {figures.Messages} messages{dropped}{remedy}";
+        var rows = figures.Windows is { } windows ? $"{windows} windows"
+            : figures.Rows.Count == 0 ? "no rows"
+            : $"{figures.Rows.Values.Sum()} rows ({List(figures.Rows)})";
+        string?[] parts =
+        [
+            $"{rows} of {figures.Messages} messages",
+            figures.Waiting,
+            figures.Dropped.Count == 0 ? null : $"dropped: {List(figures.Dropped)}",
+            figures.Fault ?? Remedy(figures, agent),
+        ];
+        var explanations = figures.Dropped.OrderByDescending(static drop => drop.Value).Select(static drop => Explain(drop.Key)).Distinct();
+        return string.Join("\n       ", explanations.Prepend(string.Join("; ", parts.OfType<string>())));
     }
+
+    private static string? Remedy(TelemetryFigures figures, string agent) => figures switch
+    {
+        _ when IsWell(figures) => null,
+        { Messages: 0 } => "no message since the agent's start: check the topic, the agent's right to read it, and that the sensors send",
+        _ when Dropped(figures, static reason => reason != DropReason.Repeated) > 0 =>
+            $"the log of {agent} shows what came and how to correct it",
+        _ => "check the length of 'window', and that the times in 'timeField' advance",
+    };
+
+    private static string Explain(string key) => DropReason.Of(key) is { } reason
+        ? $"{reason.Name}: {reason.Explanation}"
+        : "others: rarer reasons, or those of a newer agent; its log names them";
 
     private static string List<T>(IReadOnlyDictionary<string, T> counts)
         where T : IComparable<T> => string.Join(", ", counts.OrderByDescending(count => count.Value).Select(count => $"{count.Key} {count.Value}"));

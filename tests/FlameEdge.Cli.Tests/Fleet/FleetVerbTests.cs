@@ -313,7 +313,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         Assert.Contains("ok   telemetry ovens on hub: 43 rows (hot 40, cold 3) of 900 messages; dropped: malformed door 2", asked.Output, StringComparison.Ordinal);
         Assert.Contains("BAD  telemetry drills on hub: 9 rows (sharp 9) of 50 messages; dropped: malformed speed 50", asked.Output, StringComparison.Ordinal);
         Assert.Contains("BAD  telemetry saws on hub: no rows of 20 messages; dropped: malformed speed 20; the log of hub shows", asked.Output, StringComparison.Ordinal);
-        Assert.Contains("ok   telemetry taps on hub: no rows of 0 messages; no message since the agent's start", asked.Output, StringComparison.Ordinal);
+        Assert.Contains("BAD  telemetry taps on hub: no rows of 0 messages; no message since", asked.Output, StringComparison.Ordinal);
     }
 
     [Fact]

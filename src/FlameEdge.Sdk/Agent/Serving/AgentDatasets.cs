@@ -134,6 +134,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Rows = Most(status.RowsByClass),
         Dropped = Most(status.DroppedByField),
         Fault = status.Fault,
+        DroppedPercent = status.DroppedPercent,
+        Waiting = status.Waiting,
     };
 
     // A thousand classes would fill the message.

@@ -80,6 +80,10 @@ internal sealed class TelemetryReporter(TimeProvider time)
         || (before.Messages == 0 && now.Messages > 0)
         || now.Fault != before.Fault
         || now.Blind != before.Blind
+        || (now.DroppedPercent > 50) != (before.DroppedPercent > 50)
+        || (now.Waiting is null) != (before.Waiting is null)
+        || ((now.Waiting is not null || (now.Windows ?? now.Rows.Count) == 0) && HasChanged(before.Messages, now.Messages))
+        || HasChanged(before.Windows ?? 0, now.Windows ?? 0)
         || now.Dropped.Keys.Except(before.Dropped.Keys).Any()
         || HasChanged(before.Rows.Values.Sum(), now.Rows.Values.Sum())
         || HasChanged(before.Dropped.Values.Sum(), now.Dropped.Values.Sum());

@@ -18,6 +18,12 @@ public sealed record TelemetryFigures
     /// <summary>A device whose values its monitor misses, and how many more there are. Missing if there is none.</summary>
     public string? Blind { get; init; }
 
-    /// <summary>Why its messages are not read, or its rows not stored, such as a full disk. Missing if they are.</summary>
+    /// <summary>Why its messages are not read or mostly dropped, or its rows not stored. Missing without such a fault.</summary>
     public string? Fault { get; init; }
+
+    /// <summary>The share of its recent messages that were lost, from 0 to 100. Older agents do not report it.</summary>
+    public int? DroppedPercent { get; init; }
+
+    /// <summary>How far it is on the way to its first window or row. Missing if it does not wait for time or samples.</summary>
+    public string? Waiting { get; init; }
 }
