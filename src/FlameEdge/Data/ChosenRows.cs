@@ -33,9 +33,12 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     }
 
     /// <summary>All rows of a table, in their order.</summary>
-    public static int[] All(RowTable table)
+    public static int[] All(RowTable table) => All(table.Count);
+
+    /// <summary>The first rows, in their order.</summary>
+    public static int[] All(int count)
     {
-        var rows = new int[table.Count];
+        var rows = new int[count];
         for (var row = 0; row < rows.Length; row++)
         {
             rows[row] = row;
@@ -48,6 +51,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     public DataReport Report(DatasetSpec dataset)
     {
         var report = Table.Report(Rows) with { Standardize = dataset.Standardize.Kind, IsScored = dataset.IsScored, HeldOut = dataset.IsScored ? 0 : HeldOut };
-        return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, Table, Rows) : report;
+        report = dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, Table, Rows) : report;
+        return YesNoFeatures.Fit(report, dataset, Table);
     }
 }

@@ -1,4 +1,5 @@
 using FlameEdge.Models.Description;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data;
 
@@ -15,7 +16,8 @@ internal static class ClassPlaces
         }
 
         var exact = description.Classes.Index().ToDictionary(known => known.Item, known => known.Index, StringComparer.Ordinal);
-        var similar = description.Classes.Index().ToLookup(known => known.Item, known => known.Index, StringComparer.OrdinalIgnoreCase);
+        var compared = description.Rules == DataRules.Former ? description.Classes : description.Classes.Select(ComposedText.Of);
+        var similar = compared.Index().ToLookup(known => known.Item, known => known.Index, StringComparer.OrdinalIgnoreCase);
         return [.. names.Select(name => exact.TryGetValue(name, out var place) ? place : similar[name].ToArray() is [var only] ? only : -1)];
     }
 }

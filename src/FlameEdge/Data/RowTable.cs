@@ -51,6 +51,12 @@ internal abstract class RowTable
     /// <summary>Rows to read at once.</summary>
     public int RowsAtOnce => Math.Clamp(BlockValues / Math.Max(1, FeatureCount), 1, BlockRows);
 
+    /// <summary>The features that are columns of yes and no, unless the job names its features.</summary>
+    public virtual IEnumerable<string> FoundYesNo => [];
+
+    /// <summary>True if some row has no value in a column of numbers.</summary>
+    public virtual bool HasGaps(string column) => false;
+
     /// <summary>Reads one row's features, scaled, NaN where missing: [featureCount].</summary>
     public abstract void Read(int row, Span<double> features);
 

@@ -12,6 +12,9 @@ public sealed class DatasetException(string message, Exception? inner = null) : 
     /// <summary>The message for other machines: without what the data hold. The same where nothing else is said.</summary>
     internal string ForOthers { get => field ?? Message; init => field = Passwords.Hide(value); }
 
+    /// <summary>True if the rules of an earlier version may accept the data.</summary>
+    internal bool DependsOnRules { get; set; }
+
     /// <summary>An error whose text names what the data hold.</summary>
     internal static DatasetException Of(DataText message, Exception? inner = null) => new(message.Whole, inner) { ForOthers = message.ForOthers };
 }

@@ -12,7 +12,7 @@ namespace FlameEdge.Hosting;
 internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnlyDictionary<DatasetId, string> Faults)
 {
     /// <summary>Reads every dataset that a worker learns from, and the evaluation data.</summary>
-    public static async Task<DataSurvey> OfAsync(JobPlan plan, IDescribedDatasets datasets, CancellationToken cancellationToken)
+    public static async Task<DataSurvey> OfAsync(JobPlan plan, IDescribedDatasets datasets, int rules, CancellationToken cancellationToken)
     {
         List<SourceReport> reports = [];
         Dictionary<DatasetId, string> faults = [];
@@ -25,7 +25,8 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
         {
             try
             {
-                if (await datasets.SurveyAsync(dataset, cancellationToken) is { } report)
+                var ruled = dataset with { HasFormerRules = rules == DataRules.Former };
+                if (await datasets.SurveyAsync(ruled, cancellationToken) is { } report)
                 {
                     var told = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;
                     reports.Add(new SourceReport(dataset.Id.Value, CanoeClasses.AddTo(told, plan.Job)));

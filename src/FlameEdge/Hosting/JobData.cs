@@ -46,7 +46,8 @@ internal sealed class JobData(JobSetup setup)
             return;
         }
 
-        var survey = await DataSurvey.OfAsync(setup.Plan, datasets, cancellationToken);
+        var stored = await store.ReadAsync(cancellationToken) is { } json ? DescriptionStore.Parse(json) : null;
+        var survey = await DataSurvey.OfAsync(setup.Plan, datasets, stored?.Rules ?? DataRules.Current, cancellationToken);
         var merged = survey.Reports.Count == 0 ? null : DescriptionMerge.Of(survey.Reports);
         Reports = survey.Reports;
         Exclude(survey.Faults, merged?.Refused ?? new Dictionary<string, string>(StringComparer.Ordinal));
@@ -55,8 +56,9 @@ internal sealed class JobData(JobSetup setup)
             return;
         }
 
-        var stored = await store.ReadAsync(cancellationToken);
-        Description = stored is null ? await Scale(datasets).AddToAsync(merged.Description, survey.Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? []).ToHashSet(StringComparer.Ordinal), cancellationToken) : DescriptionStore.Parse(stored);
+        var unreadable = survey.Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? [])
+            .ToHashSet(StringComparer.Ordinal);
+        Description = stored ?? await Scale(datasets).AddToAsync(merged.Description, unreadable, cancellationToken);
         IsDescribed = true;
         if (stored is null)
         {

@@ -66,6 +66,10 @@ public static class JobFingerprint
             {
                 var labels = source?.Numbers.Select(label => $"{label.Column} {label.Unit} {label.Mean:R} {label.Deviation:R}") ?? [];
                 add($"{id}|numbers={string.Join(',', labels)}|{source?.Ahead}|{string.Join(',', source?.Lags ?? [])}");
+                if (source?.Hold is { } hold)
+                {
+                    add($"{id}|hold={hold}");
+                }
             }
         }
     }

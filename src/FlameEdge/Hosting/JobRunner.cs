@@ -267,7 +267,8 @@ public sealed class JobRunner(JobSetup setup)
             }
         }
 
-        await setup.State.CommitAsync([new StateChange(Incarnations, key, System.Text.Encoding.ASCII.GetBytes((last + 1).ToString()))], cancellationToken);
+        var next = new StateChange(Incarnations, key, System.Text.Encoding.ASCII.GetBytes((last + 1).ToString()));
+        await setup.State.CommitAsync(stored == 0 ? [next, DescriptionStore.FirstStartOf(key)] : [next], cancellationToken);
         return last + 1;
     }
 }

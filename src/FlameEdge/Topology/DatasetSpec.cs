@@ -45,6 +45,12 @@ public sealed record DatasetSpec
     /// <summary>True where its report may bring the sums that a pooled scale is made of: it does where the dataset is standardized so.</summary>
     internal bool ReportsSums { get; init; }
 
+    /// <summary>True to report on its files by the rules of version 59fe7813.</summary>
+    internal bool HasFormerRules { get; init; }
+
+    /// <summary>Number of features that the job's model takes; 0 if its file fixes the number, null if the data decide.</summary>
+    internal int? ModelInputs { get; init; }
+
     /// <summary>True where a site learns from its windows while they come.</summary>
     internal bool IsLive { get; init; }
 
@@ -99,6 +105,9 @@ public sealed record SourceSpec
     /// <summary>Ages of values of the label that are features too: zero is the row's own value, which is known where a later one is learned.</summary>
     public IReadOnlyList<TimeSpan> Lags { get; init; } = [];
 
+    /// <summary>For files that hold only changes: how long a value counts for <see cref="Ahead"/> and <see cref="Lags"/>.</summary>
+    public TimeSpan? Hold { get; init; }
+
     /// <summary>The columns that say when a row was measured: a time stamp, a date and a time of day, or year, month, day, hour, minute and second as far as there are any. Empty to find the column.</summary>
     public IReadOnlyList<string> Time { get; init; } = [];
 
@@ -131,6 +140,9 @@ public sealed record SourceSpec
 
     /// <summary>True where labels are measured values, not classes.</summary>
     internal bool PredictsNumbers { get; init; }
+
+    /// <summary>True to read its files by the rules of version 59fe7813.</summary>
+    internal bool HasFormerRules { get; init; }
 
     /// <summary>All measured values that are learned.</summary>
     internal IReadOnlyList<LabelSpec> Numbers => Labels.Count > 0 || Label is null ? Labels : [new() { Column = Label }];

@@ -52,6 +52,7 @@ public static class JobKeys
     [
         "name", "description", "format", "path", "paths", "labelsPath", "devices", "merge", "label", "features", "classes", "scale", "require",
         "rows", "partition", "labels", "agents", "standardize", "generator", "onBoard", "csv", "holdOut", "ahead", "lags", "time",
+        "hold",
     ];
 
     /// <summary><c>label</c>, written as a mapping.</summary>

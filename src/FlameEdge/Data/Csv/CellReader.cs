@@ -13,21 +13,33 @@ internal sealed class CellReader : IDisposable
 
     /// <summary>Starts before the first row.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file cannot be opened.</exception>
-    public CellReader(string path, CsvForm form)
+    public CellReader(DataFolder folder, string path, CsvForm form)
     {
         (_path, _form) = (path, form);
-        _file = SourceFile.Guarded(path, () => DataFolder.Everywhere.Open(path));
+        _file = SourceFile.Guarded(path, () => folder.Open(path));
         _unpacked = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new CheckedGzipStream(_file) : _file;
         _records = new CsvRecords(new CsvText(_unpacked, path), form.Separator, path);
     }
 
-    /// <summary>The cells of the next row without quotes and blanks around them, as many as there are columns; null at the end.</summary>
+    /// <summary>The cells of some rows, given in ascending order. It ends early if the file has become shorter.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
-    public IReadOnlyList<string>? Read() => SourceFile.Guarded(_path, () =>
+    public static IEnumerable<IReadOnlyList<string>> Of(DataFolder folder, string path, CsvForm form, int[] rows)
+    {
+        using var reader = new CellReader(folder, path, form);
+        for (var at = 0; at < rows.Length && reader.Read(rows[at] - (at == 0 ? 0 : rows[at - 1] + 1)) is { } cells; at++)
+        {
+            yield return cells;
+        }
+    }
+
+    /// <summary>The cells of the next row without quotes and blanks around them, as many as there are columns; null at the end.</summary>
+    /// <param name="skipped">Rows to pass over first.</param>
+    /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
+    public IReadOnlyList<string>? Read(int skipped = 0) => SourceFile.Guarded(_path, () =>
     {
         while (_records.Read())
         {
-            if (_form.IsFilled(_records) && !_form.IsHead(_records))
+            if (_form.IsFilled(_records) && !_form.IsHead(_records) && skipped-- == 0)
             {
                 return (string[]?)[.. Enumerable.Range(0, _form.Names.Count).Select(column => _records[column].ToString())];
             }

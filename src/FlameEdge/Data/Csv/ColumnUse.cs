@@ -40,6 +40,10 @@ internal static class ColumnUse
             : null;
     }
 
+    /// <summary>True for a column with a name such as <c>time</c> or <c>ts</c>.</summary>
+    public static bool HasTimeName(NumberColumn column) => s_shortTimeNames.Contains(column.Name, StringComparer.OrdinalIgnoreCase)
+        || Array.Exists(s_timeNames, name => column.Name.Contains(name, StringComparison.OrdinalIgnoreCase));
+
     // Such as 147.3k, <0.5, 21.5 ± 0.1, or one of several units: people take the column for numbers, and must hear that it is none.
     private static bool HoldsNumber(string text) =>
         NumberText.TryRead(text.TrimStart('<', '>', '~', '\u2248', ' ').Split('\u00B1')[0].TrimEnd('k', 'M', ' '), '.', out _, out _);
@@ -50,7 +54,7 @@ internal static class ColumnUse
     // Seconds, milli-, micro- or nanoseconds since 1970, days of a spreadsheet, or dates such as 20250105.
     private static bool IsTimeStamp(NumberColumn column)
     {
-        var hasName = s_shortTimeNames.Contains(column.Name, StringComparer.OrdinalIgnoreCase) || Array.Exists(s_timeNames, name => column.Name.Contains(name, StringComparison.OrdinalIgnoreCase));
+        var hasName = HasTimeName(column);
         var first = Values(column).First();
         foreach (var unit in (double[])[1, 1e3, 1e6, 1e9])
         {

@@ -7,8 +7,11 @@ namespace FlameEdge.Data.Csv;
 /// <param name="FindNumbers">True to keep every further column that holds numbers.</param>
 internal sealed record CsvColumns(IReadOnlyList<string> Numbers, IReadOnlyList<string> Texts, IReadOnlyList<string> Required, bool FindNumbers)
 {
+    /// <summary>True to read the cells by <see cref="Models.Description.DataRules.Former"/>.</summary>
+    public bool HasFormerRules { get; init; }
+
     /// <summary>A text that differs wherever the parsed table would.</summary>
-    public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}";
+    public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{HasFormerRules}";
 
     /// <summary>Names in any order as one text: a length before each, so that no name can pretend to be two.</summary>
     public static string Joined(IReadOnlyList<string> names) =>

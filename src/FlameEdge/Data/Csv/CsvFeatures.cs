@@ -24,6 +24,24 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
         return found with { Warnings = [.. found.Warnings, .. tables.SelectMany(table => numbers.SelectMany(column => CsvFaults.Warnings(table, CsvFaults.RequireNumbers(table, column))))] };
     }
 
+    /// <summary>The same without columns that turn out to be row numbers or time stamps once the rows are in order.</summary>
+    public CsvFeatures Without(SourceSpec source, IReadOnlyList<CsvTable> ordered)
+    {
+        var leftOut = new Dictionary<string, string>(LeftOut, StringComparer.Ordinal);
+        foreach (var feature in Features.Where(feature => source.Features.Count == 0 && !IsLabel(feature)))
+        {
+            if (WhyNot(feature.Column, ordered) is (ColumnUse.RowNumber or ColumnUse.TimeStamp) and var reason)
+            {
+                leftOut.Add(feature.Column, reason);
+            }
+        }
+
+        DescribedFeature[] kept = [.. Features.Where(feature => IsLabel(feature) || !leftOut.ContainsKey(feature.Column))];
+        return kept.Length == 0 ? this : this with { Features = kept, LeftOut = leftOut };
+
+        bool IsLabel(DescribedFeature feature) => source.Numbers.Any(label => label.Column == feature.Column);
+    }
+
     /// <summary>True where the features are made of texts.</summary>
     /// <exception cref="DatasetException">There is no such kind of feature.</exception>
     public static bool IsText(FeatureSpec feature)

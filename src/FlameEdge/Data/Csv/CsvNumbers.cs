@@ -35,9 +35,8 @@ internal sealed class CsvNumbers
             }
         }
 
-        Rows = kept.Count == selected.Count ? selected : kept.Count > 0 ? selected.Of([.. kept], tables)
-            : throw SourceFile.Fault(tables[0].Path, $"no row has a value of '{string.Join("' and '", source.Numbers.Select(static label => label.Column)):shown}'{(source.NeedsTime ? " at the times that 'ahead' and 'lags' ask for" : string.Empty):shown}; correct 'label' or the times");
-        Warnings = [.. tables.Zip(lost).Where(static pair => pair.Second > 0).Select(pair => (DataText)$"{pair.First.Name:shown}: {pair.Second} of {pair.First.Count} rows are left out, for their label{(source.Lags.Count > 0 ? " or an older value of it" : string.Empty):shown} is missing.")];
+        Rows = kept.Count == selected.Count ? selected : kept.Count > 0 ? selected.Of([.. kept], tables) : throw NoRows(tables[0], times);
+        Warnings = [.. tables.Select((table, at) => LostOf(table, lost[at], selected.CountOf(at))).OfType<DataText>()];
     }
 
     /// <summary>The selected rows that have all values.</summary>
@@ -79,6 +78,35 @@ internal sealed class CsvNumbers
 
     /// <summary>The row of the same file whose values are the labels of a row.</summary>
     public int LabelRow(int table, int row) => _labelled[table]?[row] ?? row;
+
+    private DatasetException NoRows(CsvTable table, TimeLine[] times)
+    {
+        DataText what = $"no row has a value of '{string.Join("' and '", _source.Numbers.Select(static label => label.Column)):shown}'";
+        if (!_source.NeedsTime)
+        {
+            return SourceFile.Fault(table.Path, $"{what}; correct 'label'");
+        }
+
+        var back = times[0].LineOfStepBack is { } line ? $" Time steps back in line {line}." : string.Empty;
+        var hold = _source.Hold is null ? $". {TimedFile.HoldAdvice}" : " or 'hold'";
+        return SourceFile.Fault(
+            table.Path,
+            $"{what} at the times that 'ahead' and 'lags' ask for.{back:shown} Correct the times, 'ahead', 'lags'{hold:shown}");
+    }
+
+    private DataText? LostOf(CsvTable table, int lost, int selected)
+    {
+        if (lost == 0)
+        {
+            return null;
+        }
+
+        var older = _source.Lags.Count > 0 ? " or an older value of it" : string.Empty;
+        var advice = !_source.NeedsTime || lost * 2L <= selected ? string.Empty
+            : _source.Hold is null ? $" {TimedFile.HoldAdvice}."
+            : " If values stay the same for longer, raise 'hold'.";
+        return $"{table.Name:shown}: {lost} of {table.Count} rows are left out, for their label{older:shown} is missing.{advice:shown}";
+    }
 
     private bool IsWhole(int table, int row)
     {

@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 
@@ -25,21 +26,32 @@ internal sealed class CsvRows : RowTable
         _columns = [.. tables.Select((table, at) => features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at))).ToArray())];
     }
 
+    private IReadOnlyList<string> NamedClasses =>
+        _source.HasFormerRules ? _source.ClassNames : [.. _source.ClassNames.Select(ComposedText.Of).Distinct(StringComparer.Ordinal)];
+
     /// <summary>Opens the files, selects the rows and finds classes and features.</summary>
     /// <param name="source">What to read.</param>
     /// <param name="partColumn">The column that will cut the rows into parts, or null.</param>
     /// <param name="read">Reads one file, or takes it from where it has been read already.</param>
+    /// <param name="order">Puts one file in order, or takes it from where that is done already; null to do it here.</param>
     /// <exception cref="DatasetException">The files do not hold what the source says.</exception>
-    public static CsvRows Open(SourceSpec source, string? partColumn, Func<string, CsvColumns, CsvSpec, CsvTable> read)
+    public static CsvRows Open(
+        SourceSpec source,
+        string? partColumn,
+        Func<string, CsvColumns, CsvSpec, CsvTable> read,
+        Func<SourceSpec, CsvTable, TimedFile>? order = null)
     {
         if (source.Paths.Count == 0 || source.LabelsPath is not null || source.Label is null)
         {
             throw new DatasetException($"a csv source needs {(source.Paths.Count == 0 ? "at least one file under 'paths'" : source.Label is null ? "the name of its 'label' column" : "no 'labelsPath': its labels are a column")}");
         }
 
+        var isTimeNew = false;
         if (source.NeedsTime && source.Time.Count == 0)
         {
-            source = source with { Time = [TimeStamps.Find(read(source.Paths[0], ColumnsOf(source, partColumn) with { FindNumbers = true }, source.Csv))] };
+            var first = read(source.Paths[0], ColumnsOf(source, partColumn) with { FindNumbers = true }, source.Csv);
+            (var time, isTimeNew) = TimeColumn.Find(first);
+            source = source with { Time = [time] };
         }
 
         var columns = ColumnsOf(source, partColumn);
@@ -47,15 +59,36 @@ internal sealed class CsvRows : RowTable
         var name = source.Paths.Count == 1 ? source.Paths[0] : $"{source.Paths[0]} and {source.Paths.Count - 1} more";
         var labels = CsvLabels.Of(source, name, tables);
         var found = CsvFeatures.Of(source, name, partColumn, tables);
+        order ??= (timed, table) => TimedFile.Of(timed, table, partColumn);
+        TimedFile[] files = [.. source.NeedsTime ? tables.Select(table => order(source, table)) : []];
+        if (Array.Exists(files, static file => file.Ordered is not null))
+        {
+            tables = [.. files.Zip(tables, static (file, table) => file.Ordered ?? table)];
+            found = found.Without(source, tables);
+        }
+
         var rows = SelectedRows.Of(source, name, tables);
         if (!source.PredictsNumbers)
         {
             return Make(source, tables, rows, labels, found, null, [], found.Features, source.Scale, name, labels.Of(rows));
         }
 
-        TimeLine[] times = [.. source.NeedsTime ? tables.Select(table => TimeLine.Of(source.Time, table, partColumn)) : []];
+        TimeLine[] times = [.. files.Select(file => isTimeNew ? file.Line with { DependsOnRules = true } : file.Line)];
         var numbers = CsvNumbers.Of(source, tables, rows, times);
         return Make(source, tables, numbers.Rows, labels, found, numbers, times, found.Features, source.Scale, name, (new int[numbers.Rows.Count], numbers.Measured()));
+    }
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> FoundYesNo => _features.Select(static feature => feature.Column).Where(column =>
+        _source.Features.Count == 0
+        && !_source.Numbers.Any(label => label.Column == column)
+        && Array.Exists(_tables, table => table.Numbers(column) is { IsYesNo: true }));
+
+    /// <inheritdoc/>
+    public override bool HasGaps(string column)
+    {
+        var values = Array.ConvertAll(_tables, table => table.Numbers(column)?.Values);
+        return Enumerable.Range(0, Count).Any(row => double.IsNaN(values[_rows[row].Table]?[_rows[row].Row] ?? double.NaN));
     }
 
     /// <inheritdoc/>
@@ -102,7 +135,8 @@ internal sealed class CsvRows : RowTable
     /// <inheritdoc/>
     public override DataReport Report(int[] rows)
     {
-        DataText[] warnings = [.. _tables.SelectMany(table => table.Notes), .. _labels.Warnings, .. _found.Warnings, .. _numbers?.Warnings ?? []];
+        var notes = _tables.SelectMany(static table => table.Notes).Concat(_times.SelectMany(static line => line.Notes));
+        DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings, .. _numbers?.Warnings ?? []];
         return Described(rows) with { Warnings = [.. warnings.Select(warning => warning.Whole)], WarningsForOthers = [.. warnings.Select(warning => warning.ForOthers)] };
     }
 
@@ -117,12 +151,17 @@ internal sealed class CsvRows : RowTable
         Label = _source.Label,
         Labels = _labels.Kind,
         Classes = _labels.Kind is LabelKind.Bands or LabelKind.Measured ? [] : ClassesIn(rows, _labels.Kind == LabelKind.Numbers),
-        NamedClasses = _source.ClassNames.Count > 0 ? _source.ClassNames : null,
+        NamedClasses = _source.ClassNames.Count > 0 ? NamedClasses : null,
         ClassCount = _source.Classes,
         Bands = _source.Bands.Count > 0 ? _source.Bands : null,
         Measured = _numbers is null ? null : [.. _source.Numbers.Select((label, at) => new DescribedLabel { Column = label.Column, Unit = label.Unit, Mean = label.Mean, Deviation = label.Deviation, Moments = label.Mean is null ? MomentsOf(rows, at) : null })],
         Ahead = _source.Ahead?.TotalSeconds,
         Time = _source.NeedsTime ? _source.Time : null,
+        Hold = _source.NeedsTime ? _source.Hold?.TotalSeconds : null,
+        Series = _times.SelectMany(static line => line.Series).Distinct().ToArray() is { Length: > 0 } series ? series : null,
+        DependsOnRules = Array.Exists(_tables, static table => table.DependsOnRules)
+            || Array.Exists(_times, static line => line.DependsOnRules)
+            || !NamedClasses.SequenceEqual(_source.ClassNames, StringComparer.Ordinal),
         Columns = _found.Features,
         HasNamedFeatures = _source.Features.Count > 0,
         LeftOut = _found.LeftOut,
@@ -227,6 +266,9 @@ internal sealed class CsvRows : RowTable
             (CsvFeatures.IsText(feature) ? texts : numbers).Add(feature.Column);
         }
 
-        return new CsvColumns(numbers, texts, source.Require, FindNumbers: source.Features.Count == 0);
+        return new CsvColumns(numbers, texts, source.Require, FindNumbers: source.Features.Count == 0)
+        {
+            HasFormerRules = source.HasFormerRules,
+        };
     }
 }

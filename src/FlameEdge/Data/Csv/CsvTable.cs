@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 
@@ -13,21 +14,52 @@ internal sealed class CsvTable
     // One reading is the rule; another one where cells far down settle what the first ones left open.
     private const int MaxReadings = 3;
 
+    private static long s_readings;
+
     private readonly Dictionary<string, NumberColumn> _numbers = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TextColumn> _texts = new(StringComparer.Ordinal);
     private readonly RowLines _lines = new();
     private readonly RequiredCells _required;
     private readonly List<DataText> _notes;
     private readonly MissingMarks _missing;
+    private readonly bool _hasOtherForms;
+
+    // Reads the cells of ascending rows again; null once the rows are in another order.
+    private Func<int[], IEnumerable<IReadOnlyList<string>>>? _cells;
 
     private CsvTable(string path, CsvColumns columns, CsvForm form, CsvSpec spec)
     {
-        (Path, Columns, _notes, _missing) = (path, form.Names, [.. form.Notes], new MissingMarks(spec.Missing));
+        (Path, HasFormerRules, _notes, _missing) = (path, columns.HasFormerRules, [.. form.Notes], new MissingMarks(spec.Missing));
+        Columns = HasFormerRules ? form.Names : Composed(form.Names);
+        _hasOtherForms = !Columns.SequenceEqual(form.Names, StringComparer.Ordinal);
         var isAny = columns.Required is ["*"];
         string[] required = [.. columns.Required.Select(NameLike)];
         _required = new([.. Enumerable.Range(0, Columns.Count).Where(column => isAny ? Columns[column].Length > 0 : required.Contains(Columns[column]))], isAny, _missing);
         Keep(columns, form);
     }
+
+    private CsvTable(CsvTable table, int[] rows)
+    {
+        (Path, Columns, HasFormerRules) = (table.Path, table.Columns, table.HasFormerRules);
+        (_notes, _missing, _hasOtherForms) = (table._notes, table._missing, table._hasOtherForms);
+        _required = table._required.Reordered(rows);
+        _numbers = table._numbers.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
+        _texts = table._texts.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
+        foreach (var row in rows)
+        {
+            _lines.Add(table._lines[row]);
+        }
+    }
+
+    /// <summary>A number that no other table of this process has.</summary>
+    public long Reading { get; } = Interlocked.Increment(ref s_readings);
+
+    /// <summary>True if it was read by <see cref="Models.Description.DataRules.Former"/>.</summary>
+    public bool HasFormerRules { get; }
+
+    /// <summary>True if <see cref="Models.Description.DataRules.Former"/> give it other names or numbers.</summary>
+    public bool DependsOnRules =>
+        _hasOtherForms || _numbers.Values.Any(static column => column.IsYesNo) || _texts.Values.Any(static column => column.HasOtherForms);
 
     /// <summary>The file.</summary>
     public string Path { get; }
@@ -58,6 +90,7 @@ internal sealed class CsvTable
             var marks = spec.DecimalMark is null ? table.Settled(form.Marks) : form.Marks;
             if (reading == MaxReadings || table._numbers.Values.All(column => (marks[column.Index] ?? '.') == column.Mark))
             {
+                table._cells = rows => CellReader.Of(folder, path, form, rows);
                 return table;
             }
 
@@ -71,6 +104,7 @@ internal sealed class CsvTable
         using var records = rows.Open();
         var table = new CsvTable(path, columns, rows.Form, spec);
         table.ReadRows(records, rows.Form);
+        table._cells = wanted => rows.Cells.Where((_, row) => Array.BinarySearch(wanted, row) >= 0);
         return table;
     }
 
@@ -94,17 +128,50 @@ internal sealed class CsvTable
     public bool Has(string column) => Columns.Contains(NameLike(column));
 
     /// <summary>The column of this file that a job's column is: of the same name, else the only one that differs in its capitals.</summary>
-    public string NameLike(string name) => NameLike(Columns, name);
+    public string NameLike(string name) => NameLike(Columns, name, HasFormerRules ? static text => text : ComposedText.Of);
 
     /// <summary>The same among the columns of a file that is not read yet.</summary>
-    public static string NameLike(IReadOnlyList<string> columns, string name) =>
-        !columns.Contains(name) && columns.Where(column => column.Equals(name, StringComparison.OrdinalIgnoreCase)).ToArray() is [var only] ? only : name;
+    public static string NameLike(IReadOnlyList<string> columns, string name) => NameLike(columns, name, ComposedText.Of);
+
+    /// <summary>The table with some of its rows, in another order. Each row keeps its line.</summary>
+    public CsvTable Reordered(int[] rows) => new(this, rows);
+
+    /// <summary>All cells of some rows, in the file's order. They are read from the file again.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
+    public IEnumerable<(int Row, IReadOnlyList<string> Cells)> CellsOf(IEnumerable<int> rows)
+    {
+        var read = _cells ?? throw new InvalidOperationException("The rows are not in the order of the file.");
+        int[] wanted = [.. rows.Distinct().Order()];
+        return wanted.Length == 0 ? [] : wanted.Zip(read(wanted));
+    }
+
+    /// <summary>The line on which a row starts.</summary>
+    public int LineOf(int row) => _lines[row];
 
     /// <summary>True where a row lacks a required field.</summary>
     public bool IsIncomplete(int row) => _required.AreLacking(row);
 
     /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
     public string Place(int row) => $"{Path}:{_lines[row]}";
+
+    private static string NameLike(IReadOnlyList<string> columns, string name, Func<string, string> form)
+    {
+        if (columns.Contains(name))
+        {
+            return name;
+        }
+
+        var wanted = form(name);
+        string[] alike = [.. columns.Where(column => form(column).Equals(wanted, StringComparison.OrdinalIgnoreCase))];
+        return alike is [var only] ? only : Array.Find(alike, column => form(column) == wanted) ?? name;
+    }
+
+    // Two columns of one file stay two, even if their names look the same.
+    private static IReadOnlyList<string> Composed(IReadOnlyList<string> names)
+    {
+        string[] composed = [.. names.Select(ComposedText.Of)];
+        return composed.Distinct(StringComparer.Ordinal).Count() == names.Distinct(StringComparer.Ordinal).Count() ? composed : names;
+    }
 
     private static CsvForm FormOf(Stream stream, string path, CsvSpec spec)
     {
@@ -147,7 +214,7 @@ internal sealed class CsvTable
             var isText = texts.Contains(name);
             if (isText)
             {
-                _texts.Add(name, new TextColumn(name, index, _missing));
+                _texts.Add(name, new TextColumn(name, index, _missing, composes: !HasFormerRules));
             }
 
             if (numbers.Contains(name) || (columns.FindNumbers && !isText))
@@ -196,6 +263,11 @@ internal sealed class CsvTable
             {
                 throw SourceFile.Fault(Path, $"the columns in use need more than {MaxBytes >> 30} GiB; split the file or name fewer features");
             }
+        }
+
+        foreach (var column in HasFormerRules ? [] : numbers)
+        {
+            column.ReadYesNo();
         }
 
         if (repeated.Count > 0)

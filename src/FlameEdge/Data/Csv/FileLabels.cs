@@ -25,7 +25,7 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
         }
 
         string[] names = [.. column.Distinct.Select(text => description.Labels == LabelKind.Numbers ? Whole(text) : text)];
-        var places = ClassPlaces.Of(LabelKind.Names, names, description with { Labels = LabelKind.Names });
+        var places = ClassPlaces.Of(LabelKind.Names, names, description with { Labels = LabelKind.Names, Rules = DataRules.Current });
         var known = string.Join(", ", description.Classes.Take(NamesShown)) + (description.Classes.Count > NamesShown ? ", …" : string.Empty);
         var unknown = names.Zip(places, column.Counts()).Where(found => found.First.Length > 0 && found.Second < 0)
             .Select(found => $"{table.Name}: {found.Third} rows of '{FaultText.Short(found.First)}' are not scored; the model's classes are {known}.");

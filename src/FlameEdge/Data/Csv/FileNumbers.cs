@@ -25,7 +25,7 @@ internal static class FileNumbers
         for (var at = 0; at < values.Length; at++)
         {
             var (row, column) = (at / labels.Length, columns[at % labels.Length]);
-            var place = later is null ? row : later[row];
+            var place = times?.Twins.ContainsKey(row) == true ? -1 : later is null ? row : later[row]; // A repeated row is scored once.
             values[at] = place < 0 ? double.NaN : column[place];
             if (last.Length > 0)
             {

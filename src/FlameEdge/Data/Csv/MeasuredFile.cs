@@ -4,6 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Loading.Csv;
 
@@ -18,11 +19,12 @@ public sealed class MeasuredFile
     private readonly MeasuredColumns _columns;
     private readonly FileLabels? _labels;
     private readonly Dictionary<string, (string Column, int[] Places)> _older;
+    private readonly List<string> _timeNotes = [];
 
     private MeasuredFile(CsvTable table, CsvForm form, JsonRows? json, DataDescription description)
     {
         (_table, _form, _json, _description, _columns) = (table, form, json, description, MeasuredColumns.Of(description));
-        var times = description.Time is { } columns && columns.All(table.Has) ? TimeLine.Of(columns, table, partColumn: null) : null;
+        var times = TimesOf(table, description, _timeNotes);
         _older = description.Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input)).ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
         Measured = description.Measured is null ? null : FileNumbers.Of(table, description, times);
         _labels = description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), description) : null;
@@ -42,7 +44,7 @@ public sealed class MeasuredFile
     public MeasuredLabels? Measured { get; }
 
     /// <summary>All columns of the file, in its order; empty for one without a name.</summary>
-    public IReadOnlyList<string> Columns => _table.Columns;
+    public IReadOnlyList<string> Columns => _form.Names;
 
     /// <summary>What stands between its cells; a comma for JSON.</summary>
     public char Separator => _form.Separator;
@@ -54,6 +56,7 @@ public sealed class MeasuredFile
     public IReadOnlyList<string> Warnings => Count == 0 ? [$"{Name}: there are no rows below the column names."] :
     [
         .. _table.Notes.Select(note => note.Whole),
+        .. _timeNotes,
         .. _columns.Numbers.Where(column => Numbers(column) is null).Concat(_columns.Texts.Where(column => Texts(column) is null))
             .Select(column => $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."),
         .. _columns.Numbers.Select(Numbers).OfType<NumberColumn>().SelectMany(column => CsvFaults.Warnings(_table, column)).Select(warning => warning.Whole),
@@ -74,7 +77,7 @@ public sealed class MeasuredFile
         var columns = MeasuredColumns.Of(description);
         RequireMostOf([.. description.Features.Select(feature => form.Names.Contains(CsvTable.NameLike(form.Names, feature.Input)) ? feature.Input : feature.Column).Distinct(StringComparer.Ordinal)], form.Names, path);
         List<string> numbers = [.. description.Features.Where(static feature => !MeasuredColumns.IsText(feature)).SelectMany(static feature => new[] { feature.Column, feature.Input }), .. (description.Measured ?? []).Select(static label => label.Column), .. description.Time ?? []];
-        List<string> texts = [.. columns.Texts, .. description.Time ?? []];
+        List<string> texts = [.. columns.Texts, .. description.Time ?? [], .. description.Series ?? []];
         if (description.Label is { } label)
         {
             (description.Bands is null ? texts : numbers).Add(label);
@@ -120,10 +123,31 @@ public sealed class MeasuredFile
 
     private IEnumerable<IReadOnlyList<string>> ReadCells()
     {
-        using var reader = new CellReader(_table.Path, _form);
+        using var reader = new CellReader(DataFolder.Everywhere, _table.Path, _form);
         while (reader.Read() is { } cells)
         {
             yield return cells;
+        }
+    }
+
+    private static TimeLine? TimesOf(CsvTable table, DataDescription description, List<string> notes)
+    {
+        if (description.Time is not { } columns || !columns.All(table.Has))
+        {
+            return null;
+        }
+
+        try
+        {
+            var times = TimedFile.Of(description, columns, table);
+            notes.AddRange(times.Notes.Select(static note => note.Whole));
+            return times;
+        }
+        catch (DatasetException error) when (description.Features.All(feature => feature.Kind != "lag" || table.Has(feature.Input)))
+        {
+            // The model needs no other rows. Only the score does.
+            notes.AddRange(description.Ahead is null ? [] : [$"{error.Message}. The predictions are not scored."]);
+            return null;
         }
     }
 
@@ -158,7 +182,11 @@ public sealed class MeasuredFile
 
         // Compass points count in small letters too.
         var isCompass = _description.Features.Where(feature => feature.Column == name).All(feature => feature.Kind == "compass");
-        string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : text)];
+
+        // A model of version 59fe7813 may know a text in another form than the composed one.
+        var known = _description.Features.Where(feature => feature.Column == name).SelectMany(static feature => feature.Values ?? [])
+            .ToLookup(ComposedText.Of, StringComparer.Ordinal);
+        string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : known[text].LastOrDefault(text))];
         return [.. Enumerable.Range(first, count).Select(row => distinct[column.Code(row)])];
     }
 

@@ -11,8 +11,9 @@ namespace FlameEdge.Data.Csv;
 /// <param name="missing">Texts that stand for no value.</param>
 internal sealed class NumberColumn(string name, int index, char mark, string unit, MissingMarks missing)
 {
-    private readonly NumberValues _values = new();
+    private readonly YesNoCells _words = new();
     private readonly bool _isPlain = unit.Length == 0 && !missing.HasValues;
+    private NumberValues _values = new();
     private DecimalMarks _marks;
     private int _withDecimals;
     private int _withThousandths;
@@ -44,7 +45,10 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     public OddCells Marked { get; } = new();
 
     /// <summary>Cells that are neither a number nor a usual mark.</summary>
-    public OddCells Odd { get; } = new();
+    public OddCells Odd { get; private set; } = new();
+
+    /// <summary>True if its words, such as yes and no, count as 1 and 0.</summary>
+    public bool IsYesNo { get; private set; }
 
     /// <summary>Numbers without the unit that others have.</summary>
     public OddCells WithoutUnit { get; } = new();
@@ -82,6 +86,29 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
         }
 
         _values.Add(digits, decimals);
+    }
+
+    /// <summary>Makes numbers of yes and no, if the column holds little else. Call it after the last row.</summary>
+    public void ReadYesNo()
+    {
+        if (_words.Among(_values, Numbers) is { } values)
+        {
+            (_values, Odd, IsYesNo) = (values, _words.Others, true);
+            Numbers += _words.Count;
+        }
+    }
+
+    /// <summary>The column with some of its rows, in another order. Counts of cells stay those of the file.</summary>
+    public NumberColumn Reordered(int[] rows)
+    {
+        var column = (NumberColumn)MemberwiseClone();
+        column._values = new();
+        foreach (var row in rows)
+        {
+            column._values.Add(_values[row]);
+        }
+
+        return column;
     }
 
     // Remembers as well where a number lacks the unit that others have.
@@ -126,6 +153,7 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
             }
 
             Odd.Add(cell, records.Line);
+            _words.Add(cell, _values.Count, records.Line);
             _values.Add(double.NaN);
         }
     }

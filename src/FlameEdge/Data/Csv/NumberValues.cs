@@ -54,6 +54,18 @@ internal sealed class NumberValues
         Count++;
     }
 
+    /// <summary>The values of all rows.</summary>
+    public double[] ToArray()
+    {
+        var values = new double[Count];
+        for (var row = 0; row < values.Length; row++)
+        {
+            values[row] = this[row];
+        }
+
+        return values;
+    }
+
     /// <summary>Reads some rows, the n-th to <c>into[n * stride]</c>.</summary>
     public void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
     {

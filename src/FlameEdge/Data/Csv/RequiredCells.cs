@@ -13,6 +13,19 @@ internal sealed class RequiredCells(int[] columns, bool isAny, MissingMarks miss
     /// <summary>True where the row lacks one.</summary>
     public bool AreLacking(int row) => row < _lacking.Length && _lacking[row];
 
+    /// <summary>The same for some of the rows, in another order.</summary>
+    public RequiredCells Reordered(int[] rows)
+    {
+        var cells = new RequiredCells(columns, isAny, missing);
+        cells._lacking.Length = rows.Length;
+        foreach (var (place, row) in rows.Index())
+        {
+            cells._lacking[place] = AreLacking(row);
+        }
+
+        return cells;
+    }
+
     /// <summary>Looks at the current record, which becomes this row.</summary>
     public void Add(CsvRecords records, int row)
     {

@@ -38,6 +38,9 @@ internal sealed class SelectedRows
         }
     }
 
+    /// <summary>Number of selected rows of a table.</summary>
+    public int CountOf(int table) => (table + 1 < _starts.Length ? _starts[table + 1] : Count) - _starts[table];
+
     /// <summary>The first and the last selected row of a table; a range without rows where none is selected.</summary>
     public (int First, int Last) RangeOf(int table)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 
@@ -6,7 +7,8 @@ namespace FlameEdge.Data.Csv;
 /// <param name="name">The column's name.</param>
 /// <param name="index">Its place in the file.</param>
 /// <param name="missing">Texts that stand for no value.</param>
-internal sealed class TextColumn(string name, int index, MissingMarks missing)
+/// <param name="composes">True to keep and compare texts in their composed form.</param>
+internal sealed class TextColumn(string name, int index, MissingMarks missing, bool composes)
 {
     private readonly Dictionary<string, int> _codes = new(StringComparer.Ordinal);
     private readonly List<string> _distinct = [];
@@ -22,6 +24,9 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing)
 
     /// <summary>The distinct texts in order of appearance; empty for all that is missing.</summary>
     public IReadOnlyList<string> Distinct => _distinct;
+
+    /// <summary>True if the file writes a text in another form than the composed one.</summary>
+    public bool HasOtherForms { get; private set; }
 
     /// <summary>Roughly the memory of the column.</summary>
     public long Bytes => (_chars * 2) + (_distinct.Count * 64L) + _small.Length + (4L * (_large?.Length ?? 0));
@@ -59,13 +64,26 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing)
     /// <summary>Which texts are meant by one: itself, or where it does not occur, those that are the same number (2025 and 2025.0).</summary>
     public bool[] Matching(string text)
     {
-        var exact = _codes.GetValueOrDefault(text.Trim(), -1);
+        var exact = _codes.GetValueOrDefault(composes ? ComposedText.Of(text.Trim()) : text.Trim(), -1);
         if (exact >= 0 || !TryNumber(text, out var number))
         {
             return [.. _distinct.Select((_, code) => code == exact)];
         }
 
         return [.. _distinct.Select(other => TryNumber(other, out var value) && value == number)];
+    }
+
+    /// <summary>The column with some of its rows, in another order.</summary>
+    public TextColumn Reordered(int[] rows)
+    {
+        var column = (TextColumn)MemberwiseClone();
+        (column._small, column._large, column._count) = (new byte[64], null, 0);
+        foreach (var row in rows)
+        {
+            column.Append(Code(row));
+        }
+
+        return column;
     }
 
     private static bool TryNumber(string text, out double value) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value);
@@ -82,6 +100,11 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing)
         if (text.Length > 0 && missing.IsTextMissing(cell))
         {
             code = CodeOf([], line);
+        }
+        else if (composes && ComposedText.Of(text) is var composed && composed != text)
+        {
+            code = CodeOf(composed, line);
+            HasOtherForms = true;
         }
         else
         {

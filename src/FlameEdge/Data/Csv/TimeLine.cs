@@ -4,56 +4,48 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>The rows of one file in time: finds the row that was measured so much earlier or later than another one.</summary>
-internal sealed class TimeLine
+/// <param name="Path">The file.</param>
+/// <param name="Times">Seconds of each row; NaN if it has none.</param>
+/// <param name="Stretches">Rows of one series, in the order of their times. A partner is always of the same stretch.</param>
+internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]> Stretches)
 {
-    private readonly string _path;
-    private readonly double[] _times;
+    // Seconds since 1970 are not exact in a double.
+    private const double Rounding = 1e-6;
 
-    // Rows of one device without a step back: a clock that is set back in autumn shows an hour twice.
-    private readonly List<List<int>> _stretches = [];
+    /// <summary>Half of the usual distance between two rows, in seconds.</summary>
+    public required double Tolerance { get; init; }
 
-    // Half of the usual distance between two rows.
-    private readonly double _tolerance;
+    /// <summary>How long a value counts if no other one follows; null if it counts only near its own time.</summary>
+    public TimeSpan? Hold { get; init; }
 
-    private TimeLine(string path, double[] times, TextColumn? devices)
-    {
-        (_path, _times) = (path, times);
-        var (open, steps) = (new Dictionary<int, List<int>>(), new List<double>());
-        for (var row = 0; row < times.Length; row++)
-        {
-            if (double.IsNaN(times[row]))
-            {
-                continue;
-            }
+    /// <summary>Rows of a time that occurs again with other values. They have no partner, and are none.</summary>
+    public HashSet<int> Doubled { get; init; } = [];
 
-            var device = devices?.Code(row) ?? 0;
-            if (!open.TryGetValue(device, out var stretch) || times[stretch[^1]] > times[row])
-            {
-                _stretches.Add(open[device] = stretch = []);
-            }
-            else if (times[row] > times[stretch[^1]])
-            {
-                steps.Add(times[row] - times[stretch[^1]]);
-            }
+    /// <summary>Rows without a value, which the search for a partner passes over.</summary>
+    public HashSet<int> Passed { get; init; } = [];
 
-            stretch.Add(row);
-        }
+    /// <summary>For each row that repeats an earlier one in all columns, that row.</summary>
+    public Dictionary<int, int> Twins { get; init; } = [];
 
-        steps.Sort();
-        _tolerance = steps.Count == 0 ? 0 : steps[steps.Count / 2] / 2;
-    }
+    /// <summary>The first line whose time is before that of the row above it; null if there is none.</summary>
+    public int? LineOfStepBack { get; init; }
 
-    /// <summary>Reads the times of a file.</summary>
-    /// <param name="columns">Those that say when a row was measured.</param>
-    /// <param name="table">The file.</param>
-    /// <param name="partColumn">The column that tells devices apart; null where the file is one's.</param>
-    /// <exception cref="DatasetException">A column is missing or holds no times.</exception>
-    public static TimeLine Of(IReadOnlyList<string> columns, CsvTable table, string? partColumn) => new(table.Path, TimeStamps.Of(table, columns), partColumn is null ? null : table.Texts(partColumn));
+    /// <summary>The columns whose texts say which series a row belongs to.</summary>
+    public IReadOnlyList<string> Series { get; init; } = [];
+
+    /// <summary>What a reader should know, a line each.</summary>
+    public IReadOnlyList<DataText> Notes { get; init; } = [];
+
+    /// <summary>True if <see cref="Models.Description.DataRules.Former"/> may find other partners.</summary>
+    public bool DependsOnRules { get; init; }
+
+    /// <summary>Roughly the memory this holds.</summary>
+    public long Bytes => (Times.Length * 12L) + ((Doubled.Count + Passed.Count + Twins.Count) * 24L);
 
     /// <summary>True where rows lie near enough to each other to tell one so far away.</summary>
-    public bool CanShift(TimeSpan offset) => Math.Abs(offset.TotalSeconds) > _tolerance;
+    public bool CanShift(TimeSpan offset) => Hold is not null || Math.Abs(offset.TotalSeconds) > Tolerance;
 
-    /// <summary>For each row the one nearest to its time plus an offset, of the same stretch and at most half a step away; -1 where there is none.</summary>
+    /// <summary>For each row its partner: the row whose value counts at its time plus an offset; -1 where there is none.</summary>
     /// <param name="offset">Above zero for later rows.</param>
     /// <param name="isFit">Which rows may be found; null for all.</param>
     /// <exception cref="DatasetException">The rows lie too far apart for it.</exception>
@@ -61,27 +53,92 @@ internal sealed class TimeLine
     {
         if (!CanShift(offset))
         {
-            throw SourceFile.Fault(_path, $"its rows are {Durations.Text(TimeSpan.FromSeconds(Math.Round(2 * _tolerance, 3))):shown} apart, so there is none {Durations.Text(offset.Duration()):shown} away; write a longer time under 'ahead' or 'lags'");
+            var (step, asked) = (Durations.Text(TimeSpan.FromSeconds(Math.Round(2 * Tolerance, 3))), Durations.Text(offset.Duration()));
+            DataText what = $"its rows are {step:shown} apart, so there is none {asked:shown} away";
+            throw SourceFile.Fault(Path, $"{what}; write a longer time under 'ahead' or 'lags'. {TimedFile.HoldAdvice:shown}");
         }
 
-        var found = new int[_times.Length];
+        var found = new int[Times.Length];
         Array.Fill(found, -1);
-        foreach (var stretch in _stretches)
+        foreach (var stretch in Stretches)
         {
-            var fit = isFit is null ? stretch : stretch.FindAll(row => isFit(row));
-            var at = 0;
-            foreach (var row in fit.Count == 0 ? [] : stretch)
+            if (Hold is { } hold)
             {
-                var wanted = _times[row] + offset.TotalSeconds;
-                while (at + 1 < fit.Count && Math.Abs(_times[fit[at + 1]] - wanted) <= Math.Abs(_times[fit[at]] - wanted))
-                {
-                    at++;
-                }
-
-                found[row] = Math.Abs(_times[fit[at]] - wanted) <= _tolerance ? fit[at] : -1;
+                FindHeld(stretch, offset.TotalSeconds, hold.TotalSeconds, isFit ?? (static _ => true), found);
+            }
+            else
+            {
+                FindNearest(stretch, offset.TotalSeconds, isFit, found);
             }
         }
 
+        for (var row = 0; Doubled.Count > 0 && row < found.Length; row++)
+        {
+            found[row] = Doubled.Contains(row) || Doubled.Contains(found[row]) ? -1 : found[row];
+        }
+
+        foreach (var (row, twin) in Twins)
+        {
+            found[row] = found[twin];
+        }
+
         return found;
+    }
+
+    /// <summary>The same for a table that has these rows in this order, and no twins.</summary>
+    public TimeLine Reordered(int[] rows)
+    {
+        var places = new int[Times.Length];
+        foreach (var (place, row) in rows.Index())
+        {
+            places[row] = place;
+        }
+
+        return this with
+        {
+            Times = Array.ConvertAll(rows, row => Times[row]),
+            Stretches = [.. Stretches.Select(stretch => Array.ConvertAll(stretch, row => places[row]))],
+            Doubled = [.. Doubled.Select(row => places[row])],
+            Passed = [.. Passed.Where(row => !Twins.ContainsKey(row)).Select(row => places[row])],
+            Twins = [],
+        };
+    }
+
+    // The nearest row, if it is at most half a step away.
+    private void FindNearest(int[] stretch, double offset, Func<int, bool>? isFit, int[] found)
+    {
+        var fit = isFit is null && Passed.Count == 0
+            ? stretch
+            : Array.FindAll(stretch, row => isFit?.Invoke(row) != false && !Passed.Contains(row));
+        var at = 0;
+        foreach (var row in fit.Length == 0 ? [] : stretch)
+        {
+            var wanted = Times[row] + offset;
+            while (at + 1 < fit.Length && Math.Abs(Times[fit[at + 1]] - wanted) <= Math.Abs(Times[fit[at]] - wanted))
+            {
+                at++;
+            }
+
+            found[row] = Math.Abs(Times[fit[at]] - wanted) <= Tolerance ? fit[at] : -1;
+        }
+    }
+
+    // The last row that is not later. Nothing is known of the time after the last row that may be found.
+    private void FindHeld(int[] stretch, double offset, double hold, Func<int, bool> isFit, int[] found)
+    {
+        var filled = Array.FindAll(stretch, row => !Passed.Contains(row));
+        var end = Array.FindLastIndex(stretch, row => isFit(row)) is >= 0 and var last ? Times[stretch[last]] : double.NegativeInfinity;
+        var at = -1;
+        foreach (var row in stretch)
+        {
+            var wanted = Times[row] + offset;
+            while (at + 1 < filled.Length && Times[filled[at + 1]] <= wanted + Rounding)
+            {
+                at++;
+            }
+
+            var counts = at >= 0 && wanted <= Math.Min(end, Times[filled[at]] + hold) + Rounding && isFit(filled[at]);
+            found[row] = counts ? filled[at] : -1;
+        }
     }
 }

@@ -41,7 +41,17 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
     public DataReport Survey(DatasetSpec dataset)
     {
-        var chosen = Open(dataset);
+        ChosenRows chosen;
+        try
+        {
+            chosen = Open(dataset);
+        }
+        catch (DatasetException error) when (dataset.Source is { NeedsTime: true })
+        {
+            error.DependsOnRules = true;
+            throw;
+        }
+
         var report = chosen.Report(dataset);
         if (report is { Labels: LabelKind.Numbers, ClassCount: { } stated } && Array.Exists(chosen.Rows, row => chosen.Table.Labels[row] >= stated))
         {
@@ -70,7 +80,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// <exception cref="DatasetException">The source is missing, broken or not what the job learns from.</exception>
     public DescribedRows Load(DatasetSpec dataset, DataDescription description)
     {
-        var chosen = Open(dataset);
+        var chosen = Open(dataset with { HasFormerRules = description.Rules == DataRules.Former });
         var report = chosen.Table.Report(chosen.Rows);
         List<string> leftOut = [];
         var rows = Make(dataset, chosen, description, leftOut);
@@ -125,8 +135,11 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private static long BytesOf(RowTable rows) => rows.Count * ((rows.FeatureCount * 4L) + 8);
 
-    private ChosenRows Open(DatasetSpec dataset) =>
-        ChosenRows.Of(dataset, Open(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column));
+    private ChosenRows Open(DatasetSpec dataset)
+    {
+        var source = dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source");
+        return ChosenRows.Of(dataset, Open(source with { HasFormerRules = dataset.HasFormerRules }, dataset.Part?.Column));
+    }
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
@@ -173,8 +186,18 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private RowTable Open(SourceSpec source, string? partColumn) =>
         source.Format == "csv"
-            ? Data.Csv.CsvRows.Open(Checked(source), partColumn, (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec))
+            ? Data.Csv.CsvRows.Open(
+                Checked(source),
+                partColumn,
+                (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec),
+                (timed, table) => Order(timed, table, partColumn))
             : OpenReleased(source, partColumn);
+
+    // The parts of a file share its order. The key names the table, because the file may have changed since it was read.
+    private Data.Csv.TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn) => _cache.Get(
+        $"order {table.Reading} {partColumn} {SourceKey.Of(source with { Paths = [] })}",
+        () => Data.Csv.TimedFile.Of(source, table, partColumn),
+        static file => file.Bytes);
 
     private RowTable OpenReleased(SourceSpec source, string? partColumn) => Checked(source).Format switch
     {
@@ -250,10 +273,16 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         }
 
         // A column that names the device is no feature of the pool either; sources with named features need not have it.
-        var partColumn = pool.Any(source => source.Features.Count == 0) ? dataset.Part?.Column : null;
+        var isFormer = description is null or { Rules: DataRules.Former };
+        var partColumn = pool.Any(source => source.Features.Count == 0 || (source.NeedsTime && !isFormer)) ? dataset.Part?.Column : null;
         var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
         var key = $"pooled {features} {partColumn} {string.Concat(pool.Select(SourceKey.Of))}";
-        return _cache.Get(key, () => description is null ? Pool(pool, partColumn) : Pool([.. pool.Select(source => Open(source, partColumn).By(description))]), statistics => 16L * statistics.Mean.Length);
+        return _cache.Get(
+            key,
+            () => description is null
+                ? Pool(pool, partColumn)
+                : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, partColumn).By(description))]),
+            statistics => 16L * statistics.Mean.Length);
     }
 
     private FeatureStatistics Pool(IReadOnlyList<SourceSpec> pool, string? partColumn)

@@ -27,7 +27,7 @@ internal static class SourceKey
         if (source.PredictsNumbers)
         {
             Add(key, [.. source.Numbers.Select(static label => label.Column)]);
-            Add(key, source.Ahead, string.Join(' ', source.Lags));
+            Add(key, source.Ahead, string.Join(' ', source.Lags), source.Hold);
             Add(key, [.. source.Time]);
         }
 

@@ -1,5 +1,6 @@
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Federated.Agreement;
 
@@ -8,7 +9,8 @@ internal static class CanoeClasses
 {
     /// <summary>The report with the job's list, where the file's classes are on it. Names that only stand beside other texts, such as translations, count in the order of the labels.</summary>
     public static DataReport AddTo(DataReport report, JobSpec job) =>
-        job.Canoe.Classes is { Count: > 0 } names && report is { Labels: LabelKind.Names, NamedClasses: null } && report.Classes.All(found => names.Contains(found.Name, StringComparer.OrdinalIgnoreCase))
+        job.Canoe.Classes is { Count: > 0 } names && report is { Labels: LabelKind.Names, NamedClasses: null }
+        && report.Classes.All(found => names.Concat(names.Select(ComposedText.Of)).Contains(found.Name, StringComparer.OrdinalIgnoreCase))
             ? report with { NamedClasses = names }
             : report;
 }

@@ -35,12 +35,14 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     public IStartModel? Start { get; init; }
 
     /// <summary>What the datasets of those below hold, as far as they have reported.</summary>
-    public IReadOnlyList<SourceReport> Reports => group?.Reports ?? [];
+    public IReadOnlyList<SourceReport> Reports => [.. (group?.Reports ?? []).Select(report => report.By(Rules))];
 
     /// <summary>Workers that did not come in time.</summary>
     public IReadOnlySet<WorkerId> Missed => group?.Missed ?? new HashSet<WorkerId>();
 
     private JobSpec Job => plan.Job;
+
+    private int Rules => Description?.Rules ?? DataRules.Former;
 
     // Under these, devices send nothing about their data.
     private bool IsSecret => HeldScores.IsSecret(Job);
@@ -50,8 +52,13 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await AgreeAsync(cancellationToken);
-        if (own is { } report)
+        if (own?.By(Rules) is { } report)
         {
+            if (Description is { Rules: DataRules.Former } && (own.Current is not null || own.IsRefused || own.Report.DependsOnRules))
+            {
+                LogFormer(logger, worker.Id.Value);
+            }
+
             observer.Say(worker.Id, DataLine.Of(report, Description));
             if (DataOpenness.MayBeOpen(plan))
             {
@@ -124,11 +131,19 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
 
     // No device may have all files of a pool: each brings the sums of its own.
     private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        await datasets.SurveyAsync(dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken) is { } report ? new(dataset.Id.Value, CanoeClasses.AddTo(report, Job)) : null;
+        (await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken))
+            ?.With(report => CanoeClasses.AddTo(report, Job));
 
     // Its own sums would be a scale of its own.
-    private async Task DescribeAloneAsync(CancellationToken cancellationToken) =>
-        Description = await SurveyAsync(worker.Dataset ?? (ChannelOf(FunctionTags.Distribute) is null ? null : Job.Evaluation), cancellationToken) is { } report ? await CompleteAsync(DescribedFigures.Without(DescriptionMerge.Of([report with { Report = LabelMerge.WithoutSums(report.Report) }]).Description), cancellationToken) : null;
+    private async Task DescribeAloneAsync(CancellationToken cancellationToken)
+    {
+        var dataset = worker.Dataset ?? (ChannelOf(FunctionTags.Distribute) is null ? null : Job.Evaluation);
+        if (await SurveyAsync(dataset, cancellationToken) is { } report)
+        {
+            var merged = BothRules.Merge([report.With(LabelMerge.WithoutSums)], await store.RulesAsync(cancellationToken));
+            Description = await CompleteAsync(DescribedFigures.Without(merged.Description), cancellationToken);
+        }
+    }
 
     private async Task<DataDescription> CompleteAsync(DataDescription description, CancellationToken cancellationToken)
     {
@@ -154,7 +169,7 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
 
         var card = new PeerCard(Job.CountsAlike ? 1 : report.Report.Rows);
         request = new DescriptionRequest(Open(channel, PeerCard.Open), Job.Rounds, time, logger);
-        Adopt(await request.AskAsync(card, IsSecret ? [] : [report], cancellationToken));
+        Adopt(await request.AskAsync(card, IsSecret ? [] : [report], DataRules.Current, cancellationToken));
         if (Description is null && Job.Training.PredictsNumbers)
         {
             // Without a description files are read by the rules of a version that knew classes only.
@@ -192,7 +207,7 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
             return DataAnswer.Own;
         }
 
-        var merged = DescriptionMerge.Of(reports);
+        var merged = BothRules.Merge(reports, group!.Rules); // Only a worker with a group merges.
         var description = await CompleteAsync(merged.Description, cancellationToken);
         foreach (var warning in merged.Warnings.Append(PooledScale.Fault(description, [.. reports.Select(report => report.Report)])).OfType<string>())
         {
@@ -210,9 +225,10 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
             return merged;
         }
 
-        if (KnownData.Lack(known, DescriptionText.ReadDescription(merged.Description)) is not { } lack)
+        var present = DescriptionText.ReadDescription(merged.Description);
+        if (KnownData.Lack(known, present) is not { } lack)
         {
-            return merged with { Description = DescriptionText.Write(known) };
+            return merged with { Description = DescriptionText.Write(known.ReadLike(present)) };
         }
 
         observer.Say(worker.Id, $"the model of the last run does not know {lack}: this run starts anew, from the seed");
@@ -225,7 +241,7 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
         group = new GroupReports(plan, Open(below, PeerCard.Agrees), time, logger);
         await group.GatherAsync(cancellationToken);
         request = new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
-        var answer = await request.AskAsync(new PeerCard(group.Samples), group.Reports, cancellationToken);
+        var answer = await request.AskAsync(new PeerCard(group.Samples), group.Reports, group.Rules, cancellationToken);
         Adopt(answer);
         answer ??= DataAnswer.Own;
         group.Answer(answer.Description, answer.Refused);
@@ -284,7 +300,8 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     private async Task<DataAnswer> AskAboveAsync(IChannel above, IReadOnlyList<SourceReport> reports, CancellationToken cancellationToken)
     {
         request ??= new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
-        var answer = await request.AskAsync(new PeerCard(Job.CountsAlike ? 1 : reports.Sum(report => report.Report.Rows)), IsSecret ? [] : reports, cancellationToken);
+        var card = new PeerCard(Job.CountsAlike ? 1 : reports.Sum(report => report.Report.Rows));
+        var answer = await request.AskAsync(card, IsSecret ? [] : reports, group!.Rules, cancellationToken); // The ring is its group.
 
         // Who speaks for the ring is for the role to decide.
         await above.LeaveAsync(cancellationToken);
@@ -294,7 +311,7 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     // What this worker has to ask about; null where its own settings leave nothing open.
     private async Task<SourceReport?> OpenReportAsync(CancellationToken cancellationToken) =>
         worker.Dataset is { } id && await SurveyAsync(id, cancellationToken) is { } found && DataOpenness.IsOpen(Job, Job.Datasets[id], found.Report)
-            ? found with { Report = found.Report with { Source = $"{found.Report.Source} on {worker.RunsOn}" } }
+            ? found.With(report => report with { Source = $"{report.Source} on {worker.RunsOn}" })
             : null;
 
     private void Adopt(DataAnswer? answer)
@@ -318,6 +335,12 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker}: the aggregator merges no reports on data; {What} numbered by this device's file alone")]
     private static partial void LogAlone(ILogger logger, string worker, string what);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Worker} reads its files by the rules of an older version, which began this run or takes part in it. "
+            + "Columns of yes and no are left out, and rows are not sorted. Update all agents, and start a new run.")]
+    private static partial void LogFormer(ILogger logger, string worker);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Worker} goes on with a run that has no common data description; each device goes by its own file")]
     private static partial void LogOlder(ILogger logger, string worker);

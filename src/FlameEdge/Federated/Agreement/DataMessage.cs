@@ -21,6 +21,10 @@ internal sealed record DataHead(string Step)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Own { get; init; }
 
+    /// <summary>Of a report: the newest <see cref="DataRules"/> that the sender and all workers below it know.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Rules { get; init; }
+
     /// <summary>Why the receiver's data cannot take part, by the name of its dataset; null where all can.</summary>
     public IReadOnlyDictionary<string, string>? Refused { get; init; }
 }
@@ -32,10 +36,10 @@ internal static class DataMessage
     public const int MaxReportBytes = 64 << 20;
 
     /// <summary>A message with reports, upwards.</summary>
-    public static Message Of(IReadOnlyList<SourceReport> reports) => new()
+    public static Message Of(IReadOnlyList<SourceReport> reports, int rules = DataRules.Current) => new()
     {
         Kind = MessageKind.Data,
-        Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(DataHead.Report), AgreementJson.Default.DataHead),
+        Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(DataHead.Report) { Rules = rules }, AgreementJson.Default.DataHead),
         Body = new(JsonSerializer.SerializeToUtf8Bytes(reports, AgreementJson.Default.IReadOnlyListSourceReport)),
     };
 
@@ -75,6 +79,10 @@ internal static class DataMessage
             foreach (var report in reports)
             {
                 DescriptionLimits.Check((report ?? throw new PayloadException("an empty report")).Report);
+                if (report.Current is { } current)
+                {
+                    DescriptionLimits.Check(current);
+                }
             }
 
             return reports;

@@ -18,10 +18,11 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
     /// <summary>Asks until there is an answer.</summary>
     /// <returns>The answer; null where those above know no descriptions, or the job is over.</returns>
     /// <exception cref="JobFailedException">No worker is above for <see cref="RoundSpec.Patience"/>, or it stays silent.</exception>
-    public async Task<DataAnswer?> AskAsync(PeerCard card, IReadOnlyList<SourceReport> reports, CancellationToken cancellationToken)
+    public async Task<DataAnswer?> AskAsync(
+        PeerCard card, IReadOnlyList<SourceReport> reports, int rules, CancellationToken cancellationToken)
     {
         await channel.JoinAsync(card, cancellationToken);
-        var message = DataMessage.Of(reports);
+        var message = DataMessage.Of(reports, rules);
         var (start, asked) = (time.GetTimestamp(), long.MinValue);
         while (true)
         {

@@ -1,3 +1,4 @@
+using System.Text;
 using FlameEdge.Models.Description;
 using FlameEdge.State;
 
@@ -11,6 +12,16 @@ internal sealed class DescriptionStore(IStateStore state, string key)
 
     // Every worker writes one when it starts, whatever its role.
     private const string Incarnations = "incarnations";
+
+    // The rules of a worker's first start. Versions up to 59fe7813 stored none.
+    private const string Rules = "rules";
+
+    /// <summary>What a worker stores when it starts for the first time in a run.</summary>
+    public static StateChange FirstStartOf(string worker) => new(Rules, worker, Encoding.ASCII.GetBytes($"{DataRules.Current}"));
+
+    /// <summary>The <see cref="DataRules"/> that the worker began its run with.</summary>
+    public async Task<int> RulesAsync(CancellationToken cancellationToken) =>
+        await state.ReadAsync(Rules, key, cancellationToken) is null ? DataRules.Former : DataRules.Current;
 
     /// <summary>The stored description as it was written; null where there is none.</summary>
     public async Task<byte[]?> ReadAsync(CancellationToken cancellationToken) => await state.ReadAsync(Collection, key, cancellationToken);

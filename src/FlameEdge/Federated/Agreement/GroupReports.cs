@@ -26,6 +26,13 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     /// <summary>Members that did not come while the group was waited for.</summary>
     public IReadOnlySet<WorkerId> Missed { get; private set; } = new HashSet<WorkerId>();
 
+    /// <summary>The newest <see cref="DataRules"/> that all members know, as far as they have come.</summary>
+    public int Rules { get => Silent.Any() ? DataRules.Former : field; private set; } = DataRules.Current;
+
+    // Members of the first release, which report nothing.
+    private IEnumerable<WorkerPlan> Silent => Cohort.Where(worker =>
+        DataOpenness.MayBeOpen(plan.Job, worker) && present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null);
+
     private RoundSpec Rounds => plan.Job.Rounds;
 
     private IEnumerable<WorkerPlan> Cohort => plan.Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole).Where(worker => worker.Id != channel.Endpoint.Self);
@@ -45,7 +52,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
 
         Missed = Cohort.Select(worker => worker.Id).Where(worker => !present.ContainsKey(worker)).ToHashSet();
-        foreach (var silent in Cohort.Where(worker => DataOpenness.MayBeOpen(plan.Job, worker) && present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null))
+        foreach (var silent in Silent)
         {
             LogSilent(logger, silent.Id.Value, silent.RunsOn.Value);
         }
@@ -58,6 +65,11 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         {
             using (arrived)
             {
+                if (IsFormer(arrived))
+                {
+                    Rules = DataRules.Former;
+                }
+
                 Take(arrived);
             }
         }
@@ -95,8 +107,14 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     public void Answer(byte[] description, IReadOnlyDictionary<string, string> refused)
     {
         var message = DataMessage.Of(description, refused);
+        var needsCurrent = description.Length > 0 && DescriptionText.ReadDescription(description).Rules != DataRules.Former;
         channel.LateReport = late =>
         {
+            if (needsCurrent && IsFormer(late))
+            {
+                LogLate(logger, late.Worker.Value);
+            }
+
             Take(late);
             Send(late.Worker, message);
         };
@@ -114,6 +132,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => sends.DisposeAsync();
+
+    private static bool IsFormer(MessageArrived report) => DataMessage.HeadOf(report.Message)?.Rules == DataRules.Former;
 
     private void Take(MessageArrived arrived)
     {
@@ -147,6 +167,11 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} on {Device} does not report its data: classes and columns cannot be compared. Update its agent, or name 'features' and 'classes' in the job.")]
     private static partial void LogSilent(ILogger logger, string worker, string device);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Worker} joins late with an older version. It reads no columns of yes and no, and sorts no rows. Update its agent.")]
+    private static partial void LogLate(ILogger logger, string worker);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "the report of {Worker} on its data cannot be read: {Cause}")]
     private static partial void LogUnreadable(ILogger logger, string worker, string cause);

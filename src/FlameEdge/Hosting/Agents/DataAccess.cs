@@ -35,6 +35,8 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
                 HoldOut = dataset.HoldOut,
                 IsScored = dataset.IsScored,
                 ReportsSums = dataset.ReportsSums,
+                HasFormerRules = dataset.HasFormerRules,
+                ModelInputs = dataset.ModelInputs,
             }
                 : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
                 : throw new DatasetException($"dataset '{id}' is not on this device; declare it under datasets or telemetry in the agent's configuration");

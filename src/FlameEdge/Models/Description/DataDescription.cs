@@ -33,6 +33,12 @@ public sealed record DataDescription
     /// <summary>The columns that say when a row was measured; null where that does not matter.</summary>
     public IReadOnlyList<string>? Time { get; init; }
 
+    /// <summary>How long a value counts for later and older values if no other one follows, in seconds; null for a steady rate.</summary>
+    public double? Hold { get; init; }
+
+    /// <summary>The columns that say which series a row belongs to. Older values come from the same series. Null for one series.</summary>
+    public IReadOnlyList<string>? Series { get; init; }
+
     /// <summary>Texts that mean "missing" in addition to the usual ones; null for none.</summary>
     public IReadOnlyList<string>? Missing { get; init; }
 
@@ -63,6 +69,11 @@ public sealed record DataDescription
     /// <summary>Number of classes of the model; above the number of names where the job asks for more.</summary>
     public int? ClassCount { get; init; }
 
+    /// <summary>The <see cref="DataRules"/> by which files are read.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal int Rules { get; init; }
+
     /// <summary>Outputs of the model: one a class, or one a measured value.</summary>
     [JsonIgnore]
     public int Count => Measured?.Count ?? Math.Max(ClassCount ?? 0, Classes.Count);
@@ -80,4 +91,7 @@ public sealed record DataDescription
     /// <summary>Values of one row, as the model takes them.</summary>
     [JsonIgnore]
     public int Width => Shape is { } shape ? shape.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
+
+    /// <summary>The same classes, features and scale, with files read as another description reads them.</summary>
+    internal DataDescription ReadLike(DataDescription other) => this with { Rules = other.Rules, Hold = other.Hold, Series = other.Series };
 }

@@ -49,6 +49,12 @@ public sealed record DataReport
     /// <summary>The columns that say when a row was measured; null where that does not matter.</summary>
     public IReadOnlyList<string>? Time { get; init; }
 
+    /// <summary>How long a value counts for later and older values if no other one follows, in seconds; null for a steady rate.</summary>
+    public double? Hold { get; init; }
+
+    /// <summary>The columns that say which series a row belongs to. Older values come from the same series. Null for one series.</summary>
+    public IReadOnlyList<string>? Series { get; init; }
+
     /// <summary>Columns that can be features, in the file's order, or those that the job names, in its order.</summary>
     public IReadOnlyList<DescribedFeature> Columns { get; init; } = [];
 
@@ -81,4 +87,7 @@ public sealed record DataReport
 
     /// <summary>The warnings without what the file holds.</summary>
     internal IReadOnlyList<string> WarningsForOthers { get => field ?? Warnings; init; }
+
+    /// <summary>True if <see cref="DataRules.Former"/> may give another report, or other rows.</summary>
+    internal bool DependsOnRules { get; init; }
 }

@@ -5,6 +5,9 @@ namespace FlameEdge.Models.Description;
 /// <summary>Refuses descriptions and reports that no file could have brought about, before anybody works with them.</summary>
 internal static class DescriptionLimits
 {
+    /// <summary>Most columns that tell series apart.</summary>
+    public const int MostSeries = 64;
+
     // Seconds of 366 days.
     private const double LongestAhead = 366 * 86400.0;
     private const int MostLabels = 8, MostTimeColumns = 6;
@@ -21,6 +24,7 @@ internal static class DescriptionLimits
         Common(description.Label, description.Missing, description.Scale, description.Standardize, description.Features, description.Shape, description.Rows);
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
+        Series(description.Hold, description.Series);
         Figures(description.Mean, description.Deviation, description.Shape is null ? 0 : description.Width, "the image");
     }
 
@@ -35,6 +39,7 @@ internal static class DescriptionLimits
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
         Bands(report.Bands);
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
+        Series(report.Hold, report.Series);
         Moments(report.Moments, report.Shape?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
         Require(report.LeftOut.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems, "it names too many columns");
     }
@@ -91,6 +96,12 @@ internal static class DescriptionLimits
 
         Require(ahead is null or (> 0 and <= LongestAhead), "its time ahead is not valid");
         Names(time ?? [], MostTimeColumns, "time column");
+    }
+
+    private static void Series(double? hold, IReadOnlyList<string>? columns)
+    {
+        Require(hold is null or (> 0 and <= LongestAhead), "its time to hold a value is not valid");
+        Names(columns ?? [], MostSeries, "series column");
     }
 
     private static void Names(IReadOnlyList<string> names, int most, string what)

@@ -25,6 +25,7 @@ internal static class DescriptionMerge
             throw new DatasetException($"{first.Source}: no column holds numbers that most files have; name the features{(first.LeftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", first.LeftOut.Take(8).Select(column => $"{column.Key}: {column.Value}"))})")}");
         }
 
+        string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MostSeries)];
         var description = new DataDescription
         {
             Label = first.Measured is null ? first.Label : null,
@@ -34,6 +35,9 @@ internal static class DescriptionMerge
             Measured = LabelMerge.Of([.. taken.Select(static report => report.Report)]),
             Ahead = first.Ahead,
             Time = first.Time,
+            Hold = taken.Max(static report => report.Report.Hold),
+            Series = series.Length > 0 ? series : null,
+            Rules = DataRules.Current,
             ClassCount = first.Measured is null && taken.Max(report => report.Report.ClassCount) is { } count && count > classes.Names.Count ? count : null,
             Missing = taken.SelectMany(report => report.Report.Missing ?? []).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToArray() is { Length: > 0 } missing ? missing : null,
             Scale = first.Scale,

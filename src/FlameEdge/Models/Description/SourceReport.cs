@@ -1,6 +1,23 @@
+using System.Text.Json.Serialization;
+
 namespace FlameEdge.Models.Description;
 
 /// <summary>A report and whom it is from.</summary>
 /// <param name="From">The dataset, as the job names it.</param>
-/// <param name="Report">What its source holds.</param>
-internal sealed record SourceReport(string From, DataReport Report);
+/// <param name="Report">What its source holds. If the rules matter, by <see cref="DataRules.Former"/>: released agents read it.</param>
+internal sealed record SourceReport(string From, DataReport Report)
+{
+    /// <summary>What it holds by <see cref="DataRules.Current"/>; null if that is the same.</summary>
+    public DataReport? Current { get; init; }
+
+    /// <summary>True if <see cref="DataRules.Current"/> refuse the source.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRefused { get; init; }
+
+    /// <summary>The report by one set of rules.</summary>
+    public SourceReport By(int rules) => new(From, rules == DataRules.Former ? Report : Current ?? Report);
+
+    /// <summary>The same with a change to both reports.</summary>
+    public SourceReport With(Func<DataReport, DataReport> change) =>
+        this with { Report = change(Report), Current = Current is null ? null : change(Current) };
+}

@@ -61,7 +61,7 @@ internal static class JobAssembly
                 Roles = [.. draft.Roles.Select(role => BuildRole(graph, role))],
                 Channels = [.. draft.Channels.Select(BuildChannel)],
             },
-            Datasets = draft.Datasets,
+            Datasets = DatasetsOf(draft),
             Evaluation = draft.Evaluation is { } evaluation ? new DatasetId(evaluation.Value) : null,
             Model = ModelOf(draft),
             Training = draft.Training,
@@ -77,6 +77,17 @@ internal static class JobAssembly
             Canoe = draft.Canoe,
             Seed = draft.Seed,
         };
+    }
+
+    // A dataset that finds its own features must not find more than the model takes.
+    private static Dictionary<DatasetId, DatasetSpec> DatasetsOf(JobDraft draft)
+    {
+        var inputs = draft.Model?.Input is [var count] ? count : draft.Model?.Path is null ? (int?)null : 0;
+        return inputs is null ? draft.Datasets : draft.Datasets.ToDictionary(
+            static pair => pair.Key,
+            pair => pair.Value.Source is null or { Format: "csv", Features.Count: 0 }
+                ? pair.Value with { ModelInputs = inputs }
+                : pair.Value);
     }
 
     // Of measured values the job itself tells how many a model gives, unless the data are on board of agents.

@@ -7,7 +7,17 @@ namespace FlameEdge.Topology.Reading;
 /// <param name="Ahead">How much later the learned value is.</param>
 /// <param name="Lags">Ages of values that are features too.</param>
 /// <param name="Time">The columns that say when a row was measured.</param>
-internal sealed record ReadLabel(string? Label, IReadOnlyList<double> Bands, IReadOnlyList<LabelSpec> Labels, TimeSpan? Ahead, IReadOnlyList<TimeSpan> Lags, IReadOnlyList<string> Time);
+internal sealed record ReadLabel(
+    string? Label,
+    IReadOnlyList<double> Bands,
+    IReadOnlyList<LabelSpec> Labels,
+    TimeSpan? Ahead,
+    IReadOnlyList<TimeSpan> Lags,
+    IReadOnlyList<string> Time)
+{
+    /// <summary>How long a value counts if no other one follows.</summary>
+    public TimeSpan? Hold { get; init; }
+}
 
 /// <summary>Reads an entry's label: a column of classes, or one or more measured values, now or later.</summary>
 /// <param name="fields">The entry.</param>
@@ -31,6 +41,11 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             Add(fields[key]!, $"{key} needs measured values: add 'predict: number' to the job, or remove it"); // It is there.
         }
 
+        if (fields["hold"] is { } hold && fields["ahead"] is null && (fields["lags"] is null || fields.Is("lags", "none")))
+        {
+            Add(hold, "hold is only used by 'ahead' and 'lags'; add one of them, or remove it");
+        }
+
         if (predictsNumbers == true)
         {
             Check(labels, bands.Count > 0);
@@ -40,7 +55,11 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             Add(fields["label"]!, "several labels need measured values: add 'predict: number' to the job, or name one column"); // It has items.
         }
 
-        return new(labels is [var first, ..] ? first.Column : null, bands, labels, ahead, lags, [.. fields.Scalars("time").Select(static column => column.Text)]);
+        string[] time = [.. fields.Scalars("time").Select(static column => column.Text)];
+        return new(labels is [var first, ..] ? first.Column : null, bands, labels, ahead, lags, time)
+        {
+            Hold = fields.Duration("hold", Longest),
+        };
     }
 
     private IReadOnlyList<SpecNode> Items() => fields["label"] switch { null => [], SpecSequence list => list.Items, var one => [one] };

@@ -40,6 +40,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
             Labels = label.Labels,
             Ahead = label.Ahead,
             Lags = label.Lags,
+            Hold = label.Hold,
             Time = label.Time,
             PredictsNumbers = predictsNumbers == true,
             Classes = fields["classes"] is SpecSequence ? null : fields.Whole("classes", 2, 1_000_000),

@@ -48,12 +48,14 @@ public class NumberLoadingTests : TemporaryFiles
     }
 
     [Fact]
-    public void A_gap_and_a_clock_set_back_end_what_belongs_together()
+    public void A_gap_ends_what_belongs_together_and_repeated_rows_count_once()
     {
-        // 2 is missing; at 5 the clock goes back to 4.
+        // 2 is missing; 4 and 5 come twice.
         var data = Load(Hours(0, 1, 3, 4, 5, 4, 5, 6) with { Ahead = TimeSpan.FromHours(1), Lags = [TimeSpan.Zero] }, out _);
 
-        Assert.Equal([(0, 1), (3, 4), (4, 5), (4, 5), (5, 6)], data.Features.ToArray().Zip(data.Measured!.Values.ToArray(), (now, later) => ((int)now, (int)later)));
+        Assert.Equal(
+            [(0, 1), (3, 4), (4, 5), (5, 6)],
+            data.Features.ToArray().Zip(data.Measured!.Values.ToArray(), (now, later) => ((int)now, (int)later)));
     }
 
     [Fact]

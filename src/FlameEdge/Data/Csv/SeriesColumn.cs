@@ -1,0 +1,115 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>A column that tells several series in one file apart, such as <c>tag</c> beside time and value.</summary>
+/// <param name="Name">The column.</param>
+/// <param name="Values">Its first different texts.</param>
+internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
+{
+    /// <summary>Pairs of rows that <see cref="Between"/> needs at most.</summary>
+    public const int PairsLookedAt = 2000;
+
+    private const int RowsLookedAt = 256, ValuesShown = 3;
+
+    // Series take turns if a value is four times nearer to the last one of its own series than to the row before it.
+    private const int FewestTurns = 10, Nearer = 4;
+
+    /// <summary>The column with few values that differs in nearly all of some pairs of rows; null if there is none.</summary>
+    public static SeriesColumn? Between(TimedRows rows, IReadOnlyList<(int First, int Second)> pairs)
+    {
+        var cells = rows.Table.CellsOf(pairs.SelectMany(static pair => new[] { pair.First, pair.Second })).ToDictionary();
+        var known = pairs.Where(pair => cells.ContainsKey(pair.First) && cells.ContainsKey(pair.Second)).ToList();
+        var found =
+            from column in Unused(rows)
+            let values = cells.OrderBy(static row => row.Key).Select(row => row.Value[column]).Distinct(StringComparer.Ordinal).ToList()
+            let differing = known.Count(pair => cells[pair.First][column] != cells[pair.Second][column])
+            where differing > 0 && differing * 10 >= known.Count * 9 && values.Count * 2 <= cells.Count
+            orderby values.TrueForAll(CsvLayout.IsNumber), differing descending
+            select new SeriesColumn(rows.Table.Columns[column], values);
+        return found.FirstOrDefault();
+    }
+
+    /// <summary>The column of texts whose series take turns at the start of some rows; null if there is none.</summary>
+    public static SeriesColumn? TakingTurns(TimedRows rows, int[] series)
+    {
+        int[] columns = [.. Unused(rows).Where(column => rows.Table.Numbers(rows.Table.Columns[column]) is not { IsNumeric: true })];
+        var start = rows.Table.CellsOf(columns.Length == 0 ? [] : series.Take(RowsLookedAt)).ToList();
+        var found =
+            from column in columns
+            let values = start.Select(row => row.Cells[column]).Distinct(StringComparer.Ordinal).ToList()
+            where !values.TrueForAll(CsvLayout.IsNumber)
+                && TakeTurns(rows, start.Select(row => (row.Row, values.IndexOf(row.Cells[column]))), static _ => true)
+            select new SeriesColumn(rows.Table.Columns[column], values);
+        return found.FirstOrDefault();
+    }
+
+    /// <summary>True if a condition of <c>rows.where</c> chooses one of several series, and not some rows of one series.</summary>
+    /// <param name="rows">The file.</param>
+    /// <param name="series">Some of its rows, in the file's order.</param>
+    /// <param name="column">The column of the condition.</param>
+    /// <param name="text">What it must hold.</param>
+    public static bool IsChosenBy(TimedRows rows, int[] series, TextColumn column, string text)
+    {
+        var matching = column.Matching(text);
+        var sorted = rows.AreRising(series) ? series : rows.Sorted(series);
+        var shared = rows.EqualTimes(sorted).Where(group => !Array.TrueForAll(group, Matches)).Sum(group => group.Count(Matches));
+        var followEachOther = Changes(sorted) > (4L * Changes(series)) + 4;
+        return (shared > 1 && shared * 10L > series.Count(Matches))
+            || followEachOther
+            || (!CsvLayout.IsNumber(text) && TakeTurns(rows, sorted.Select(row => (row, column.Code(row))), code => matching[code]));
+
+        bool Matches(int row) => matching[column.Code(row)];
+
+        int Changes(int[] order) => order.Zip(order.Skip(1)).Count(pair => Matches(pair.First) != Matches(pair.Second));
+    }
+
+    /// <summary>What to write in a job, or what to do with a file to predict.</summary>
+    public DataText Advice(bool isPredicted)
+    {
+        DataText name = $"Column '{FaultText.Short(Name):shown}' tells the series apart.";
+        if (isPredicted)
+        {
+            return $"{name} Give a file with the rows of one series";
+        }
+
+        var shown = Values.Where(static value => value.Length > 0).Take(ValuesShown).Select(static value => FaultText.Short(value));
+        var (first, values) = (shown.First(), string.Join(", ", shown) + (Values.Count > ValuesShown ? ", …" : string.Empty));
+        DataText where = $"rows: {{ where: {{ {Name:shown}: {first} }} }}";
+        DataText partition = $"partition: {{ kind: column, column: {Name:shown}, values: [{values}] }}";
+        return $"{name} Choose one with {where}, or make a dataset of each with {partition}";
+    }
+
+    private static IEnumerable<int> Unused(TimedRows rows)
+    {
+        HashSet<string> used = [string.Empty, .. rows.Used.Select(rows.Table.NameLike)];
+        return Enumerable.Range(0, rows.Table.Columns.Count).Where(column => !used.Contains(rows.Table.Columns[column]));
+    }
+
+    private static bool TakeTurns(TimedRows rows, IEnumerable<(int Row, int Series)> order, Func<int, bool> counts)
+    {
+        var latest = new Dictionary<int, double>();
+        var (count, turns, toOwn, toOther) = (0, 0, 0.0, 0.0);
+        (int Series, double Value) previous = (-1, double.NaN);
+        foreach (var (row, series) in order)
+        {
+            if (rows.Labels is not [var label, ..] || double.IsNaN(label[row]))
+            {
+                continue;
+            }
+
+            count += counts(series) ? 1 : 0;
+            if (series != previous.Series && counts(series) && latest.TryGetValue(series, out var own))
+            {
+                turns++;
+                toOwn += Math.Abs(label[row] - own);
+                toOther += Math.Abs(label[row] - previous.Value);
+            }
+
+            previous = (series, latest[series] = label[row]);
+        }
+
+        return turns >= FewestTurns && turns * 4L > count && toOwn * Nearer < toOther;
+    }
+}

@@ -1,0 +1,49 @@
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Finds the column with time stamps if a job names none.</summary>
+internal static class TimeColumn
+{
+    private const int RowsLookedAt = 20;
+
+    /// <summary>The only such column, and whether <see cref="Models.Description.DataRules.Former"/> would miss it.</summary>
+    /// <exception cref="DatasetException">There is none, or there are several.</exception>
+    public static (string Name, bool DependsOnRules) Find(CsvTable table)
+    {
+        NumberColumn[] columns = [.. table.Columns.Where(static name => name.Length > 0).Select(table.Numbers).OfType<NumberColumn>()];
+        var found = Array.FindAll(columns, static column => ColumnUse.WhyNot(column) == ColumnUse.TimeStamp);
+        var looksCloser = found.Length == 0 && !table.HasFormerRules;
+        if (looksCloser)
+        {
+            var start = table.CellsOf(Enumerable.Range(0, Math.Min(table.Count, RowsLookedAt))).ToList();
+            found = Array.FindAll(
+                columns,
+                column => column.IsNumeric ? HasStamps(column) : start.Count(row => IsTime(row.Cells[column.Index])) * 2 > start.Count);
+        }
+
+        if (found is [var only])
+        {
+            return (only.Name, looksCloser);
+        }
+
+        var names = string.Join(", ", found.Select(static column => column.Name));
+        throw SourceFile.Fault(table.Path, found.Length == 0
+            ? DataText.Of("no column holds time stamps, and 'ahead' and 'lags' need them; "
+                + "name the columns, such as time: at, or time: [year, month, day, hour]")
+            : $"several columns hold time stamps ({names:shown}); name one, such as time: {found[0].Name:shown}");
+    }
+
+    private static bool IsTime(string cell) => cell.Any(char.IsAsciiDigit) && TimeStamps.IsTime(cell);
+
+    private static bool HasStamps(NumberColumn column)
+    {
+        if (TimeNumbers.OfStamps(column.Values.ToArray()) is not { } times)
+        {
+            return false;
+        }
+
+        var (rises, falls) = Stretches.StepsOf(times, ChosenRows.All(times.Length));
+        return ColumnUse.HasTimeName(column) || (rises + falls > 0 && Math.Min(rises, falls) * 10L <= rises + falls);
+    }
+}

@@ -1,0 +1,113 @@
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Times that are written as one number. Most cells of the column decide on the form, so a wrong one spoils no other.</summary>
+internal static class TimeNumbers
+{
+    // Seconds since 1970 of the years 2000 to 2100, and days of a spreadsheet from 1970 to 2100.
+    private const double FirstSecond = 946_684_800, LastSecond = 4_102_444_800, FirstDay = 25_569, LastDay = 73_050;
+
+    // A spreadsheet writes a day of its first year where it has no date.
+    private const double LastWrongDay = 366;
+
+    private static readonly double[] s_units = [1, 1e3, 1e6, 1e9];
+
+    // What yyyyMMdd, yyyyMMddHH, yyyyMMddHHmm and yyyyMMddHHmmss lack of the longest form.
+    private static readonly double[] s_lacking = [1e6, 1e4, 1e2, 1];
+
+    /// <summary>The seconds of each number. Numbers of no known form are seconds already.</summary>
+    public static double[] Of(double[] values) => OfStamps(values) ?? OfDays(values, LastWrongDay);
+
+    /// <summary>The seconds of dates such as 2026020213, and of times since 1970; null for other numbers.</summary>
+    public static double[]? OfStamps(double[] values)
+    {
+        foreach (var factor in s_lacking)
+        {
+            if (AreMost(values, value => value == Math.Floor(value) && !double.IsNaN(OfDigits(value * factor))))
+            {
+                return Array.ConvertAll(values, value => OfDigits(value * factor));
+            }
+        }
+
+        if (!AreMost(values, static value => UnitOf(value) > 0))
+        {
+            return null;
+        }
+
+        // A logger may change its unit. A time before 2000 does not show one.
+        var usual = values.Select(UnitOf).First(static unit => unit > 0);
+        return Array.ConvertAll(values, value => value / (UnitOf(value) is > 0 and var unit ? unit : usual));
+    }
+
+    /// <summary>The seconds by <see cref="Models.Description.DataRules.Former"/>: the first cell decides on the form.</summary>
+    public static double[] OfFormer(double[] values)
+    {
+        var first = Array.Find(values, double.IsFinite);
+        if (first is > 19_000_101 and < 21_001_231 && Array.TrueForAll(values, static v => double.IsNaN(v) || !double.IsNaN(OfDate(v))))
+        {
+            return Array.ConvertAll(values, OfDate);
+        }
+
+        return UnitOf(first) is > 1 and var unit ? Array.ConvertAll(values, value => value / unit) : OfDays(values, double.NaN);
+    }
+
+    /// <summary>The seconds since 1970 at which a day starts; NaN if there is no such day.</summary>
+    public static double OfDay(double year, double month, double day) =>
+        year is >= 1 and < 10_000 && month is >= 1 and < 13 && day >= 1 && (int)day <= DateTime.DaysInMonth((int)year, (int)month)
+            ? (new DateTime((int)year, (int)month, (int)day, 0, 0, 0, DateTimeKind.Utc) - DateTime.UnixEpoch).TotalSeconds
+            : double.NaN;
+
+    private static double OfDate(double value) => OfDay(value / 10_000, value / 100 % 100, value % 100);
+
+    private static double OfDigits(double value)
+    {
+        if (value is not (>= 19_000_101e6 and < 21_010_101e6))
+        {
+            return double.NaN;
+        }
+
+        var (date, time) = Math.DivRem((long)value, 1_000_000);
+        var (hour, minute, second) = (time / 10_000, time / 100 % 100, time % 100);
+        return time <= 240_000 && minute < 60 && second < 60 ? OfDate(date) + (hour * 3600) + (minute * 60) + second : double.NaN;
+    }
+
+    // Days of a spreadsheet have a time of day behind the point; a counter of seconds has none.
+    private static double[] OfDays(double[] values, double lastWrong)
+    {
+        var isDays = Array.TrueForAll(values, value => double.IsNaN(value) || IsDay(value) || value <= lastWrong)
+            && AreMost(values, IsDay)
+            && Array.Exists(values, static value => IsDay(value) && value != Math.Floor(value));
+        return isDays ? Array.ConvertAll(values, static value => Math.Round(value * TimeSpan.SecondsPerDay, 3)) : values;
+    }
+
+    private static bool IsDay(double value) => value is >= FirstDay and <= LastDay;
+
+    // 0 for a number that is no time since 1970.
+    private static double UnitOf(double value)
+    {
+        foreach (var unit in s_units)
+        {
+            if (value >= FirstSecond * unit && value <= LastSecond * unit)
+            {
+                return unit;
+            }
+        }
+
+        return 0;
+    }
+
+    // Four of five. Seconds since 1970 can look like dates, but in far fewer cells.
+    private static bool AreMost(double[] values, Func<double, bool> fits)
+    {
+        var (filled, others) = (0L, 0L);
+        foreach (var value in values)
+        {
+            filled += double.IsNaN(value) ? 0 : 1;
+            if (!double.IsNaN(value) && !fits(value) && ++others * 5 > values.Length)
+            {
+                return false;
+            }
+        }
+
+        return filled > 0 && others * 5 <= filled;
+    }
+}

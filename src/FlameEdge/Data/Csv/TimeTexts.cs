@@ -1,0 +1,120 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Rewrites forms of time that .NET does not read: a range, a zone's name, <c>24:00</c>, and dates without separators.</summary>
+internal static partial class TimeTexts
+{
+    // No time is longer, and the patterns stay quick.
+    private const int LongestText = 100;
+
+    // Capitals behind fewer characters are a month, as in "2026 FEB".
+    private const int ShortestDate = 8;
+
+    // Offsets change twice a year. The ends of ranges change in each row.
+    private const int CellsLookedAt = 48, MostOffsets = 3;
+
+    private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
+
+    private static readonly string[] s_compact =
+    [
+        "yyyyMMdd'T'HHmmssK", "yyyyMMdd'T'HHmmK", "yyyyMMdd HHmmss", "yyyyMMdd HHmm", "yyyyMMdd H:mm:ss", "yyyyMMdd H:mm",
+        "yyyyMMddHH:mm", "yyyyMMdd:HHmm", "yyyyMMdd_HHmmss", "yyyyMMdd-HHmmss",
+    ];
+
+    // Hours east of UTC. Only differences within a file matter, so a zone without summer time needs no entry.
+    private static readonly Dictionary<string, double> s_zones = new(StringComparer.Ordinal)
+    {
+        ["WEST"] = 1, ["BST"] = 1, ["IST"] = 1, ["CET"] = 1, ["CEST"] = 2, ["MEZ"] = 1, ["MESZ"] = 2, ["MET"] = 1, ["MEST"] = 2,
+        ["EET"] = 2, ["EEST"] = 3, ["AST"] = -4, ["ADT"] = -3, ["EST"] = -5, ["EDT"] = -4, ["CST"] = -6, ["CDT"] = -5,
+        ["MST"] = -7, ["MDT"] = -6, ["PST"] = -8, ["PDT"] = -7, ["AKST"] = -9, ["AKDT"] = -8, ["ACST"] = 9.5, ["ACDT"] = 10.5,
+        ["AEST"] = 10, ["AEDT"] = 11, ["NZST"] = 12, ["NZDT"] = 13,
+    };
+
+    /// <summary>True if cells such as <c>2026-02-02 13:00-14:00</c> are ranges, and not times with an offset.</summary>
+    public static bool AreRanges(IEnumerable<string> cells) => cells.Take(CellsLookedAt).Where(static cell => cell.Length <= LongestText)
+        .Select(static cell => ShortRange().Match(cell)).Where(static end => end.Success)
+        .DistinctBy(static end => end.Value, StringComparer.Ordinal).Count() > MostOffsets;
+
+    /// <summary>A text that .NET reads, and the seconds to add to its time.</summary>
+    /// <param name="text">A cell.</param>
+    /// <param name="isRange">The result of <see cref="AreRanges"/> for its column.</param>
+    public static (string Text, double Seconds) Plain(string text, bool isRange)
+    {
+        if (text.Length > LongestText || !(isRange || MayBeSpecial(text)))
+        {
+            return (text, 0);
+        }
+
+        var (whole, lastZone) = WithoutZone(DashBeforeTime().Replace(text, " "));
+        var end = isRange && ShortRange().Match(whole) is { Success: true } found ? found : Range().Match(whole);
+        var (start, firstZone) = end.Success ? WithoutZone(whole[..end.Index]) : (whole, null);
+        var seconds = -3600 * (firstZone ?? lastZone ?? 0);
+        if (Midnight().Match(start) is { Success: true } midnight)
+        {
+            start = $"{start[..midnight.Index]}00{start[(midnight.Index + 2)..]}";
+            seconds += TimeSpan.SecondsPerDay;
+        }
+
+        return DateTimeOffset.TryParseExact(start, s_compact, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+            ? (time.ToString("O", CultureInfo.InvariantCulture), seconds)
+            : (start, seconds);
+    }
+
+    // Asked of every cell, so it uses no pattern.
+    private static bool MayBeSpecial(ReadOnlySpan<char> text) => text.Length >= 5
+        && (text[^1] is ')' or ']'
+            || (char.IsAsciiLetter(text[^1]) && char.IsAsciiLetter(text[^2]))
+            || !text[..Math.Min(8, text.Length)].ContainsAnyExceptInRange('0', '9')
+            || text.Contains("24:00", StringComparison.Ordinal)
+            || text.Contains(" - ", StringComparison.Ordinal)
+            || text.Contains(" to ", StringComparison.Ordinal)
+            || text.Contains("UTC", StringComparison.Ordinal)
+            || text.Contains("GMT", StringComparison.Ordinal)
+            || text.Contains('\u2013')
+            || (text.IndexOf(':') is >= 0 and var colon && text.LastIndexOf('/') > colon));
+
+    // An offset in figures counts more than a name behind it.
+    private static (string Text, double? Hours) WithoutZone(string text)
+    {
+        if (Zone().Match(text) is not { Success: true, Index: >= ShortestDate } zone)
+        {
+            return (text, null);
+        }
+
+        var rest = text[..zone.Index];
+        if (zone.Groups["hours"].Success)
+        {
+            var hours = NumberOf(zone.Groups["hours"]) + (NumberOf(zone.Groups["minutes"]) / 60);
+            return (rest, zone.Groups["sign"].Value == "-" ? -hours : hours);
+        }
+
+        var hasOffset = Offset().IsMatch(rest) && !Range().IsMatch(rest);
+        return (rest, hasOffset ? 0 : s_zones.GetValueOrDefault(zone.Groups["name"].Value));
+    }
+
+    private static double NumberOf(Group digits) => digits.Success ? int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture) : 0;
+
+    [GeneratedRegex(
+        @"(?<=[0-9Z]|[AP]M)(\s+[(\[]?|[(\[]|(?<=[0-9]))(?![AP]M$)(?<name>[A-Z]{2,5}|[A-Z][A-Za-z]+/[A-Za-z_/-]+)"
+            + @"((?<=UTC|GMT)(?<sign>[+-])(?<hours>[0-9]{1,2})(:?(?<minutes>[0-9]{2}))?)?[)\]]?$",
+        Options,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Zone();
+
+    [GeneratedRegex(@":[0-9]{2}(\.[0-9]+)?\s*(Z|[+-][0-9]{2}(:?[0-9]{2})?)$", Options, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Offset();
+
+    [GeneratedRegex(@"\s+(-|to)\s+|\s*\u2013|(?<=:[0-9]{2}Z?)/", Options, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Range();
+
+    [GeneratedRegex(@"(?<=:[0-9]{2})\s*-\s*[0-9]{1,2}:[0-9]{2}(:[0-9]{2})?(?=$|\s)", Options, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex ShortRange();
+
+    [GeneratedRegex(@"(?<=^[^:]+)\s+[-\u2013]\s+(?=[0-9]{1,2}:)", Options, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex DashBeforeTime();
+
+    [GeneratedRegex(@"(?<=^|[ T])24:00(:00(\.0+)?)?(?![:.0-9])", Options, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Midnight();
+}

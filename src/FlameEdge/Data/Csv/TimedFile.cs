@@ -1,0 +1,131 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>A file as 'ahead' and 'lags' need it.</summary>
+/// <param name="Ordered">The rows with each series in the order of its times, and without twins; null if the file is so already.</param>
+/// <param name="Line">These rows in time.</param>
+internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
+{
+    /// <summary>What to do if many rows find no partner.</summary>
+    public const string HoldAdvice = "If the file has a row only when the value changes, add 'hold' to the dataset, such as hold: 12h";
+
+    /// <summary>Roughly the memory this holds.</summary>
+    public long Bytes => (Ordered?.Bytes ?? 0) + Line.Bytes;
+
+    /// <summary>A file to learn from.</summary>
+    /// <param name="source">Names times and labels.</param>
+    /// <param name="table">One of its files.</param>
+    /// <param name="partColumn">The column that tells devices apart; null where the file is one's.</param>
+    /// <exception cref="DatasetException">A column is missing or holds no times, or the file mixes several series.</exception>
+    public static TimedFile Of(SourceSpec source, CsvTable table, string? partColumn)
+    {
+        var stamps = TimeStamps.Of(table, source.Time);
+        string[] parts = partColumn is not null && table.Texts(partColumn) is not null ? [partColumn] : [];
+        string[] labels = [.. source.Numbers.Select(static label => label.Column)];
+        var rows = RowsOf(table, stamps, source.Time, labels, [.. parts, .. source.Rows.Where.Keys]);
+        var series = rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>());
+        if (table.HasFormerRules)
+        {
+            return new(null, LineOf(rows, series, [.. series.SelectMany(one => Stretches.Runs(rows.Times, one))], source.Hold));
+        }
+
+        var chosen = ChooseSeries(source, rows, series);
+        var (line, moved) = Order(rows, source.Time, series, source.Hold, isPredicted: false);
+        line = line with
+        {
+            Series = [.. parts.Union(chosen, StringComparer.Ordinal)],
+            DependsOnRules = stamps.DependsOnRules || chosen.Count > 0 || !series.TrueForAll(rows.AreRising),
+        };
+        if (moved.Count + line.Twins.Count == 0)
+        {
+            return new(null, line);
+        }
+
+        var places = Enumerable.Range(0, table.Count).Where(row => !line.Twins.ContainsKey(row));
+        int[] order = [.. places.Select(row => moved.GetValueOrDefault(row, row))];
+        if (moved.Count > 0 && line.LineOfStepBack is { } back)
+        {
+            DataText note = $"{table.Name:shown}:{back}: time steps back; the rows are put in the order of their times.";
+            line = line with { Notes = [note, .. line.Notes] };
+        }
+
+        return new(table.Reordered(order), line.Reordered(order));
+    }
+
+    /// <summary>A file to predict. Its rows keep their places.</summary>
+    /// <param name="description">What the model has learned from.</param>
+    /// <param name="time">The columns that say when a row was measured.</param>
+    /// <param name="table">The file.</param>
+    /// <exception cref="DatasetException">The columns hold no times, or the file mixes several series.</exception>
+    public static TimeLine Of(DataDescription description, IReadOnlyList<string> time, CsvTable table)
+    {
+        var parts = description.Series ?? [];
+        string[] labels = [.. (description.Measured ?? []).Select(static label => label.Column)];
+        var rows = RowsOf(table, TimeStamps.Of(table, time), time, labels, parts);
+        TimeSpan? hold = description.Hold is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
+        return Order(rows, time, rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>()), hold, isPredicted: true).Line;
+    }
+
+    private static TimedRows RowsOf(
+        CsvTable table, TimeStamps stamps, IReadOnlyList<string> time, string[] labels, IReadOnlyList<string> parts)
+    {
+        var values = labels.Select(table.Numbers).OfType<NumberColumn>().Select(static column => column.Values);
+        return new(table, stamps.Seconds, [.. values], [.. time, .. labels, .. parts]);
+    }
+
+    // Rows that fail another condition stay: their values were known when the later rows were measured.
+    private static List<string> ChooseSeries(SourceSpec source, TimedRows rows, List<int[]> series)
+    {
+        List<string> chosen = [];
+        foreach (var (name, text) in source.Rows.Where.OrderBy(static pair => pair.Key, StringComparer.Ordinal))
+        {
+            var column = rows.Table.Texts(name) ?? throw CsvFaults.NoColumn(rows.Table, name);
+            if (!series.Exists(one => SeriesColumn.IsChosenBy(rows, one, column, text)))
+            {
+                continue;
+            }
+
+            chosen.Add(name);
+            var matching = column.Matching(text);
+            for (var at = 0; at < series.Count; at++)
+            {
+                series[at] = Array.FindAll(series[at], row => matching[column.Code(row)]);
+            }
+        }
+
+        return chosen;
+    }
+
+    private static (TimeLine Line, Dictionary<int, int> Moved) Order(
+        TimedRows rows, IReadOnlyList<string> time, List<int[]> series, TimeSpan? hold, bool isPredicted)
+    {
+        var order = new TimeOrder(rows, holds: hold is not null, isPredicted);
+        if (Array.FindIndex(rows.Times, double.IsNaN) is >= 0 and var odd)
+        {
+            var count = rows.Times.Count(double.IsNaN);
+            DataText lost = $"{count} of {rows.Times.Length} rows have none, and are not used for 'ahead' and 'lags'";
+            order.Notes.Add($"{rows.Place(odd):shown}: {TimeStamps.Fault(rows.Table, time, odd)}; {lost}.");
+        }
+
+        order.Add(series);
+        var line = LineOf(rows, series, order.All, hold) with { Doubled = order.Doubled, Twins = order.Twins, Notes = order.Notes };
+        line.Passed.UnionWith(order.Passed);
+        return (line, order.Moved);
+    }
+
+    private static TimeLine LineOf(TimedRows rows, List<int[]> series, List<int[]> stretches, TimeSpan? hold)
+    {
+        var steps = Stretches.SortedSteps(rows.Times, stretches);
+        var stepsBack = series.Where(one => !rows.AreRising(one)).SelectMany(one => Stretches.Runs(rows.Times, one).Skip(1).Take(1));
+        return new(rows.Table.Path, rows.Times, stretches)
+        {
+            Tolerance = steps.Count == 0 ? 0 : steps[steps.Count / 2] / 2,
+            Hold = hold,
+            Passed = hold is null ? [] : [.. Enumerable.Range(0, rows.Times.Length).Where(row => !rows.HasValues(row))],
+            LineOfStepBack = stepsBack.Min(run => (int?)rows.Table.LineOf(run[0])),
+        };
+    }
+}

@@ -1,0 +1,66 @@
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The rows of one file with their times and their measured values.</summary>
+/// <param name="Table">The file.</param>
+/// <param name="Times">Seconds of each row; NaN if it has none.</param>
+/// <param name="Labels">The values that 'ahead' and 'lags' look for.</param>
+/// <param name="Used">The columns of times, labels and known series.</param>
+internal sealed record TimedRows(CsvTable Table, double[] Times, NumberValues[] Labels, IReadOnlyList<string> Used)
+{
+    /// <summary>True if a row has a value of each label.</summary>
+    public bool HasValues(int row) => Array.TrueForAll(Labels, values => !double.IsNaN(values[row]));
+
+    /// <summary>True if two rows have the same value of each label.</summary>
+    public bool AreAlike(int row, int other) => Array.TrueForAll(Labels, values => values[row].Equals(values[other]));
+
+    /// <summary>True if each of some rows is later than the one before it.</summary>
+    public bool AreRising(int[] rows)
+    {
+        for (var at = 1; at < rows.Length; at++)
+        {
+            if (Times[rows[at]] <= Times[rows[at - 1]])
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    /// <summary>Some rows in the order of their times. Rows of one time keep their order.</summary>
+    public int[] Sorted(IEnumerable<int> rows) => [.. rows.OrderBy(row => Times[row])];
+
+    /// <summary>Among sorted rows, each group of two or more that have one time.</summary>
+    public IEnumerable<int[]> EqualTimes(int[] sorted)
+    {
+        for (var (start, end) = (0, 1); end <= sorted.Length; end++)
+        {
+            if (end < sorted.Length && Times[sorted[end]] == Times[sorted[start]])
+            {
+                continue;
+            }
+
+            if (end - start > 1)
+            {
+                yield return sorted[start..end];
+            }
+
+            start = end;
+        }
+    }
+
+    /// <summary>The rows that have a time, in the file's order: a list for each combination of texts in some columns.</summary>
+    public List<int[]> SeriesBy(IEnumerable<TextColumn> columns)
+    {
+        List<int[]> series = [[.. Enumerable.Range(0, Times.Length).Where(row => !double.IsNaN(Times[row]))]];
+        foreach (var column in columns)
+        {
+            series = [.. series.SelectMany(rows => rows.GroupBy(column.Code)).Select(static rows => rows.ToArray())];
+        }
+
+        return series;
+    }
+
+    /// <summary>Where a row stands, for warnings: the file's name and the line.</summary>
+    public string Place(int row) => $"{Table.Name}:{Table.LineOf(row)}";
+}

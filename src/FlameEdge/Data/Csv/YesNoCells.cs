@@ -1,0 +1,69 @@
+using System.Collections;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>The cells of a column that hold yes or no, true or false, on or off. They count once the whole column is known.</summary>
+internal sealed class YesNoCells
+{
+    // Two bits a row: whether it has such a word, and whether that is a yes.
+    private readonly BitArray _words = new(0);
+    private readonly BitArray _yes = new(0);
+
+    /// <summary>How many.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Cells that are neither such a word nor a number.</summary>
+    public OddCells Others { get; } = new();
+
+    /// <summary>Takes a cell that is no number.</summary>
+    public void Add(ReadOnlySpan<char> cell, int row, int line)
+    {
+        var isYes = Is(cell, "yes") || Is(cell, "true") || Is(cell, "on");
+        if (!isYes && !Is(cell, "no") && !Is(cell, "false") && !Is(cell, "off"))
+        {
+            Others.Add(cell, line);
+            return;
+        }
+
+        if (row >= _words.Length)
+        {
+            _yes.Length = _words.Length = 2 * (row + 1);
+        }
+
+        (_words[row], _yes[row]) = (true, isYes);
+        Count++;
+    }
+
+    /// <summary>The column's numbers with 1 and 0 for the words; null if it is no column of yes and no.</summary>
+    /// <param name="numbers">What the column holds without the words.</param>
+    /// <param name="numberCount">How many of these are not missing.</param>
+    public NumberValues? Among(NumberValues numbers, int numberCount)
+    {
+        if (Count == 0 || Others.Count * 10L > (long)Count + numberCount + Others.Count)
+        {
+            return null;
+        }
+
+        var values = new NumberValues();
+        for (var row = 0; row < numbers.Count; row++)
+        {
+            var value = row < _words.Length && _words[row] ? (_yes[row] ? 1 : 0) : numbers[row];
+            if (value is 0 or 1)
+            {
+                values.Add((long)value, decimals: 0);
+            }
+            else if (double.IsNaN(value))
+            {
+                values.Add(double.NaN);
+            }
+            else
+            {
+                return null; // Among measured values, "off" is a sensor without a value.
+            }
+        }
+
+        return values;
+    }
+
+    private static bool Is(ReadOnlySpan<char> cell, string word) => cell.Equals(word, StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,59 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Agreement;
+
+/// <summary>Reports on a dataset before a worker knows the <see cref="DataRules"/> of its run. Ordinary files are read once.</summary>
+internal static class BothRules
+{
+    /// <summary>What a dataset holds by both sets of rules; null if its rows need no description.</summary>
+    /// <exception cref="DatasetException">Neither can read it.</exception>
+    public static async Task<SourceReport?> SurveyAsync(
+        IDescribedDatasets datasets, DatasetSpec dataset, CancellationToken cancellationToken)
+    {
+        var from = dataset.Id.Value;
+        try
+        {
+            return await datasets.SurveyAsync(dataset, cancellationToken) switch
+            {
+                null => null,
+                { DependsOnRules: true } current when await FormerAsync(datasets, dataset, cancellationToken) is { } former =>
+                    new SourceReport(from, former) { Current = current },
+                var current => new SourceReport(from, current),
+            };
+        }
+        catch (DatasetException error) when (error.DependsOnRules || error.InnerException is DatasetException { DependsOnRules: true })
+        {
+            // If the run has the current rules, loading the rows fails with this error.
+            if (await FormerAsync(datasets, dataset, cancellationToken) is { } former)
+            {
+                return new SourceReport(from, former) { IsRefused = true };
+            }
+
+            throw;
+        }
+    }
+
+    /// <summary>Makes one description by a set of rules. Sources that these refuse have no part in it, unless there is no other.</summary>
+    /// <exception cref="DatasetException">All reports contradict each other, or no column can be learned from.</exception>
+    public static MergedData Merge(IReadOnlyList<SourceReport> reports, int rules)
+    {
+        var takesAll = rules == DataRules.Former || reports.All(static report => report.IsRefused);
+        var merged = DescriptionMerge.Of([.. reports.Where(report => takesAll || !report.IsRefused).Select(report => report.By(rules))]);
+        return merged with { Description = merged.Description with { Rules = rules } };
+    }
+
+    private static async Task<DataReport?> FormerAsync(
+        IDescribedDatasets datasets, DatasetSpec dataset, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await datasets.SurveyAsync(dataset with { HasFormerRules = true }, cancellationToken);
+        }
+        catch (DatasetException)
+        {
+            return null;
+        }
+    }
+}
