@@ -1,10 +1,12 @@
 using System.Buffers.Text;
+using System.Runtime.InteropServices;
 using System.Text;
 using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Reads CSV messages: a line for each sample, its values separated by commas, semicolons or tabs. Lines that follow each other with one device and label stay together.</summary>
+/// <summary>Reads CSV messages: a line for each sample, its values separated by commas, semicolons or tabs.</summary>
+/// <remarks>Lines that follow each other with one device and label stay together.</remarks>
 internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
     private readonly int[] device = [.. settings.DeviceFields.Select(field => settings.Columns.IndexOf(field))];
@@ -45,7 +47,16 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
             faults.Add(string.Empty, static () => "a message has only the names of the columns; send a line of values with them");
         }
 
-        return [.. Grouped(rows).Select(reading => maker.Make(topic, reading, static () => [], faults)).OfType<TelemetrySamples>()];
+        var samples = new List<TelemetrySamples>(1);
+        foreach (var reading in Grouped(rows))
+        {
+            if (maker.Make(topic, reading, static () => [], faults) is { } found)
+            {
+                samples.Add(found);
+            }
+        }
+
+        return samples;
     }
 
     private IEnumerable<Reading> Grouped(List<Row> rows)
@@ -57,16 +68,31 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
                 end++;
             }
 
-            var group = rows[start..end];
-            var reading = new Reading(columns.Length) { Device = group[0].Device, Time = group[0].Time, Label = group[0].Label };
-            for (var field = 0; field < columns.Length; field++)
-            {
-                reading.Values[field] = columns[field] < 0 ? null : [.. group.Select(row => row.Values[field])];
-            }
-
-            group.ForEach(row => row.Unreadable?.ForEach(fault => reading.NoteUnreadable(fault.Field, fault.Why)));
-            yield return reading;
+            yield return ReadingOf(CollectionsMarshal.AsSpan(rows)[start..end]);
         }
+    }
+
+    private Reading ReadingOf(ReadOnlySpan<Row> rows)
+    {
+        var reading = new Reading(columns.Length) { Device = rows[0].Device, Time = rows[0].Time, Label = rows[0].Label };
+        for (var field = 0; field < columns.Length; field++)
+        {
+            var values = reading.Values[field] = columns[field] < 0 ? null : new double[rows.Length];
+            for (var row = 0; values is not null && row < rows.Length; row++)
+            {
+                values[row] = rows[row].Values[field];
+            }
+        }
+
+        foreach (var row in rows)
+        {
+            for (var index = 0; index < row.Unreadable?.Count; index++)
+            {
+                reading.NoteUnreadable(row.Unreadable[index].Field, row.Unreadable[index].Why);
+            }
+        }
+
+        return reading;
     }
 
     // Columns that are not read may hold any text.
@@ -120,8 +146,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
             return true;
         }
 
-        var reading = Grouped([row]).First();
-        maker.Make(topic, reading, static () => [], faults);
+        maker.Make(topic, ReadingOf([row]), static () => [], faults);
         return false;
     }
 

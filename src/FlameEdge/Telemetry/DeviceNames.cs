@@ -4,24 +4,34 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Telemetry;
 
 /// <summary>Names devices: the levels of <c>deviceLevel</c>, then the texts of <c>deviceField</c>, with a slash between them.</summary>
+/// <remarks>Not thread-safe.</remarks>
 internal sealed class DeviceNames(TelemetrySettings settings)
 {
     /// <summary>Characters of one part of a name that a message gives.</summary>
     public const int LongestPart = 100;
 
+    // Taking a topic apart takes as long as reading a small message.
+    private const int MostTopics = 1024;
+    private readonly Dictionary<string, string> _known = new(StringComparer.Ordinal);
     private readonly int[] _levels = [.. settings.DeviceLevels];
     private readonly bool _isSparkplug = settings.Format == "sparkplug";
 
     /// <summary>The name as far as the topic gives it; empty where all messages are of one device.</summary>
-    /// <remarks>Sparkplug's topics name their device by themselves. A node has one level less than its devices, and stands for it.</remarks>
-    public string Of(string topic) => _levels switch
+    /// <remarks>Sparkplug's topics name their sender. A node's topics lack the device's level, so its own name is used.</remarks>
+    public string Of(string topic)
     {
-        [] when _isSparkplug => ComposedText.Of(SparkplugTopic.Of(topic)?.Name ?? string.Empty),
-        [SparkplugTopic.NodeLevel + 1] when _isSparkplug && SparkplugTopic.Of(topic) is { Device: null } own => ComposedText.Of(own.Node),
-        [] => string.Empty,
-        [var only] => LevelOf(topic, only),
-        _ => string.Join('/', _levels.Select(level => LevelOf(topic, level))),
-    };
+        if (!_known.TryGetValue(topic, out var name))
+        {
+            if (_known.Count == MostTopics)
+            {
+                _known.Clear();
+            }
+
+            _known[topic] = name = NameIn(topic);
+        }
+
+        return name;
+    }
 
     /// <summary>The whole name of a device. Null if the message lacks a part of it, which is counted.</summary>
     /// <param name="topic">Where the message came.</param>
@@ -47,19 +57,13 @@ internal sealed class DeviceNames(TelemetrySettings settings)
         return name;
     }
 
+    private string NameIn(string topic) => _levels switch
+    {
+        [] when _isSparkplug => ComposedText.Of(SparkplugTopic.Of(topic)?.Name ?? string.Empty),
+        [SparkplugTopic.NodeLevel + 1] when _isSparkplug && SparkplugTopic.Of(topic) is { Device: null } own => ComposedText.Of(own.Node),
+        _ => ComposedText.Of(string.Join('/', _levels.Select(level => topic.Split('/').ElementAtOrDefault(level)))),
+    };
+
     private static string Unfit(string field, string text) =>
         $"'{field}' holds {ReceivedText.Quote(text)}, which cannot name a device; send 1 to {LongestPart} characters that can be printed";
-
-    private static string LevelOf(string topic, int level)
-    {
-        foreach (var part in topic.AsSpan().Split('/'))
-        {
-            if (level-- == 0)
-            {
-                return ComposedText.Of(topic[part]);
-            }
-        }
-
-        return string.Empty;
-    }
 }

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Reads Influx line protocol. A field is a key, such as <c>temperature</c>, or has its measurement: <c>oven.temperature</c>.</summary>
+/// <summary>Reads Influx line protocol. A field is a key, such as <c>heat</c>, or has its measurement: <c>oven.heat</c>.</summary>
 internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
     // InfluxDB's own name for it; keys may not begin with an underscore.
@@ -75,13 +75,15 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
 
     private Reading? PartOf(string topic, InfluxLine line, PayloadFaults faults)
     {
-        var part = new Reading(_fields.Length) { Time = TimeOf(line), Label = settings.ClassField is { } label ? TextOf(label, line) : null };
-        if (settings.DeviceFields.Count > 0
-            && (part.Device = maker.Devices.Of(topic, index => TextOf(settings.DeviceFields[index], line), () => TextsIn(line), faults)) is null)
+        var keys = settings.DeviceFields;
+        var device = keys.Count == 0 ? null : maker.Devices.Of(topic, index => TextOf(keys[index], line), () => TextsIn(line), faults);
+        if (keys.Count > 0 && device is null)
         {
             return null;
         }
 
+        var label = settings.ClassField is { } key ? TextOf(key, line) : null;
+        var part = new Reading(_fields.Length) { Device = device, Time = TimeOf(line), Label = label };
         var series = SeriesOf(line);
         for (var field = 0; field < _fields.Length; field++)
         {

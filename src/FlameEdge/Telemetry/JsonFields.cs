@@ -45,7 +45,7 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         }
     }
 
-    /// <summary>Puts the time into a reading. False if it is absent or unreadable: the reading is then counted and must not be used.</summary>
+    /// <summary>Puts the time into a reading. False if it is absent or unreadable: the reading is then counted as dropped.</summary>
     /// <param name="topic">Where it came.</param>
     /// <param name="reading">The reading.</param>
     /// <param name="found">What <see cref="Time"/> has found.</param>
@@ -102,7 +102,7 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         return double.NaN;
     }
 
-    private void NotePlace(string device, int field, (int Start, int End, string Name) placed, PayloadFaults faults)
+    private void NotePlace(string device, int field, JsonHit.Place placed, PayloadFaults faults)
     {
         if (maker.Series.OtherSource(device, field, placed.Name) is { } other && Paths[field]?.Text is { } path)
         {

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.Topology.Reading;
 
@@ -10,22 +11,43 @@ internal static class JsonItem
     private static readonly string[] ValueKeys = ["value", "Value", "val", "v", "vb"];
 
     /// <summary>The texts and numbers that name an item, each with its key.</summary>
-    public static IEnumerable<(string Key, string Text)> NamesOf(JsonElement item)
-    {
-        foreach (var key in item.ValueKind == JsonValueKind.Object ? NameKeys : [])
-        {
-            if (item.TryGetProperty(key, out var name) && name.ValueKind is JsonValueKind.String or JsonValueKind.Number)
-            {
-                yield return (key, ComposedText.Of(TextOf(name) ?? string.Empty));
-            }
-        }
-    }
+    public static IEnumerable<(string Key, string Text)> NamesOf(JsonElement item) => HasName(item) ? Names(item) : [];
 
     /// <summary>The first of them; null for none.</summary>
-    public static (string Key, string Text)? NameOf(JsonElement item) => NamesOf(item).Select(static name => ((string, string)?)name).FirstOrDefault();
+    public static (string Key, string Text)? NameOf(JsonElement item)
+    {
+        foreach (var name in NamesOf(item))
+        {
+            return name;
+        }
+
+        return null;
+    }
+
+    /// <summary>False for what has none of the keys of names, nor SenML's base name. It is quick, for ordinary messages.</summary>
+    public static bool HasName(JsonElement item)
+    {
+        if (item.ValueKind != JsonValueKind.Object)
+        {
+            return false;
+        }
+
+        foreach (var property in item.EnumerateObject())
+        {
+            var key = JsonMarshal.GetRawUtf8PropertyName(property);
+            if (key.SequenceEqual("name"u8) || key.SequenceEqual("id"u8) || key.SequenceEqual("tag"u8)
+                || key.SequenceEqual("n"u8) || key.SequenceEqual("bn"u8))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>An item's name as a level of a path. Digits alone would be a place, so they have their key: <c>id=7</c>.</summary>
-    public static string LevelOf((string Key, string Text) name) => name.Text.All(char.IsAsciiDigit) ? $"{name.Key}={name.Text}" : name.Text;
+    public static string LevelOf((string Key, string Text) name) =>
+        name.Text.All(char.IsAsciiDigit) ? $"{name.Key}={name.Text}" : name.Text;
 
     /// <summary>True for a key under which items have their value.</summary>
     public static bool IsValueKey(string key) => ValueKeys.Contains(key);
@@ -60,4 +82,15 @@ internal static class JsonItem
         JsonValueKind.String => element.GetString(),
         _ => element.GetRawText(),
     };
+
+    private static IEnumerable<(string Key, string Text)> Names(JsonElement item)
+    {
+        foreach (var key in NameKeys)
+        {
+            if (item.TryGetProperty(key, out var name) && name.ValueKind is JsonValueKind.String or JsonValueKind.Number)
+            {
+                yield return (key, ComposedText.Of(TextOf(name) ?? string.Empty));
+            }
+        }
+    }
 }

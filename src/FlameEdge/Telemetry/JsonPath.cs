@@ -11,7 +11,6 @@ namespace FlameEdge.Telemetry;
 internal sealed class JsonPath
 {
     private readonly byte[]? _ascii;
-    private readonly bool _hasDots;
     private readonly bool _endsWithValue;
     private readonly bool _endsWithQuality;
 
@@ -20,7 +19,6 @@ internal sealed class JsonPath
         Text = ComposedText.Of(text);
         var last = Text[(Text.LastIndexOf('.') + 1)..];
         _ascii = Ascii.IsValid(Text) ? Encoding.ASCII.GetBytes(Text) : null;
-        _hasDots = last.Length < Text.Length;
         _endsWithValue = JsonItem.IsValueKey(last);
         _endsWithQuality = last is "q" or "quality";
     }
@@ -29,21 +27,26 @@ internal sealed class JsonPath
     public string Text { get; }
 
     /// <summary>The value; null where the message has none there.</summary>
-    public JsonElement? Find(JsonElement root) => Locate(root)?.Element;
+    public JsonElement? Find(JsonElement root) => IsKeyOf(root, out var value) ? value : Below(root, 0, isItem: false)?.Element;
 
     /// <summary>The value and how it was found; null where the message has none there.</summary>
     /// <param name="root">Where the path begins.</param>
     /// <param name="isItem">True if that is an item of a list.</param>
     public JsonHit? Locate(JsonElement root, bool isItem = false) =>
-        _hasDots && _ascii is not null && root.ValueKind == JsonValueKind.Object && root.TryGetProperty(_ascii, out var dotted)
-            ? Behind(root, dotted, Text.Length, isItem)
-            : Below(root, 0, isItem);
+        IsKeyOf(root, out var value) ? Behind(root, value, Text.Length, isItem) : Below(root, 0, isItem);
 
     /// <summary>The value in an item, if the path begins with this name of it.</summary>
     public JsonHit? InItem(JsonElement item, string name) => InItem(item, name, 0);
 
     /// <summary>The value in an item, if the path begins with one of its names.</summary>
     public JsonHit? InNamed(JsonElement item) => InNamed(item, 0);
+
+    // Most paths are one key. A key with dots at the top also goes before a path through several objects.
+    private bool IsKeyOf(JsonElement root, out JsonElement value)
+    {
+        value = default;
+        return _ascii is not null && root.ValueKind == JsonValueKind.Object && root.TryGetProperty(_ascii, out value);
+    }
 
     private JsonHit? Below(JsonElement element, int at, bool isItem) => element.ValueKind switch
     {
@@ -115,7 +118,7 @@ internal sealed class JsonPath
 
     private JsonHit? Placed(JsonHit? found, JsonElement item, int at) =>
         found is { } hit && item.ValueKind == JsonValueKind.Object && JsonItem.NameOf(item) is { } name
-            ? hit with { Placed = (at, EndOfLevel(at), JsonItem.LevelOf(name)) }
+            ? hit with { Placed = new(at, EndOfLevel(at), JsonItem.LevelOf(name)) }
             : found;
 
     private JsonHit? InNamed(JsonElement item, int at)
@@ -132,7 +135,8 @@ internal sealed class JsonPath
         return null;
     }
 
-    private JsonHit? InItem(JsonElement item, string name, int at) => EndOfName(name, at) is { } end ? Below(item, end + 1, isItem: true) : null;
+    private JsonHit? InItem(JsonElement item, string name, int at) =>
+        EndOfName(name, at) is { } end ? Below(item, end + 1, isItem: true) : null;
 
     private int EndOfLevel(int at) => Text.IndexOf('.', at) is >= 0 and var dot ? dot : Text.Length;
 

@@ -29,11 +29,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
                     continue;
                 }
 
-                using var found = ReadList(topic, root, faults).GetEnumerator();
-                while (room >= 0 && found.MoveNext())
-                {
-                    Keep(found.Current, samples, ref room);
-                }
+                ReadList(topic, root, samples, ref room, faults);
             }
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
@@ -61,14 +57,22 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
     }
 
-    private IEnumerable<TelemetrySamples?> ReadList(string topic, JsonElement list, PayloadFaults faults)
+    private void ReadList(string topic, JsonElement list, List<TelemetrySamples> samples, ref int room, PayloadFaults faults)
     {
         if (JsonTagList.Is(list, _fields))
         {
-            return new JsonTagList(topic, list, _fields, maker, faults).Read();
+            foreach (var found in new JsonTagList(topic, list, _fields, maker, faults).Read())
+            {
+                Keep(found, samples, ref room);
+            }
+
+            return;
         }
 
-        return list.EnumerateArray().Select(item => ReadItem(topic, item, isInList: true, faults));
+        for (var items = list.EnumerateArray(); room >= 0 && items.MoveNext();)
+        {
+            Keep(ReadItem(topic, items.Current, isInList: true, faults), samples, ref room);
+        }
     }
 
     private TelemetrySamples? ReadItem(string topic, JsonElement item, bool isInList, PayloadFaults faults)
@@ -89,7 +93,8 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
 
         for (var field = 0; field < _fields.Paths.Length; field++)
         {
-            if (_fields.Paths[field]?.Locate(item, isInList) is { } hit)
+            // A message may be a single tag, such as {"name":"rpm","value":900}.
+            if (_fields.Paths[field] is { } path && (path.Locate(item, isInList) ?? path.InNamed(item)) is { } hit)
             {
                 _fields.Put(topic, reading, field, hit, faults);
             }

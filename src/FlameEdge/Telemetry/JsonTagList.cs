@@ -9,9 +9,18 @@ internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fie
     private readonly Dictionary<JsonPath, JsonElement?> _inList = [];
 
     /// <summary>True for a list whose items are tags. In other lists, each item is a whole reading.</summary>
-    public static bool Is(JsonElement list, JsonFields fields) => SenmlRecords.Are(list) || list.EnumerateArray().Any(item =>
-        JsonItem.NameOf(item) is not null
-        && (JsonItem.ValueOf(item) is not null || Array.Exists(fields.Paths, path => path?.InNamed(item) is not null)));
+    public static bool Is(JsonElement list, JsonFields fields)
+    {
+        foreach (var item in list.EnumerateArray())
+        {
+            if (JsonItem.HasName(item))
+            {
+                return SenmlRecords.Are(list) || list.EnumerateArray().Any(other => IsTag(other, fields));
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>The samples.</summary>
     public List<TelemetrySamples> Read()
@@ -31,6 +40,9 @@ internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fie
 
         return hasFields ? maker.MakeOfParts(topic, parts, Names, faults) : WithoutFields();
     }
+
+    private static bool IsTag(JsonElement item, JsonFields fields) => JsonItem.NameOf(item) is not null
+        && (JsonItem.ValueOf(item) is not null || Array.Exists(fields.Paths, path => path?.InNamed(item) is not null));
 
     private IEnumerable<JsonElement> Items() => list.EnumerateArray().Where(static item => item.ValueKind == JsonValueKind.Object);
 

@@ -68,7 +68,8 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
             faults.Warn(
                 "ids of one device",
                 $"messages with {ReceivedText.Quote(text)} and {ReceivedText.Quote(seen[^1])} in '{key}' count as one device. "
-                + $"If they come from different sensors, set 'deviceField' to \"{key}\"");
+                + $"If they come from different sensors, set 'deviceField' to \"{key}\". "
+                + "If they are different quantities, write the name and a dot before the field");
         }
 
         seen.Add(text);
@@ -85,8 +86,8 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
         _checksTopics = false;
         faults.Warn(
             "topics of one device",
-            $"the topics {ReceivedText.QuoteWhole(first)} and {ReceivedText.QuoteWhole(second)} count as one device, and their values are mixed. "
-            + $"If they are different devices, set 'deviceLevel' to {value}");
+            $"the topics {ReceivedText.QuoteWhole(first)} and {ReceivedText.QuoteWhole(second)} count as one device, "
+            + $"and their values are mixed. If they are different devices, set 'deviceLevel' to {value}");
     }
 
     private string?[]? KnownOf(Dictionary<string, string?[]> byDevice, string device) =>

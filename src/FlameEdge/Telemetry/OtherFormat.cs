@@ -11,7 +11,7 @@ internal static class OtherFormat
         var (name, value) = payload.TrimStart(" \t\r\n"u8) switch
         {
             { Length: 0 } => (null, format),
-            [(byte)'{' or (byte)'[', ..] => ("JSON", "json"),
+            [(byte)'{', ..] or [(byte)'[', .., (byte)']'] => ("JSON", "json"),
             _ when SparkplugTopic.Of(topic) is not null => ("Sparkplug B", "sparkplug"),
             _ when IsInflux(payload) => ("Influx line protocol", "influx"),
             _ => (null, format),

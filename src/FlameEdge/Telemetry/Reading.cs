@@ -19,7 +19,7 @@ internal sealed class Reading(int fieldCount)
     public List<(int Field, string Why)>? Unreadable { get; private set; }
 
     /// <summary>True if none of the fields is in it.</summary>
-    public bool IsEmpty => Array.TrueForAll(Values, static values => values is null);
+    public bool IsEmpty => Values[0] is null && Array.TrueForAll(Values, static values => values is null);
 
     /// <summary>Notes that a field held something other than a number. The first cause of each field is kept.</summary>
     public void NoteUnreadable(int field, string why)

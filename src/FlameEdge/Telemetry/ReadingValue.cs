@@ -40,7 +40,8 @@ internal static class ReadingValue
     };
 
     /// <summary>Explains a value that is no number.</summary>
-    public static string NoNumber(string? field, string text) => $"field '{field}' holds {ReceivedText.Quote(text)}, which is no number; {Remedy}";
+    public static string NoNumber(string? field, string text) =>
+        $"field '{field}' holds {ReceivedText.Quote(text)}, which is no number; {Remedy}";
 
     /// <summary>A time: a number, or ISO 8601, which is in UTC where it names no offset. Its value is NaN for a missing one.</summary>
     public static ReadingTime? TimeOf(string text)

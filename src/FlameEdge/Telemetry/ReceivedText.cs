@@ -22,7 +22,8 @@ internal static class ReceivedText
         text.Length <= LongestKey && !text.Any(char.IsControl) ? text : Plain(text, LongestKey);
 
     /// <summary>Names with commas between them.</summary>
-    public static string List(IEnumerable<string> names) => string.Join(", ", names.Select(static name => Plain(name))) is { Length: > 0 } list ? list : "none";
+    public static string List(IEnumerable<string> names) =>
+        string.Join(", ", names.Select(static name => Plain(name))) is { Length: > 0 } list ? list : "none";
 
     private static string Plain(string text, int longest = Longest)
     {

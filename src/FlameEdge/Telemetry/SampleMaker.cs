@@ -40,7 +40,7 @@ internal sealed class SampleMaker
 
     /// <summary>The samples of a reading. Null if it has no value: then it is one fault, and an entry without samples.</summary>
     /// <param name="topic">Where it came.</param>
-    /// <param name="reading">What came.</param>
+    /// <param name="reading">What came. Its values go into the samples, so it can be used only once.</param>
     /// <param name="names">Lists the fields that the message has, for a warning.</param>
     /// <param name="faults">Takes faults and warnings.</param>
     public TelemetrySamples? Make(string topic, Reading reading, Func<IEnumerable<string>> names, PayloadFaults faults)
@@ -108,24 +108,33 @@ internal sealed class SampleMaker
         return samples;
     }
 
-    private static bool HasValue(double[]? values) => values is not null && Array.Exists(values, static value => !double.IsNaN(value));
+    private static bool HasValue(double[]? values)
+    {
+        foreach (var value in values ?? [])
+        {
+            if (!double.IsNaN(value))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     // A temperature beside an array of samples holds for all of them; so does NaN for what is not in the message.
     private static TelemetrySamples SamplesOf(Reading reading, double? seconds, int count)
     {
-        var fields = new double[reading.Values.Length][];
+        var fields = reading.Values;
         bool[]? absent = null;
         for (var field = 0; field < fields.Length; field++)
         {
-            var values = reading.Values[field];
+            var values = fields[field];
             if (values?.Length == count)
             {
-                fields[field] = values;
                 continue;
             }
 
-            fields[field] = new double[count];
-            Array.Fill(fields[field], values?[0] ?? double.NaN);
+            Array.Fill(fields[field] = new double[count], values?[0] ?? double.NaN);
             if (values is null)
             {
                 absent ??= new bool[fields.Length];
@@ -133,7 +142,7 @@ internal sealed class SampleMaker
             }
         }
 
-        return new(seconds, fields, reading.Label) { Device = reading.Device, Absent = absent };
+        return new(seconds, fields!, reading.Label) { Device = reading.Device, Absent = absent }; // not null: filled above
     }
 
     private List<Reading> Joined(List<Reading> parts)

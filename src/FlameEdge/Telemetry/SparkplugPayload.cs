@@ -63,7 +63,8 @@ internal sealed class SparkplugPayload : IPayloadFormat
     }
 
     private static string UnknownAlias(SparkplugSender sender, SparkplugMetric metric) =>
-        $"{ReceivedText.QuoteWhole(sender.Topic.Name)} sends the alias {metric.Alias}, and the agent has seen no birth message with its name. "
+        $"{ReceivedText.QuoteWhole(sender.Topic.Name)} sends the alias {metric.Alias}, "
+        + "and the agent has seen no birth message with its name. "
         + $"Set 'filter' to {WholeFilter}, so that births arrive. Then restart the node, or send it the command 'Node Control/Rebirth'. "
         + "Or switch aliases off at the node";
 
@@ -75,7 +76,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         {
             faults.Offline.Add(_maker.Devices.Of(topic.Data));
         }
-        else if (death is null || sender.Session is null || SparkplugSender.SessionOf(death) is not { } session || session == sender.Session)
+        else if (death is null || sender.Session is null || (SparkplugSender.SessionOf(death) ?? sender.Session) == sender.Session)
         {
             faults.Offline.AddRange(_senders.OfNode(topic).Select(one => _maker.Devices.Of(one.Topic.Data)).Distinct());
         }
@@ -185,8 +186,8 @@ internal sealed class SparkplugPayload : IPayloadFormat
         {
             faults.Warn(
                 $"type of {_fields[field]}",
-                $"metric '{_fields[field]}' has no data type, and the agent has seen no birth message with it. It is read as a negative number. "
-                + $"If that is wrong, set 'filter' to {WholeFilter} and restart the node");
+                $"metric '{_fields[field]}' has no data type, and the agent has seen no birth message with it. "
+                + $"It is read as a negative number. If that is wrong, set 'filter' to {WholeFilter} and restart the node");
         }
 
         return part;

@@ -42,7 +42,9 @@ internal static class TelemetryChecks
             }
         }
 
-        var labels = settings.LearnsNumbers ? NumberTermsChecks.Of(settings) : Labels(settings).Concat(NumberTermsChecks.OfClasses(settings));
+        var labels = settings.LearnsNumbers
+            ? NumberTermsChecks.Of(settings)
+            : Labels(settings).Concat(NumberTermsChecks.OfClasses(settings));
         var messages = General(settings).Concat(Topics(settings)).Concat(Devices(settings));
         foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
         {
@@ -100,9 +102,9 @@ internal static class TelemetryChecks
         var count = filters.Select(static filter => filter.EndsWith('#') ? int.MaxValue : filter.Split('/').Length).DefaultIfEmpty().Min();
         yield return ("deviceLevel", levels.TrueForAll(level => level >= 0 && level < count), "it counts the levels of the topics from 0");
         yield return ("deviceLevel", AreFew(levels), $"name at most {MostNameParts} different levels");
-        yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MostNameParts} different fields, such as id");
-        yield return ("deviceField", settings.Format != "csv" || fields.TrueForAll(settings.Columns.Contains), "it must be one of the columns");
-        yield return ("deviceField", settings.Format != "sparkplug" || fields.Count == 0, "Sparkplug's topics name the device; remove this key");
+        yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MostNameParts} different fields");
+        yield return ("deviceField", settings.Format != "csv" || fields.TrueForAll(settings.Columns.Contains), "name one of the columns");
+        yield return ("deviceField", settings.Format != "sparkplug" || fields.Count == 0, "the topic names the device; remove this key");
         yield return (
             "deviceField",
             fields.Count == 0 || settings.Topics.Count == 0,

@@ -33,7 +33,7 @@ public sealed class TelemetrySettings
     /// <summary>Field with the time of a message's first sample: a number, or ISO 8601, which is UTC if it names no offset. With it, the agent notices gaps.</summary>
     public string? TimeField { get; set; }
 
-    /// <summary>Unit of a time that is a number, in seconds. Until it is set, the unit of a time since 1970 follows from its size.</summary>
+    /// <summary>Unit of a time that is a number, in seconds. Until it is set, the size of a time since 1970 gives its unit.</summary>
     [JsonIgnore]
     public double TimeUnitSeconds
     {

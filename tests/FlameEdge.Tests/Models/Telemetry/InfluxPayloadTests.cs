@@ -55,7 +55,7 @@ public sealed class InfluxPayloadTests
 
         var samples = reader.Read("fan,mode=on rpm=900\nfan,mode=off rpm=0");
 
-        Assert.Equal([("fan", "on"), ("fan", "off")], samples.Select(static found => (found.Device ?? string.Empty, found.Label ?? string.Empty)));
+        Assert.Equal(["fan on", "fan off"], samples.Select(static found => $"{found.Device} {found.Label}"));
         Assert.Empty(reader.Warnings);
     }
 
@@ -122,8 +122,9 @@ public sealed class InfluxPayloadTests
                 var reader = new PlayedReader(new() { Format = "influx", Fields = [key], DeviceFields = ["id"] });
                 var note = device.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
                 var number = value.ToString("R", CultureInfo.InvariantCulture);
+                var line = $"{Escaped(measurement)},id={Escaped(device)} note=\"{note}\",{Escaped(key)}={number}";
 
-                var found = Assert.Single(reader.Read($"{Escaped(measurement)},id={Escaped(device)} note=\"{note}\",{Escaped(key)}={number}"));
+                var found = Assert.Single(reader.Read(line));
 
                 Assert.Equal((device, value), (found.Device, found.Fields[0][0]));
             },
@@ -131,7 +132,8 @@ public sealed class InfluxPayloadTests
             iter: 500,
             threads: 1);
 
-        static string Escaped(string name) => string.Concat(name.Select(static one => one is ' ' or ',' or '=' or '\\' ? $"\\{one}" : $"{one}"));
+        static string Escaped(string name) =>
+            string.Concat(name.Select(static one => one is ' ' or ',' or '=' or '\\' ? $"\\{one}" : $"{one}"));
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed class PayloadPropertyTests
         Gen.Bool,
         Value.Array[0, 3],
         static (key, isArray, values) => isArray || values.Length == 0
-            ? new Member(key, $"[{string.Join(',', values.Select(static value => value.Json))}]", values.Length > 0 ? AllOf(values) : [double.NaN])
+            ? new Member(key, $"[{string.Join(',', values.Select(static value => value.Json))}]", AllOf(values))
             : new Member(key, values[0].Json, AllOf(values[..1])));
 
     private static readonly Gen<byte[]> Texts = Gen.Int[0, Parts.Length - 1].Array[0, 60].Select(parts => Encoding.UTF8.GetBytes(string.Concat(parts.Select(part => Parts[part]))));
@@ -128,7 +128,8 @@ public sealed class PayloadPropertyTests
         return [x.Length == count ? x : [.. Enumerable.Repeat(x[0], count)], y.Length == count ? y : [.. Enumerable.Repeat(y[0], count)]];
     }
 
-    private static double[] AllOf((string Json, double? Value)[] values) => [.. values.Select(static value => value.Value ?? double.NaN)];
+    private static double[] AllOf((string Json, double? Value)[] values) =>
+        values.Length == 0 ? [double.NaN] : [.. values.Select(static value => value.Value ?? double.NaN)];
 
     private static string Json(double[] values, int form)
     {

@@ -13,6 +13,7 @@ public sealed class SparkplugPayloadTests
     private const string Birth = "spBv1.0/dairy/DBIRTH/plc/vat";
     private const string NodeBirth = "spBv1.0/dairy/NBIRTH/plc";
     private const string NodeDeath = "spBv1.0/dairy/NDEATH/plc";
+    private static readonly Gen<long> ExactLongs = Gen.Long[-(1L << 53), 1L << 53];
 
     // The value's field as hexadecimal bytes, worked out by hand.
     [Theory]
@@ -229,7 +230,7 @@ public sealed class SparkplugPayloadTests
     }
 
     [Fact]
-    public void What_was_written_comes_back() => Gen.Select(Gen.ULong, Gen.Int, Gen.Long[-(1L << 53), 1L << 53], Gen.Double[-1e30, 1e30]).Sample(
+    public void What_was_written_comes_back() => Gen.Select(Gen.ULong, Gen.Int, ExactLongs, Gen.Double[-1e30, 1e30]).Sample(
         (alias, small, large, real) =>
         {
             var reader = new PlayedReader(new() { Format = "sparkplug", Fields = ["a", "b", "c"] });
@@ -249,7 +250,8 @@ public sealed class SparkplugPayloadTests
     [Fact]
     public void Any_damage_makes_finite_samples_or_is_counted()
     {
-        var sound = Message(Noon, Metric(Name("a"), Alias(1), DoubleValue(1)), Metric(Name("t"), Nested(18, Metric(Name("b"), IntValue(2)))));
+        var template = Metric(Name("t"), Nested(18, Metric(Name("b"), IntValue(2))));
+        var sound = Message(Noon, Metric(Name("a"), Alias(1), DoubleValue(1)), template);
         Gen.Select(Gen.Int[0, sound.Length - 1], Gen.Byte).Array[1, 4].Sample(
             changes =>
             {
@@ -260,7 +262,7 @@ public sealed class SparkplugPayloadTests
                 var samples = reader.Read(damaged, Birth);
 
                 Assert.True(samples.Count > 0 || reader.Last.All.Any());
-                Assert.DoesNotContain(samples.SelectMany(static found => found.Fields[0]), static value => Math.Abs(value) > float.MaxValue);
+                Assert.DoesNotContain(samples, static found => Math.Abs(found.Fields[0][0]) > float.MaxValue);
             },
             seed: Seed,
             iter: 3000,

@@ -7,7 +7,8 @@ namespace FlameEdge.Tests.Models.Telemetry;
 /// <summary>Values that have a name in a list, dots in their key, or an object around them.</summary>
 public sealed class TagListTests
 {
-    private static readonly Gen<string> Keys = Gen.OneOf<string>("a", "b", "a.b", "1.8.0", "0", "1", "PM2.5", "v", "name", "id", "Zone 1", "é", "", ".");
+    private static readonly Gen<string> Keys =
+        Gen.OneOf<string>("a", "b", "a.b", "1.8.0", "0", "1", "PM2.5", "v", "name", "id", "Zone 1", "é", "", ".");
 
     [Theory]
     [InlineData("tags.Kiln.Zone1.val", """{"tags":[{"tag":"Kiln","val":1},{"tag":"Kiln.Zone1","val":900}]}""", "900")]
@@ -16,6 +17,7 @@ public sealed class TagListTests
     [InlineData("regs.id=1.raw", """{"regs":[{"id":1,"raw":4},{"id":2,"raw":5}]}""", "4")]
     [InlineData("regs.1.raw", """{"regs":[{"id":1,"raw":4},{"id":2,"raw":5}]}""", "5")]
     [InlineData("rpm.reading", """[{"name":"bar","reading":3},{"name":"rpm","reading":70}]""", "70")]
+    [InlineData("rpm.value", """{"name":"rpm","value":70}""", "70")]
     [InlineData("air.PM2.5.mean", """{"air":{"PM2":{"5":1},"PM2.5":{"mean":12}}}""", "12")]
     [InlineData("a.ns=2;s=L1.T.Value", """{"a":{"ns=2;s=L1.T":{"Value":8}}}""", "8")]
     [InlineData("bar", """{"bar":{"value":1.5,"unit":"bar"}}""", "1.5")]
@@ -92,7 +94,7 @@ public sealed class TagListTests
         Assert.Equal(["1", "2"], PlayedReader.Of($"\"fields\":[\"{field}\"]").Show(payload));
 
     [Theory]
-    [InlineData("v", """[{"n":"lux","v":1},{"n":"co2","v":2}]""", "different names, 'lux' and 'co2'. Name the item in the field, such as 'lux.v'")]
+    [InlineData("v", """[{"n":"lux","v":1},{"n":"co2","v":2}]""", "'lux' and 'co2'. Name the item in the field, such as 'lux.v'")]
     [InlineData("lux.v", """[{"bn":"a/","n":"lux","v":1},{"bn":"b/","n":"lux","v":2}]""", "set 'deviceField' to \"bn\"")]
     public void Senml_records_of_different_names_in_one_field_get_a_warning(string field, string payload, string warning)
     {
@@ -149,7 +151,9 @@ public sealed class TagListTests
         const string Name = "uplink_message.decoded_payload.probes.north.temperature";
         var payload = Name.Split('.').Reverse().Aggregate("4", static (inner, key) => $"{{\"{key}\":{inner}}}");
 
-        Assert.Contains($"it has {Name}.", PayloadReaderTests.Read(new() { Fields = ["x"] }, payload).Faults["x"].Why, StringComparison.Ordinal);
+        var (_, faults) = PayloadReaderTests.Read(new() { Fields = ["x"] }, payload);
+
+        Assert.Contains($"it has {Name}.", faults["x"].Why, StringComparison.Ordinal);
     }
 
     private static Gen<string> Objects(int depth) =>
