@@ -27,6 +27,9 @@ public sealed class OwnedSensorTests : IDisposable
     [InlineData("shelly-gen1", "shellyplug-s-C18B12")]
     [InlineData("shelly-gen2", "shellyplus1pm-a8032ab1c2d3")]
     [InlineData("esphome", "fridge")]
+    [InlineData("sparkplug", "fridge")]
+    [InlineData("telegraf", "fridge")]
+    [InlineData("things-stack", "fridge")]
     public async Task The_section_of_the_readme_raises_an_alarm_when_the_device_falls_silent(string name, string device)
     {
         var cancellationToken = TestContext.Current.CancellationToken;

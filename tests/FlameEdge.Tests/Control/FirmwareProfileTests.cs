@@ -32,6 +32,9 @@ public sealed class FirmwareProfileTests : IDisposable
     [InlineData("shelly-gen1")]
     [InlineData("shelly-gen2")]
     [InlineData("esphome")]
+    [InlineData("sparkplug")]
+    [InlineData("telegraf")]
+    [InlineData("things-stack")]
     public void The_class_is_there_with_its_readme_in_the_list(string name)
     {
         Assert.InRange(File.ReadLines(Path.Combine(Folder, name, "README.md")).Count(line => !line.StartsWith("<!--", StringComparison.Ordinal)), 5, 20); // Readers see no comments.
@@ -78,7 +81,8 @@ public sealed class FirmwareProfileTests : IDisposable
 
     [Theory]
     [InlineData("intervalSeconds", "0", "telemetry.intervalSeconds is 0")]
-    [InlineData("format", "\"csv\"", "it must be json or value")]
+    [InlineData("format", "\"csv\"", "it must be json, value, influx or sparkplug")]
+    [InlineData("format", "\"sparkplug\"", "it must be spBv1.0/GROUP/NDATA/{device}")]
     [InlineData("format", "\"value\"", "must have {field}")]
     [InlineData("fields", """[{ "name": "a", "unit": "W" }]""", "'a', but with intervalSeconds it must have either 'shows' or 'value'")]
     [InlineData("fields", """[{ "name": "a", "unit": "W", "shows": "pwoer" }]""", "shows 'pwoer', but must show one of power,")]

@@ -34,12 +34,14 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
 
     private readonly Refrigerator _refrigerator = new(random);
     private readonly double _interval = telemetry.IntervalSeconds!.Value; // not null: only such devices are played here
+    private readonly SparkplugReports _sparkplug = new();
     private double _seconds;
     private double _changeAt;
     private string _state = states[0];
 
     /// <summary>What a field can show.</summary>
-    public static IReadOnlyList<string> Quantities { get; } = [.. Numbers.Keys, "localTime", "minute", "energyByMinute"];
+    public static IReadOnlyList<string> Quantities { get; } =
+        [.. Numbers.Keys, "localTime", "minute", "energyByMinute", "utcTime", "device"];
 
     /// <summary>The messages of the next report.</summary>
     public IReadOnlyList<SensorMessage> Next()
@@ -52,10 +54,25 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
 
         _seconds += _interval;
         _refrigerator.Advance(_interval, _state == DoorOpen);
-        return telemetry.Format == "value"
-            ? [.. telemetry.Fields.Select(field => MessageOf(field.Name, TextOf(field).Trim('"')))]
-            : [MessageOf(string.Empty, SensorSimulator.Object([.. telemetry.Fields.Select(field => (field.Name.Split('.'), TextOf(field)))]))];
+        return Report();
     }
+
+    private List<SensorMessage> Report()
+    {
+        var fields = telemetry.Fields.Select(field => (field.Name, Text: TextOf(field))).ToList();
+        var topic = telemetry.Topic.Replace(SensorTopic.DevicePlace, device, StringComparison.Ordinal);
+        var milliseconds = (long)(Begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMilliseconds;
+        return telemetry.Format switch
+        {
+            "value" => [.. fields.Select(field => MessageOf(field.Name, field.Text.Trim('"')))],
+            "influx" => [MessageOf(string.Empty, InfluxReport.Of(topic, device, milliseconds, fields))],
+            "sparkplug" => [_sparkplug.Next(topic, milliseconds, fields.Select(static field => (field.Name, NumberOf(field.Text))))],
+            _ => [MessageOf(string.Empty, SensorSimulator.Object([.. fields.Select(static field => (field.Name.Split('.'), field.Text))]))],
+        };
+    }
+
+    private static double NumberOf(string text) =>
+        double.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : double.NaN;
 
     private SensorMessage MessageOf(string field, string text) => new(
         telemetry.Topic.Replace(SensorTopic.DevicePlace, device, StringComparison.Ordinal).Replace(SensorTopic.FieldPlace, field, StringComparison.Ordinal),
@@ -67,6 +84,8 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
     {
         null => field.Value!.Value.GetRawText(), // not null: the profile was checked
         "localTime" => $"\"{Begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss}\"",
+        "utcTime" => $"\"{Begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss.fffffff}Z\"",
+        "device" => $"\"{JsonEncodedText.Encode(device)}\"",
         "minute" => ((long)(Begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMinutes * 60).ToString(CultureInfo.InvariantCulture),
         "energyByMinute" => $"[{string.Join(',', Enumerable.Repeat(Text(_refrigerator.Watts * 1000 / 60, field.Decimals), 3))}]",
         var quantity => Text(InUnit(Numbers[quantity](_refrigerator), field.Unit), field.Decimals),

@@ -63,6 +63,7 @@ public sealed record SensorTopic
     public required string Topic { get; init; }
 
     /// <summary><c>json</c>: an object whose fields hold arrays of samples, or single values with <see cref="IntervalSeconds"/>; <c>csv</c>: a line per sample, without a head; <c>value</c>: a message per field, on a topic with <see cref="FieldPlace"/>.</summary>
+    /// <remarks>With <see cref="IntervalSeconds"/> also <c>influx</c> and <c>sparkplug</c>.</remarks>
     public required string Format { get; init; }
 
     /// <summary>Seconds between two reports of single values; null for a device that sends samples at a rate.</summary>

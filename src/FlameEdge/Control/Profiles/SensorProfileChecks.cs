@@ -7,7 +7,7 @@ namespace FlameEdge.Control.Profiles;
 internal static class SensorProfileChecks
 {
     private static readonly string[] Powers = ["mains", "battery", "solar"];
-    private static readonly string[] Formats = ["json", "csv", "value"];
+    private static readonly string[] Formats = ["json", "csv", "value", "influx", "sparkplug"];
 
     /// <summary>Everything that is wrong, a sentence each.</summary>
     public static IEnumerable<string> Of(SensorProfile profile)
@@ -38,14 +38,21 @@ internal static class SensorProfileChecks
     [
         telemetry.SampleRateHz is >= 0.001 and <= 100_000 ? null : $"telemetry.sampleRateHz is {telemetry.SampleRateHz}, but must be from 0.001 to 100000",
         Within("telemetry.samplesPerMessage", telemetry.SamplesPerMessage, 1, 4096),
-        telemetry.Format == "value" ? "telemetry.format is 'value', which needs intervalSeconds in place of sampleRateHz and samplesPerMessage" : null,
+        telemetry.Format is "value" or "influx" or "sparkplug"
+            ? $"telemetry.format is '{telemetry.Format}', which needs intervalSeconds in place of sampleRateHz and samplesPerMessage"
+            : null,
     ];
 
     private static IEnumerable<string?> Reports(SensorTopic telemetry, double interval) =>
     [
         interval is >= 1 and <= 86_400 ? null : $"telemetry.intervalSeconds is {interval}, but must be from 1 to 86400",
         telemetry.SampleRateHz == 0 && telemetry.SamplesPerMessage == 0 && telemetry.TimeField is null ? null : "telemetry has intervalSeconds; leave out sampleRateHz, samplesPerMessage and timeField",
-        telemetry.Format != "csv" ? null : "telemetry.format is 'csv', but with intervalSeconds it must be json or value",
+        telemetry.Format != "csv"
+            ? null
+            : "telemetry.format is 'csv', but with intervalSeconds it must be json, value, influx or sparkplug",
+        telemetry.Format != "sparkplug" || telemetry.Topic.Split('/') is ["spBv1.0", _, "NDATA", SensorTopic.DevicePlace]
+            ? null
+            : $"telemetry.topic is '{telemetry.Topic}', but with the format sparkplug it must be spBv1.0/GROUP/NDATA/{{device}}",
         telemetry.Topic.Contains(SensorTopic.FieldPlace, StringComparison.Ordinal) == (telemetry.Format == "value") ? null : $"telemetry.topic is '{telemetry.Topic}', but must have {SensorTopic.FieldPlace} where the format is 'value', and only there",
         telemetry.Fields.FirstOrDefault(static field => (field.Shows is null) == (field.Value is null)) is { } odd ? $"telemetry.fields has '{odd.Name}', but with intervalSeconds it must have either 'shows' or 'value'" : null,
         telemetry.Fields.FirstOrDefault(static field => field.Shows is { } shown && !ReportingSensor.Quantities.Contains(shown)) is { } unknown ? $"telemetry.fields shows '{unknown.Shows}', but must show one of {string.Join(", ", ReportingSensor.Quantities)}" : null,

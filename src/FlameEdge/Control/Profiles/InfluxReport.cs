@@ -1,0 +1,21 @@
+namespace FlameEdge.Control.Profiles;
+
+/// <summary>Writes a report as a line of Influx line protocol, as Telegraf does.</summary>
+internal static class InfluxReport
+{
+    private const long MillisecondNanoseconds = 1_000_000;
+
+    /// <summary>The line. Its measurement is the topic's last level.</summary>
+    /// <param name="topic">Where it is sent.</param>
+    /// <param name="device">The tag <c>host</c>.</param>
+    /// <param name="milliseconds">The time since 1970.</param>
+    /// <param name="fields">Names, and values as JSON has them.</param>
+    public static string Of(string topic, string device, long milliseconds, IEnumerable<(string Name, string Value)> fields)
+    {
+        var values = string.Join(',', fields.Select(static field => $"{Escaped(field.Name)}={field.Value}"));
+        return $"{Escaped(topic.Split('/')[^1])},host={Escaped(device)} {values} {milliseconds * MillisecondNanoseconds}\n";
+    }
+
+    private static string Escaped(string name) =>
+        string.Concat(name.Select(static one => one is ' ' or ',' or '=' ? $"\\{one}" : $"{one}"));
+}
