@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Net.WebSockets;
 using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt.Connecting;
 using MQTTnet.Exceptions;
 using Polly.Timeout;
 
@@ -21,7 +22,7 @@ internal static class ConnectFault
         var cause = Innermost(exception);
         var isTold = cause.Message.Contains(" alert ", StringComparison.Ordinal);
         var isCutOff = cause is SocketException or WebSocketException or IOException || exception is MqttCommunicationException and not MqttCommunicationTimedOutException;
-        if (attempt.Trust is not { HasAccepted: true } || !(isTold || isCutOff))
+        if (attempt.Trust is not { HasAccepted: true } || !(isTold || isCutOff) || WebRefusal.Of(exception) is not null)
         {
             return null;
         }
@@ -43,6 +44,14 @@ internal static class ConnectFault
         if (cause is CredentialsException)
         {
             return new ChannelException(cause.Message, cause) { Fault = ChannelFault.BrokerUnreachable };
+        }
+
+        if (WebRefusal.Of(cause) is { } refusal)
+        {
+            return new ChannelException($"cannot reach the broker at {options.Host}:{options.Port}: {refusal}", cause)
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
         }
 
         var why = cause is TimeoutException or TimeoutRejectedException or OperationCanceledException ? "no answer" : Innermost(cause).Message.TrimEnd('.');

@@ -37,7 +37,9 @@ internal sealed partial class OwnPresence(string topic, string session, MqttOpti
     {
         if (sign is null || runs.MustAnswer(sign))
         {
-            poster.Correct(topic, found);
+            // The broker also keeps the last will of the agent's former start for it.
+            var isOwn = sign?.Session == session || (sign is { State: AliveNote.Lost } && sign.Run == options.Run);
+            poster.Correct(topic, found, isOwn);
         }
 
         if (sign is { State: AliveNote.Online } && sign.Session != session && sign.Run == options.Run)

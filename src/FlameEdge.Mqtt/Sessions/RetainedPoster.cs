@@ -22,7 +22,7 @@ internal sealed partial class RetainedPoster
     private readonly Func<string, byte[], CancellationToken, Task<bool>> publish;
     private readonly TimeProvider time;
     private readonly ILogger logger;
-    private readonly Channel<string> repeats = Queues.DropNewest<string>(RepeatCapacity, "notices");
+    private readonly Channel<(string Topic, bool IsOwn)> repeats = Queues.DropNewest<(string, bool)>(RepeatCapacity, "notices");
     private readonly RetryLater refused;
     private readonly TaskGroup tasks;
 
@@ -86,14 +86,17 @@ internal sealed partial class RetainedPoster
     }
 
     /// <summary>Posts our value again, soon.</summary>
-    public void Repeat(string topic) => repeats.Writer.TryWrite(topic);
+    public void Repeat(string topic) => repeats.Writer.TryWrite((topic, false));
 
     /// <summary>Posts our value again where another one was found in its place.</summary>
-    public void Correct(string topic, ReadOnlySpan<byte> found)
+    /// <param name="topic">Where it was found.</param>
+    /// <param name="found">The other value.</param>
+    /// <param name="isOwn">True if it is an older message of this agent, such as its last will.</param>
+    public void Correct(string topic, ReadOnlySpan<byte> found, bool isOwn = false)
     {
         if (book.Find(topic) is { } ours && !found.SequenceEqual(ours))
         {
-            Repeat(topic);
+            repeats.Writer.TryWrite((topic, isOwn));
         }
     }
 
@@ -120,12 +123,12 @@ internal sealed partial class RetainedPoster
 
     private async Task RepeatAllAsync(CancellationToken stopping)
     {
-        await foreach (var topic in repeats.Reader.ReadAllAsync(stopping))
+        await foreach (var (topic, isOwn) in repeats.Reader.ReadAllAsync(stopping))
         {
             if (book.Find(topic) is { } ours)
             {
                 // The group reports a failure, and the loop continues.
-                await tasks.Start(token => RepeatAsync(topic, ours, token));
+                await tasks.Start(token => RepeatAsync(topic, ours, isOwn, token));
 
                 // Two programs that correct each other must not fill the network.
                 await Task.Delay(RepeatPause, time, stopping);
@@ -133,9 +136,17 @@ internal sealed partial class RetainedPoster
         }
     }
 
-    private async Task RepeatAsync(string topic, byte[] ours, CancellationToken stopping)
+    private async Task RepeatAsync(string topic, byte[] ours, bool isOwn, CancellationToken stopping)
     {
-        LogRepeat(topic);
+        if (isOwn)
+        {
+            LogOwnWill(topic);
+        }
+        else
+        {
+            LogRepeat(topic);
+        }
+
         try
         {
             await PostAsync(topic, ours, stopping);
@@ -157,4 +168,9 @@ internal sealed partial class RetainedPoster
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Another program changed the retained message on {Topic}; the agent sends its own again.")]
     private partial void LogRepeat(string topic);
+
+    [LoggerMessage(
+        Level = LogLevel.Debug,
+        Message = "The broker sent the agent's own last will or an older life sign on {Topic}; the agent sends its present one again.")]
+    private partial void LogOwnWill(string topic);
 }
