@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
+using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -17,6 +18,7 @@ public sealed partial class LiteDbStateStore : IStateStore
     private readonly AsyncLock writer = new();
     private readonly FileStream lockFile;
     private readonly ManifestFolder manifests;
+    private readonly DatabaseContents contents;
     private readonly string path;
     private DatabaseFile? database;
     private bool isDisposed;
@@ -30,6 +32,7 @@ public sealed partial class LiteDbStateStore : IStateStore
         this.database = database;
         this.folder = folder;
         path = PathIn(folder);
+        contents = new(folder);
     }
 
     /// <inheritdoc/>
@@ -40,18 +43,31 @@ public sealed partial class LiteDbStateStore : IStateStore
     public static LiteDbStateStore Open(string folder, ILogger logger)
     {
         var lockFile = Lock(folder);
+        DatabaseFile? database = null;
         try
         {
             var manifests = new ManifestFolder(Path.Combine(folder, "manifests"));
             manifests.Sweep();
-            return new LiteDbStateStore(lockFile, manifests, OpenOrRebuild(PathIn(folder), manifests, logger), folder);
+            database = OpenOrRebuild(folder, manifests, logger);
+            var store = new LiteDbStateStore(lockFile, manifests, database, folder);
+            store.TakeStock(database);
+            return store;
         }
         catch
         {
+            database?.Dispose();
             lockFile.Dispose();
             throw;
         }
     }
+
+    /// <summary>What the state in a folder has lost with a damaged database, and what to do. It does not open the state.</summary>
+    /// <returns>Null if nothing was lost, or if the damaged file <c>state.db.broken-n</c> was deleted since.</returns>
+    public static string? LossIn(string folder) => StateLoss.Find(folder);
+
+    /// <summary>When the state in a folder was last written; null if there is none. Ask before you open it.</summary>
+    public static DateTimeOffset? LastWriteIn(string folder) =>
+        new FileInfo(PathIn(folder)) is { Exists: true } file ? new DateTimeOffset(file.LastWriteTimeUtc) : null;
 
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken)
@@ -83,6 +99,8 @@ public sealed partial class LiteDbStateStore : IStateStore
             Apply(Opened(), changes);
             CrashPoint.Reach("state-after-commit");
             manifests.Keep(changes.Where(change => change is { IsManifest: true, Document: not null }));
+            contents.Add(changes.Where(static change => change is { IsManifest: false, Document: not null })
+                .Select(static change => change.Collection));
         }
         catch (IOException error)
         {
@@ -113,6 +131,21 @@ public sealed partial class LiteDbStateStore : IStateStore
     private static string PathIn(string folder) => Path.Combine(folder, "state.db");
 
     private static string CauseOf(Exception error) => (error.GetBaseException() is IOException cause ? cause : error).Message.TrimEnd('.');
+
+    // Earlier versions wrote no files for answers, and a kill may come between a row and its file.
+    private void TakeStock(DatabaseFile file)
+    {
+        var names = file.Database.GetCollectionNames().ToList();
+        if (names.Contains(PeoplesRows.Collection))
+        {
+            manifests.Keep(file.Database.GetCollection(PeoplesRows.Collection).FindAll()
+                .Select(static row => new StateChange(PeoplesRows.Collection, DocumentRow.Key(row), DocumentRow.Json(row)))
+                .Where(answers => !manifests.IsCurrent(answers)));
+        }
+
+        contents.Set(names.Where(name =>
+            file.Database.GetCollection(name).FindAll().Any(row => !manifests.Has(name, DocumentRow.Key(row)))));
+    }
 
     // After a failed write the files are opened anew: what was committed is in them.
     private DatabaseFile Opened()
@@ -156,8 +189,9 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
     }
 
-    private static DatabaseFile OpenOrRebuild(string path, ManifestFolder manifests, ILogger logger)
+    private static DatabaseFile OpenOrRebuild(string folder, ManifestFolder manifests, ILogger logger)
     {
+        var path = PathIn(folder);
         try
         {
             return OpenAndVerify(path, manifests.ReadAll());
@@ -174,9 +208,16 @@ public sealed partial class LiteDbStateStore : IStateStore
         {
             // LiteDB answers damage with whatever its page reader trips over.
             var aside = SetAside(path);
-            LogRebuilt(logger, path, aside, error.Message);
+            var restored = manifests.ReadAll();
+            var lost = StateLoss.Lost(new DatabaseContents(folder).Read(), restored);
+            LogRebuilt(logger, path, error.Message, aside, StateLoss.Kept(restored), lost ?? "nothing");
+            if (lost is not null)
+            {
+                StateLoss.Note(aside, lost);
+            }
+
             var database = OpenAndVerify(path, []);
-            Apply(database, manifests.ReadAll());
+            Apply(database, restored);
             return database;
         }
     }
@@ -248,6 +289,8 @@ public sealed partial class LiteDbStateStore : IStateStore
         });
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Path} could not be read ({Cause}); it was set aside as {Aside} and rebuilt from the manifests beside it")]
-    private static partial void LogRebuilt(ILogger logger, string path, string aside, string cause);
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Path} could not be read ({Cause}); it was set aside as {Aside} and rebuilt from {Kept}. Lost: {Lost}.")]
+    private static partial void LogRebuilt(ILogger logger, string path, string cause, string aside, string kept, string lost);
 }

@@ -54,6 +54,13 @@ internal sealed class ManifestFolder(string folder)
         }
     }
 
+    /// <summary>Whether a row has a manifest.</summary>
+    public bool Has(string collection, string key) => File.Exists(PathOf(new(collection, key, null)));
+
+    /// <summary>Whether the manifest of a row is there and has the same content.</summary>
+    public bool IsCurrent(StateChange row) =>
+        Has(row.Collection, row.Key) && row.Document is { } document && document.Span.SequenceEqual(File.ReadAllBytes(PathOf(row)));
+
     private string PathOf(StateChange change) => Path.Combine(folder, change.Collection, Uri.EscapeDataString(change.Key) + Extension);
 
     private static void Write(string path, StateChange change)

@@ -24,6 +24,7 @@ internal static class DoctorVerb
         verb.SetAction(async (parsed, cancellationToken) =>
         {
             List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()]; // not null: it has a default
+            found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // As above.
             if (asking.HasBroker(parsed))
             {
                 found.AddRange(await BrokerAsync(asking, parsed, cancellationToken));
@@ -103,6 +104,7 @@ internal static class DoctorVerb
                     : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),
                 new(true, "agents", $"{agents.Count} have announced themselves"),
                 new(true, "clocks", "need not be the same: each side measures leases with its own clock"),
+                .. LostStateFindings.Of(agents.Select(agent => agent.Birth)),
                 .. ConfigFindings.Of(agents.Where(agent => agent.IsUp)),
                 .. TelemetryFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),
                 .. MonitorFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),

@@ -21,6 +21,9 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
 {
     private readonly Dictionary<string, string> runtimes = host.Engines.ToDictionary(engine => engine.Name, engine => engine.PackageVersion, StringComparer.Ordinal);
 
+    /// <summary>What a damaged database has lost; null for nothing.</summary>
+    public string? LostState { get; init; }
+
     /// <summary>What the agent is.</summary>
     /// <param name="settings">What it keeps to.</param>
     /// <param name="report">What became of the configuration from afar.</param>
@@ -45,6 +48,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             ],
             DatasetCount = settings.Datasets.Count + collected.Keys.Count(id => !settings.Datasets.ContainsKey(id)),
             Labels = settings.Labels,
+            LostState = LostState,
         },
         Datasets = settings.Datasets,
         Collected = collected.Keys.ToHashSet(),

@@ -54,6 +54,9 @@ public sealed record AgentBirth
     /// <summary>Models of jobs that it uses on live data, such as <c>machines</c>.</summary>
     public IReadOnlyList<string>? Uses { get; init; }
 
+    /// <summary>What the agent has lost with a damaged database, and what to do. Missing if it has lost nothing.</summary>
+    public string? LostState { get; init; }
+
     /// <summary>The datasets that a job can use.</summary>
     internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) =>
         Datasets.Concat((isLive ? Unlabelled ?? [] : []).OfType<string>().Select(static name => new DatasetOnBoard(name, 0)));

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.State;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -14,7 +15,9 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     /// <summary>Rows of a class; fewer where rows are very long.</summary>
     public const int MostOfClass = 200;
 
-    private const string Collection = "live_answers";
+    /// <summary>Where the state keeps them, by dataset. Each document is also a file beside the database.</summary>
+    public const string Collection = "live_answers";
+
     private const int HeldAside = 5;
     private const int MostBytes = 4 << 20;
 
@@ -69,10 +72,11 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     {
         var classes = answers.Select(static answer => answer.Class).Distinct().Count();
         var most = Math.Clamp(MostBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MostOfClass);
-        answers = [.. answers.GroupBy(static answer => answer.Class, StringComparer.Ordinal).SelectMany(one => Fit([.. one], most))];
+        answers = [.. answers.GroupBy(static answer => ComposedText.Of(answer.Class), StringComparer.Ordinal)
+            .SelectMany(one => Fit([.. one], most))];
         var forms = stored.Forms.Append(new(form.Key(), form)).DistinctBy(static entry => entry.Key).Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
         var json = JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers);
-        await state.CommitAsync([new(Collection, dataset, json)], cancellationToken);
+        await state.CommitAsync([new(Collection, dataset, json, IsManifest: true)], cancellationToken);
         return answers;
     }
 

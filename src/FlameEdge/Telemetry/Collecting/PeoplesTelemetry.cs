@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -11,6 +12,7 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings settings)
 {
     private readonly PeoplesRows people = new(state, settings.Name, RowForm.Of(settings));
+    private readonly List<string> composed = [.. settings.Classes.Select(ComposedText.Of)];
     private IReadOnlyList<int> counts = new int[settings.Classes.Count];
     private long? countedAt;
     private (IWindowLearner Learner, long At)? told;
@@ -61,12 +63,16 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
             return;
         }
 
-        learner.Learn(await people.AllAsync(cancellationToken));
+        var answers = await people.AllAsync(cancellationToken);
+        learner.Learn(
+            [.. answers.Select(answer => LabelOf(answer.Class) is { } label ? answer with { Class = settings.Classes[label] } : answer)]);
         told = (learner, answeredAt);
     }
 
     private static string KeyOf(float[] values) => Convert.ToBase64String(MemoryMarshal.AsBytes(values.AsSpan()));
 
     // A class that the dataset no longer names is left out.
-    private TelemetryRow? RowOf(LabelledRow row) => settings.Classes.IndexOf(row.Class) is >= 0 and var label ? new(row.Values, label) : null;
+    private TelemetryRow? RowOf(LabelledRow row) => LabelOf(row.Class) is { } label ? new(row.Values, label) : null;
+
+    private int? LabelOf(string name) => composed.IndexOf(ComposedText.Of(name)) is >= 0 and var label ? label : null;
 }

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json.Serialization;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -13,8 +14,9 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
 
     /// <summary>The highest number of a class so far. A live site would skip an answer whose number it has learned before.</summary>
     public int LastNumber(string name) =>
-        Answers.Where(answer => answer.Class == name).Select(static answer => answer.Number)
-            .Append(Numbers?.GetValueOrDefault(name) ?? 0).Max();
+        Answers.Select(static answer => KeyValuePair.Create(answer.Class, answer.Number)).Concat(Numbers ?? [])
+            .Where(known => ComposedText.Of(known.Key) == ComposedText.Of(name))
+            .Select(static known => known.Value).DefaultIfEmpty().Max();
 
     /// <summary>Other answers in the place of these.</summary>
     public StoredAnswers With(Dictionary<string, RowForm> forms, IReadOnlyList<StoredAnswer> answers)

@@ -1,0 +1,103 @@
+using System.Text.Json;
+using FlameEdge.State;
+using FlameEdge.Telemetry.Collecting;
+
+namespace FlameEdge.LiteDb;
+
+/// <summary>What was lost with a damaged database, in words. A note beside the damaged file keeps them for <c>doctor</c>.</summary>
+internal static class StateLoss
+{
+    private const string NoteEnding = ".txt";
+    private const int LongestNote = 800;
+    private const string Unknown = "all that had no file beside the database. "
+        + "On an agent these are collected rows, the history of devices, what is usual for them, their alarms and pauses";
+
+    /// <summary>What was lost; null for nothing.</summary>
+    /// <param name="collections">The collections that only the database held; null if they are not known.</param>
+    /// <param name="restored">The documents that had files.</param>
+    public static string? Lost(IReadOnlyCollection<string>? collections, IReadOnlyList<StateChange> restored)
+    {
+        var answers = restored.Where(IsAnswers).ToList();
+        var words = collections?.Select(WordsOf).OfType<string>().Distinct().ToList()
+            ?? [answers.Count == 0 ? $"{Unknown}, and people's answers" : Unknown];
+        if (!answers.TrueForAll(IsWhole))
+        {
+            words.Add("people's answers whose file is damaged too");
+        }
+
+        return words.Count == 0 ? null : string.Join("; ", words);
+    }
+
+    /// <summary>What was restored.</summary>
+    public static string Kept(IReadOnlyList<StateChange> restored) =>
+        restored.Where(IsAnswers).Where(IsWhole).Select(static answers => answers.Key)
+            .Order(StringComparer.Ordinal).ToList() is [_, ..] names
+            ? $"{restored.Count} files, with the classes that people have answered for {string.Join(", ", names)}"
+            : $"{restored.Count} files";
+
+    /// <summary>Writes the note, if the disk has room.</summary>
+    public static void Note(string damagedFile, string lost)
+    {
+        try
+        {
+            File.WriteAllText(damagedFile + NoteEnding, lost);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The log has the same words.
+        }
+    }
+
+    /// <summary>The newest note of a folder whose damaged file is still there, with what to do; null for none.</summary>
+    public static string? Find(string folder)
+    {
+        try
+        {
+            var note = new DirectoryInfo(folder).EnumerateFiles($"state.db.broken-*{NoteEnding}")
+                .Where(static file => File.Exists(file.FullName[..^NoteEnding.Length]))
+                .MaxBy(static file => file.LastWriteTimeUtc);
+            if (note is null)
+            {
+                return null;
+            }
+
+            var lost = File.ReadAllText(note.FullName);
+            var damaged = Path.Combine(note.DirectoryName ?? folder, "state.db.broken-*");
+            return FormattableString.Invariant($"its database was found damaged on {note.LastWriteTimeUtc:yyyy-MM-dd HH:mm} UTC. ")
+                + $"Lost: {lost[..Math.Min(lost.Length, LongestNote)]}. Restore a backup (docs/backup.md), "
+                + $"or accept the loss: delete {damaged} and start the program again";
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    private static bool IsAnswers(StateChange document) => document.Collection == PeoplesRows.Collection;
+
+    private static bool IsWhole(StateChange document)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(document.Document ?? default);
+            return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
+
+    private static string? WordsOf(string collection) => collection switch
+    {
+        "telemetry" => "the collected rows",
+        "live" => "what is usual for each device (also from the answers usual and unusual), alarms and pauses",
+        "live_history" or "live_states" => "the history of devices",
+        "live_questions" => "the record of questions",
+        "live_models" => "the models of jobs, which the controller sends again",
+        "live_requests" => null,
+        "budget" => "the count of today's bytes",
+        PeoplesRows.Collection => "people's answers",
+        _ => $"the records '{collection}'",
+    };
+}
