@@ -23,10 +23,14 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     public ConnectAttempt Passing(string clientId, MqttProtocolVersion version, (string Topic, byte[] Message)? will = null) =>
         Build(clientId, version, builder => will is { } last ? WithWill(builder.WithCleanStart(), last.Topic, last.Message) : builder.WithCleanStart());
 
+    /// <summary>A connection of MQTT 3.1.1 that continues the session which the broker has kept, without a last will.</summary>
+    public ConnectAttempt Resuming(string clientId) =>
+        Build(clientId, MqttProtocolVersion.V311, static builder => builder.WithCleanStart(false));
+
     /// <summary>A connection whose session outlives it, with a last will.</summary>
     /// <param name="clientId">The MQTT client id.</param>
     /// <param name="version">The version of MQTT.</param>
-    /// <param name="isFirst">True for the first connection of this run.</param>
+    /// <param name="isFirst">True for the first connection of a run that needs nothing of a former session.</param>
     /// <param name="willTopic">Where the broker posts the will.</param>
     /// <param name="will">The will.</param>
     public ConnectAttempt Lasting(string clientId, MqttProtocolVersion version, bool isFirst, string willTopic, byte[] will) => Build(clientId, version, builder =>

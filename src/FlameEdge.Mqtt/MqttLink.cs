@@ -83,6 +83,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>The broker's bound on a packet, as the present connection learned it.</summary>
     public int MaximumPacketBytes { get; private set; } = int.MaxValue;
 
+    /// <summary>The version of MQTT that the last connection used.</summary>
+    public MqttProtocolVersion Version { get; private set; } = MqttProtocolVersion.V500;
+
     /// <summary>True while there is a connection that may be used.</summary>
     public bool IsConnected => current.Live is not null;
 
@@ -210,6 +213,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
 
     private async Task PrepareAsync(MqttConnection connection, CancellationToken cancellationToken)
     {
+        Version = connection.IsOldVersion ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
         connecting();
         var renewed = await subscriptions.RenewAsync(connection, cancellationToken);
         await connectedFirst(connection).WaitAsync(cancellationToken);

@@ -11,6 +11,7 @@ using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using MQTTnet;
+using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt;
 
@@ -62,11 +63,13 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         // Brokers that bind client ids to users take the user's name and what follows an underscore.
         var controlId = options.Run is { } run ? $"{agent.Value}_{run}" : agent.Value;
         var bulkId = $"{controlId}_bulk";
+        Short = new ShortConnections(options, connects, controlId, () => Control!.Version);
         Control = new MqttLink(
             controlId,
             options,
             name,
-            (connection, version) => connects.Lasting(controlId, version, isFirst: connection == 1, aliveTopic, presence.SignOf(connection, AliveNote.Lost)),
+            (connection, version) => connects.Lasting(
+                controlId, version, isFirst: connection == 1 && !KeepsRequests, aliveTopic, presence.SignOf(connection, AliveNote.Lost)),
             OnControlConnecting,
             presence.AnnounceAsync,
             OnConnected,
@@ -153,6 +156,10 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     internal MqttBulletin Board { get; }
 
+    internal MqttLiveBoard LiveBoard => live;
+
+    internal ShortConnections Short { get; }
+
     /// <summary>This agent among its peers; made when first asked for.</summary>
     internal PeerNode Direct
     {
@@ -176,6 +183,9 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     internal ILogger Logger { get; }
 
+    // The broker keeps answers and commands for an agent of a fleet while it restarts.
+    private bool KeepsRequests => options.PostsState && options.SessionExpiry > TimeSpan.Zero;
+
     /// <summary>Connects an agent.</summary>
     /// <param name="options">Which broker, and how patiently.</param>
     /// <param name="agent">Who.</param>
@@ -198,6 +208,11 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         var session = new MqttSession(options, agent, time ?? TimeProvider.System, loggers ?? NullLoggerFactory.Instance);
         try
         {
+            if (session.KeepsRequests && options.Versions.First(options.ProtocolWanted) == MqttProtocolVersion.V311)
+            {
+                await session.Short.EndFormerSessionAsync(session.TakeRequest, cancellationToken);
+            }
+
             await session.Control.StartAsync(cancellationToken);
             await session.Bulk.StartAsync(cancellationToken);
             session.poster.Start();
@@ -299,6 +314,14 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         foreach (var channel in channels.All)
         {
             channel.Reconnected();
+        }
+    }
+
+    private void TakeRequest(MqttApplicationMessage message)
+    {
+        if (Topics.Read(message.Topic) is LiveDataTopic data)
+        {
+            live.Take(data.Topic, message);
         }
     }
 

@@ -10,8 +10,9 @@ namespace FlameEdge.Mqtt;
 /// {prefix}/here/{job}/{channel}/{group}/{agent}/{worker}          presence on a channel, retained
 /// {prefix}/job/{job}/{agent}/spec | state | round | event | desired
 /// {prefix}/fleet/{agent}/alive | birth | state | metrics | event | task | config
-/// {prefix}/live/{agent}/{dataset}/{device}/state | alarm | question | answer | command | history
+/// {prefix}/live/{agent}/{dataset}/{device}/state | alarm | question | answer | command | refusal | history
 /// {prefix}/live/{agent}/{dataset}/model
+/// {prefix}/live/{agent}/devices
 /// homeassistant/device/{agent}/{dataset}_{device}/config, homeassistant/status
 /// </code>
 /// Names come from a plan that was checked; what arrives from the network is only compared and looked up.</remarks>
@@ -60,10 +61,13 @@ public sealed class TopicScheme
     public string Place(BulletinTopic topic) => Notice(topic)[(prefix.Length + 1)..];
 
     /// <summary>Where a message about live data stands.</summary>
-    public string Live(LiveTopic topic) => Live(topic.Agent.Value, topic.Dataset, topic.Device, topic.Kind);
+    public string Live(LiveTopic topic) => topic.Kind == LiveKind.Discovery
+        ? $"{topic.DiscoveryPrefix}/device/{topic.Agent.Value}/{topic.Dataset}_{topic.Device}/config"
+        : Live(topic.Agent.Value, topic.Dataset, topic.Device, topic.Kind);
 
     /// <summary>The messages of a kind of one agent's devices, or of all.</summary>
-    public string AnyLive(AgentId? agent, LiveKind kind) => kind == LiveKind.Discovery ? $"{HomeAssistant}/device/{agent?.Value ?? Any}/{Any}/config" : Live(agent?.Value ?? Any, Any, Any, kind);
+    public string AnyLive(AgentId? agent, LiveKind kind) =>
+        kind == LiveKind.Discovery ? AnyDiscovery(HomeAssistant, agent) : Live(agent?.Value ?? Any, Any, Any, kind);
 
     /// <summary>Takes a topic apart; null where it is none of ours.</summary>
     public ReceivedTopic? Read(string topic) => topic.Split('/') switch
@@ -76,12 +80,25 @@ public sealed class TopicScheme
         [var first, "fleet", var agent, var level] when first == prefix && KindOf(level) is { } kind => new NoticeTopic(new BulletinTopic(null, new AgentId(agent), kind)),
         [var first, "job", var job, var agent, var level] when first == prefix && KindOf(level) is { } kind =>
             new NoticeTopic(new BulletinTopic(new JobId(job), new AgentId(agent), kind)),
+        [var first, "live", var agent, "devices"] when first == prefix =>
+            new LiveDataTopic(new(new AgentId(agent), string.Empty, string.Empty, LiveKind.Devices)),
         [var first, "live", var agent, var dataset, "model"] when first == prefix => new LiveDataTopic(new(new AgentId(agent), dataset, string.Empty, LiveKind.Model)),
         [var first, "live", var agent, var dataset, var device, var level] when first == prefix && LiveKindOf(level) is { } kind => new LiveDataTopic(new(new AgentId(agent), dataset, device, kind)),
-        [HomeAssistant, "device", var agent, var device, "config"] when device.Split('_') is [var dataset, var level] => new LiveDataTopic(new(new AgentId(agent), dataset, level, LiveKind.Discovery)),
+        [HomeAssistant, "device", _, _, "config"] when ReadDiscovery(topic) is { } announced => new LiveDataTopic(announced),
         [HomeAssistant, "status"] => new LiveDataTopic(new(new AgentId(HomeAssistant), string.Empty, string.Empty, LiveKind.HomeAssistant)),
         _ => null,
     };
+
+    /// <summary>The announcements of one agent's devices, or of all.</summary>
+    internal static string AnyDiscovery(string discoveryPrefix, AgentId? agent) =>
+        $"{discoveryPrefix}/device/{agent?.Value ?? Any}/{Any}/config";
+
+    /// <summary>Takes the topic of an announcement apart, whatever its prefix; null for another topic.</summary>
+    internal static LiveTopic? ReadDiscovery(string topic) =>
+        topic.Split('/') is [.. { Length: > 0 } first, "device", var agent, var device, "config"]
+        && device.Split('_') is [var dataset, var level]
+            ? new(new AgentId(agent), dataset, level, LiveKind.Discovery) { DiscoveryPrefix = string.Join('/', first) }
+            : null;
 
     private static string LevelOf(BulletinKind kind) => kind switch
     {
@@ -119,6 +136,7 @@ public sealed class TopicScheme
         "question" => LiveKind.Question,
         "answer" => LiveKind.Answer,
         "command" => LiveKind.Command,
+        "refusal" => LiveKind.Refusal,
         "history" => LiveKind.History,
         _ => null,
     };
@@ -132,7 +150,8 @@ public sealed class TopicScheme
         LiveKind.Command => $"{prefix}/live/{agent}/{dataset}/{device}/command",
         LiveKind.History => $"{prefix}/live/{agent}/{dataset}/{device}/history",
         LiveKind.Model => $"{prefix}/live/{agent}/{dataset}/model",
-        LiveKind.Discovery => $"{HomeAssistant}/device/{agent}/{dataset}_{device}/config",
+        LiveKind.Refusal => $"{prefix}/live/{agent}/{dataset}/{device}/refusal",
+        LiveKind.Devices => $"{prefix}/live/{agent}/devices",
         LiveKind.HomeAssistant => $"{HomeAssistant}/status",
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "no such message"),
     };

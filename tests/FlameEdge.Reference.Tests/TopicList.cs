@@ -65,8 +65,10 @@ internal static class TopicList
         OfLive(LiveKind.Question, "the agent", "people, dashboards", ("Question", typeof(LiveQuestion))),
         OfLive(LiveKind.Answer, "people, dashboards", "the agent", ("Answer", typeof(AnswerText))) with { Text = "a word such as `usual`, or JSON" },
         OfLive(LiveKind.Command, "people, dashboards", "the agent") with { Text = "a text: [commands](../live.md#commands)" },
+        OfLive(LiveKind.Refusal, "the agent", "people, dashboards", ("Refusal", typeof(LiveRefusal))),
         OfLive(LiveKind.History, "the agent", "the program that asked") with { Text = "[fields](#history)" },
         OfLive(LiveKind.Model, "the agent", "people, dashboards", ("Model in use", typeof(LiveModel))),
+        OfLive(LiveKind.Devices, "the agent", "people, dashboards", ("List of devices", typeof(LiveDeviceList))),
         OfLive(LiveKind.Discovery, "the agent", "Home Assistant") with { Text = "its [device discovery](https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload)" },
         OfLive(LiveKind.HomeAssistant, "Home Assistant", "agents") with { Text = "`online` or `offline`" },
     ];

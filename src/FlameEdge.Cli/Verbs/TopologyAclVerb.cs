@@ -33,7 +33,14 @@ internal static class TopologyAclVerb
         Option<bool> AnyJob,
         Option<string?> Out,
         Option<bool> Remove,
-        Option<string?> Name);
+        Option<string?> Name)
+    {
+        public Option<string?> Discovery { get; } = new("--discovery")
+        {
+            Description = "discovery prefix of Home Assistant, if it is not homeassistant",
+            HelpName = "PREFIX",
+        };
+    }
 
     public static Command Create(JobSource source)
     {
@@ -57,6 +64,7 @@ internal static class TopologyAclVerb
             verb.Add(option);
         }
 
+        verb.Add(options.Discovery);
         var broker = new BrokerArguments(verb, isRequired: false);
         verb.SetAction((parsed, cancellationToken) => RunAsync(source, options, broker, parsed, cancellationToken));
         return verb;
@@ -106,6 +114,7 @@ internal static class TopologyAclVerb
             Jobs = jobs,
             AnyJob = parsed.GetValue(options.AnyJob),
             Telemetry = parsed.GetValue(options.Telemetry) ?? [],
+            Discovery = parsed.GetValue(options.Discovery) ?? LiveTopic.DefaultDiscoveryPrefix,
         });
         return options.Access.IsApplied(parsed)
             ? await ApplyAsync(options, broker, list, parsed, cancellationToken)

@@ -28,4 +28,7 @@ public sealed record AccessRequest
 
     /// <summary>Topics agents learn from, with <c>%u</c> for the agent's own name.</summary>
     public IReadOnlyList<string> Telemetry { get; init; } = [];
+
+    /// <summary>The discovery prefix of Home Assistant, under which agents announce their devices.</summary>
+    public string Discovery { get; init; } = "homeassistant";
 }

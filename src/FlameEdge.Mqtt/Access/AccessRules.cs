@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Settings;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -24,12 +25,13 @@ public static class AccessRules
         _ = new TopicScheme(request.Prefix);
         var names = request.Agents.Concat(request.Controllers).Concat(request.Operators).Concat(request.People).Select(agent => agent.Value).ToList();
         RequireUsable(names, request.Telemetry);
+        RequireDiscovery(request);
         IEnumerable<UserAccess> users =
         [
             .. request.Agents.Select(agent => OfAgent(request, agent)),
             .. request.Controllers.Select(controller => OfController(request.Prefix, controller.Value)),
             .. request.Operators.Select(user => OfOperator(request.Prefix, user.Value)),
-            .. request.People.Select(user => OfPerson(request.Prefix, user.Value)),
+            .. request.People.Select(user => OfPerson(request.Prefix, request.Discovery, user.Value)),
         ];
         return new AccessList([.. users.OrderBy(user => user.User, StringComparer.Ordinal)]);
     }
@@ -37,6 +39,7 @@ public static class AccessRules
     private static UserAccess OfAgent(AccessRequest request, AgentId agent)
     {
         var (prefix, name) = (request.Prefix, agent.Value);
+        var announcements = TopicScheme.AnyDiscovery(request.Discovery, agent);
         return new UserAccess(
             name,
             [
@@ -45,14 +48,17 @@ public static class AccessRules
                 $"{prefix}/here/+/+/+/{name}/+",
                 .. JobNotices.Select(notice => $"{prefix}/job/+/{name}/{notice}"),
                 $"{prefix}/live/{name}/#",
-                $"homeassistant/device/{name}/+/config",
+                announcements,
             ],
             [
                 $"{prefix}/fleet/{name}/task",
                 $"{prefix}/fleet/{name}/config",
                 $"{prefix}/fleet/{name}/birth",
                 $"{prefix}/fleet/+/alive",
-                .. Wishes.Select(wish => $"{prefix}/live/{name}/+/+/{wish}"),
+
+                // Answers and commands, and its own retained messages: it takes down those that it does not know.
+                $"{prefix}/live/{name}/#",
+                announcements,
                 "homeassistant/status",
                 .. request.AnyJob ? JobReading.OfAny(prefix) : request.Jobs.SelectMany(job => JobReading.Of(prefix, job, agent)).Distinct(),
                 .. request.Telemetry.Select(filter => filter.Replace("%u", name, StringComparison.Ordinal)),
@@ -91,15 +97,27 @@ public static class AccessRules
         [.. Watching(prefix), $"{prefix}/live/#", $"{prefix}/data/+/spec/default/+/+/agent", $"{prefix}/data/+/spec/default/+/+/{name}_0"]);
 
     // People and dashboards: they see sensors and answer, and touch no work.
-    private static UserAccess OfPerson(string prefix, string name) => new(
+    private static UserAccess OfPerson(string prefix, string discovery, string name) => new(
         name,
         [$"{prefix}/fleet/{name}/alive", .. Wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"), "homeassistant/status"],
-        [$"{prefix}/live/#", $"{prefix}/fleet/+/alive", "homeassistant/#"]);
+        [$"{prefix}/live/#", $"{prefix}/fleet/+/alive", .. new[] { "homeassistant/#", $"{discovery}/#" }.Distinct()]);
 
     /// <summary>Everything but what models travel on.</summary>
     private static string[] Watching(string prefix) => [$"{prefix}/fleet/#", $"{prefix}/job/#", $"{prefix}/here/#"];
 
     private static IEnumerable<string> Own(string prefix, string name) => AgentNotices.Select(notice => $"{prefix}/fleet/{name}/{notice}");
+
+    // People may read everything below it.
+    private static void RequireDiscovery(AccessRequest request)
+    {
+        var why = request.Discovery.Split('/')[0] == request.Prefix
+            ? "it must not begin with the fleet's own prefix"
+            : DiscoveryPrefix.Problem(request.Discovery);
+        if (why is not null)
+        {
+            throw new TopologyException($"'{request.Discovery}' is no discovery prefix: {why}");
+        }
+    }
 
     private static void RequireUsable(List<string> names, IReadOnlyList<string> telemetry)
     {

@@ -7,7 +7,8 @@ namespace FlameEdge.Channels;
 public interface ILiveBoard
 {
     /// <summary>Posts <paramref name="payload"/>; it replaces what this topic held where its kind is retained.</summary>
-    /// <exception cref="ArgumentException">A retained payload exceeds <see cref="BulletinTopic.MaximumRetainedBytes"/>.</exception>
+    /// <exception cref="ArgumentException">A retained payload exceeds <see cref="BulletinTopic.MaximumRetainedBytes"/>,
+    /// or 60 000 bytes for an announcement or a list of devices.</exception>
     Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken);
 
     /// <summary>Takes a retained message down.</summary>
@@ -52,6 +53,12 @@ public enum LiveKind
 
     /// <summary>Home Assistant's own life sign, which belongs to no agent.</summary>
     HomeAssistant,
+
+    /// <summary>Why an answer or a command had no effect.</summary>
+    Refusal,
+
+    /// <summary>The names of all devices of an agent; retained. Its topic names no dataset and no device.</summary>
+    Devices,
 }
 
 /// <summary>A place for messages about live data.</summary>
@@ -64,14 +71,32 @@ public readonly record struct LiveTopic(AgentId Agent, string Dataset, string De
     /// <summary>The device that stands for all of a dataset.</summary>
     public const string All = "all";
 
+    /// <summary>Home Assistant's own default for the first level of announcements.</summary>
+    internal const string DefaultDiscoveryPrefix = "homeassistant";
+
+    /// <summary>The bytes of an announcement or a list of devices. Azure Event Grid retains at most 64 KB.</summary>
+    internal const int LongestListBytes = 60_000;
+
+    private readonly string? discoveryPrefix;
+
     /// <summary>True where the last message stays for those who come later.</summary>
-    public bool IsRetained => Kind is LiveKind.State or LiveKind.Alarm or LiveKind.Question or LiveKind.Model or LiveKind.Discovery;
+    public bool IsRetained =>
+        Kind is LiveKind.State or LiveKind.Alarm or LiveKind.Question or LiveKind.Model or LiveKind.Discovery or LiveKind.Devices;
+
+    /// <summary>How the topic of an announcement begins.</summary>
+    internal string DiscoveryPrefix
+    {
+        get => discoveryPrefix ?? DefaultDiscoveryPrefix;
+        init => discoveryPrefix = value == DefaultDiscoveryPrefix ? null : value;
+    }
 
     internal void RequirePostable(ReadOnlyMemory<byte> payload)
     {
-        if (IsRetained && payload.Length > BulletinTopic.MaximumRetainedBytes)
+        var most = Kind is LiveKind.Discovery or LiveKind.Devices ? LongestListBytes : BulletinTopic.MaximumRetainedBytes;
+        if (IsRetained && payload.Length > most)
         {
-            throw new ArgumentException($"a retained message holds at most {BulletinTopic.MaximumRetainedBytes} bytes, this {Kind} has {payload.Length}", nameof(payload));
+            throw new ArgumentException(
+                $"a retained message holds at most {most} bytes, this {Kind} has {payload.Length}", nameof(payload));
         }
     }
 }
@@ -83,4 +108,7 @@ public sealed record LiveMessage(LiveTopic Topic, ReadOnlyMemory<byte> Payload)
 {
     /// <summary>True where the broker had kept it.</summary>
     public bool IsRetained { get; init; }
+
+    /// <summary>True for an answer or a command that was sent before the agent's monitors listened.</summary>
+    internal bool IsLate { get; init; }
 }

@@ -30,8 +30,14 @@ public sealed record LiveState
     /// <summary><c>true</c> while there is an alarm.</summary>
     public bool Alarm { get; init; }
 
+    /// <summary><c>true</c> if the alarm of the device <c>all</c> replaces this device's alarm. Missing otherwise.</summary>
+    public bool? Covered { get; init; }
+
     /// <summary>The alarm in words.</summary>
     public string Text { get; init; } = string.Empty;
+
+    /// <summary>Mark of the open question. Missing without one.</summary>
+    public string? Question { get; init; }
 
     /// <summary>The last answer that the agent has kept since its start.</summary>
     public LiveAnswer? Answer { get; init; }
@@ -159,7 +165,9 @@ public sealed record LiveLearning(double Right, double Alone, long Of, IReadOnly
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true, Converters = [typeof(UtcSeconds)])]
 [JsonSerializable(typeof(LiveState))]
 [JsonSerializable(typeof(LiveAlarm))]
+[JsonSerializable(typeof(LiveDeviceList))]
 [JsonSerializable(typeof(LiveEarlierState))]
 [JsonSerializable(typeof(LiveModel))]
 [JsonSerializable(typeof(LiveQuestion))]
+[JsonSerializable(typeof(LiveRefusal))]
 public sealed partial class LiveJson : JsonSerializerContext;

@@ -12,4 +12,7 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
 
     /// <summary>True for usual behaviour, false for unusual; null where the class says nothing about that.</summary>
     public bool? IsUsual { get; init; }
+
+    /// <summary>True if it is only about the last window of that time.</summary>
+    public bool IsAboutLast { get; init; }
 }

@@ -12,6 +12,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -37,7 +38,14 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="dataFolder">Where models lie.</param>
     /// <param name="time">The clock.</param>
     /// <param name="tell">Takes a line, once each, for what is refused or lost.</param>
-    public AgentDatasets(MqttSession session, IStateStore state, string dataFolder, TimeProvider time, Action<string> tell)
+    /// <param name="lastActive">When the agent's last run last wrote its state; null for never.</param>
+    public AgentDatasets(
+        MqttSession session,
+        IStateStore state,
+        string dataFolder,
+        TimeProvider time,
+        Action<string> tell,
+        DateTimeOffset? lastActive = null)
     {
         this.time = time;
         Models = new(state);
@@ -53,6 +61,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Open = LiveClassifier.Open,
             IsListening = () => session.IsListening,
             Refuse = (topic, why, token) => RefuseAsync(session, topic, why, token),
+            FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
+            LastActive = lastActive,
             Tell = new OnceEach(tell).Say,
             Time = time,
         });

@@ -37,20 +37,27 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
     {
         var settings = local.Settings;
         var policy = settings.Policy is { } path ? AgentPolicy.Read(path) : new AgentPolicy();
-        await using var state = LiteDbStateStore.Open(Path.Combine(settings.State, "agent"), logger);
+        var folder = Path.Combine(settings.State, "agent");
+        var lastActive = LiteDbStateStore.LastWriteIn(folder);
+        await using var state = LiteDbStateStore.Open(folder, logger);
         Directory.CreateDirectory(settings.DataFolder);
         policy.RequireAuthority(settings.Broker.CaFile);
         var rules = new PolicyWatch(settings.Policy, policy, time, logger);
         var config = new RemoteConfiguration(local, policy, rules);
         var present = config.Present.Configuration.Settings;
         setLogLevel?.Invoke(present.LogLevel);
-        var parts = new AgentParts(host, policy, ProfileFile.Read(settings.Profile), Hardware.Measure(settings.State));
+        var parts = new AgentParts(host, policy, ProfileFile.Read(settings.Profile), Hardware.Measure(settings.State))
+        {
+            LostState = LiteDbStateStore.LossIn(folder),
+        };
         try
         {
             // It serves from here on, though its broker may be away for days: a start that is waited for would be given up.
             notifier.Ready();
+            await using var unread = new UnreadRequests(state, LogTelemetry);
             await using var session = await ConnectAsync(parts.MqttOf(present), new AgentId(settings.Name), stoppingToken);
-            await using var datasets = new AgentDatasets(session, state, settings.DataFolder, time, LogTelemetry);
+            await unread.RestoreAsync(session, stoppingToken);
+            await using var datasets = new AgentDatasets(session, state, settings.DataFolder, time, LogTelemetry, lastActive);
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);
             FleetAgent? agent = null;

@@ -22,6 +22,9 @@ internal sealed record AnswerText
     /// <summary>End of that time. By default now.</summary>
     public string? To { get; init; }
 
+    /// <summary>When the answer was given, if that was earlier than now. It is then about what the device showed until that time.</summary>
+    public string? At { get; init; }
+
     /// <summary>Reads a text; null where it is none.</summary>
     public static AnswerText? Read(string text)
     {
@@ -51,6 +54,9 @@ internal sealed record AnswerText
         to = to > now ? now : to;
         return from <= to ? (from.Value, to.Value) : null;
     }
+
+    /// <summary>When it was given, up to now; null if <see cref="At"/> is no time.</summary>
+    public DateTimeOffset? Given(DateTimeOffset now) => At is null || TimeOf(At) > now ? now : TimeOf(At);
 
     // A time without an offset is that of the person's clock, which the agent does not know.
     private static DateTimeOffset? TimeOf(string? text) =>

@@ -1,5 +1,7 @@
 using FlameEdge.Live.Answers;
+using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
 
@@ -32,9 +34,10 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
             return AnswerText.Form;
         }
 
-        var names = new ClassNames(classes);
-        var found = names.Find(written.Class) is { } index ? classes[index] : null;
-        bool? isUsual = written.Class == "usual" ? true : written.Class == "unusual" || (found is not null && terms.AlarmClasses.Contains(found)) ? false : null;
+        var names = new ClassNames([.. classes.Select(ComposedText.Of)]);
+        var found = names.Find(ComposedText.Of(written.Class)) is { } index ? classes[index] : null;
+        var raisesAlarm = found is not null && terms.AlarmClasses.Select(ComposedText.Of).Contains(ComposedText.Of(found));
+        bool? isUsual = written.Class == "usual" ? true : written.Class == "unusual" || raisesAlarm ? false : null;
         if (found is null && isUsual is null)
         {
             return classes.Count == 0
@@ -42,7 +45,12 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
                 : $"{ReceivedText.Quote(written.Class)} is none of the classes {names.All}{names.Hint(written.Class)}; write one of them, usual or unusual";
         }
 
-        var (answers, why) = About(meant, level, written, isUsual == true, utc);
+        if (written.Given(utc) is not { } given)
+        {
+            return "'at' must be a time with Z or an offset, such as 2026-11-23T14:00:00Z";
+        }
+
+        var (answers, why) = About(meant, level, written, isUsual == true, given);
         return answers.Count == 0 ? why
             : Given.TryAdd([.. answers.Select(answer => answer with { Class = found, IsUsual = isUsual })]) ? null : "too many answers came at once; answer again in a moment";
     }
@@ -66,7 +74,16 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
 
         // Of all together, those are meant that have an alarm.
         var answered = meant.Where(device => device.Level == level || device.HasBehaviourAlarm);
-        return ([.. answered.Select(device => device.Present(isUsual, utc))],
+        return ([.. answered.Select(device => written.At is null ? device.Present(isUsual, utc) : Earlier(device, isUsual, utc))],
             "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'");
+    }
+
+    // What began after the answer was given cannot be meant.
+    private static GivenAnswer Earlier(WatchedDevice device, bool isUsual, DateTimeOffset given)
+    {
+        var asked = device.HasBehaviourAlarm ? device.Alarm?.Time : device.Question?.Text.Time;
+        return asked <= given
+            ? device.Present(isUsual, given)
+            : new(device.Level, given - LiveHistory.Remembered, given, []) { IsAboutLast = true };
     }
 }

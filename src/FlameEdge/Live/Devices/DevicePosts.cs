@@ -13,14 +13,17 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     private readonly List<LivePost> due = [];
     private readonly PostedStates posted = new(terms.IsMetered);
     private readonly SharedAlarm shared = new(terms.Dataset);
+    private readonly ImpairmentAlarm impaired = new(terms.Dataset);
     private ModelOutputs outputs = new(terms.Classes);
-    private LiveAlarm? postedShared;
     private DateTimeOffset sharedSince = begun;
     private bool isSharedAnnounced;
     private bool isSharedPosted;
 
-    /// <summary>What may stand at the broker of a device.</summary>
-    public static IReadOnlyList<LiveKind> RetainedKinds(bool isAnnounced) => isAnnounced ? [LiveKind.State, LiveKind.Alarm, LiveKind.Question, LiveKind.Discovery] : [LiveKind.State, LiveKind.Alarm, LiveKind.Question];
+    /// <summary>The retained messages of a device, in the order in which they are taken down.</summary>
+    /// <remarks>The announcement goes first, because Home Assistant's templates fail on an empty state.</remarks>
+    public static IReadOnlyList<LiveKind> RetainedKinds(bool isAnnounced) => isAnnounced
+        ? [LiveKind.Discovery, LiveKind.State, LiveKind.Alarm, LiveKind.Question]
+        : [LiveKind.State, LiveKind.Alarm, LiveKind.Question];
 
     /// <summary>Makes the message that announces a device, of its level, its name and what a model gives; null where none is wanted.</summary>
     public Func<string, string, ModelOutputs, byte[]>? Announcement { get; init; }
@@ -95,23 +98,33 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     /// <summary>Takes down what stands of all devices together where too few are left.</summary>
     public void ForgetShared(int devicesLeft)
     {
-        if (devicesLeft < SharedAlarm.Fewest && isSharedPosted)
+        if (devicesLeft < SharedAlarm.Fewest && isSharedPosted && !impaired.IsOn)
         {
             isSharedPosted = false;
-            posted.Forget(LiveTopic.All);
-            due.AddRange(RetainedKinds(terms.IsAnnounced).Select(static kind => new LivePost(LiveTopic.All, kind, null)));
+            isSharedAnnounced = false;
+            Forget(LiveTopic.All);
         }
     }
 
     /// <summary>Compares what the devices show with what was posted.</summary>
     public void Update(IReadOnlyCollection<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
-        Share(devices, now, utc);
+        var isPaused = devices.Count > 0 && devices.All(static device => device.IsPaused);
+        impaired.Update(isPaused ? null : Impairment, utc);
+        if (terms.HasDevices || devices.Count == 0)
+        {
+            Share(devices, now, utc);
+        }
+        else
+        {
+            // The only device of a dataset has the topics of all.
+            isSharedPosted = false;
+            isSharedAnnounced = false;
+        }
+
         foreach (var device in devices)
         {
-            PostAlarm(device);
-            PostQuestion(device);
-            PostState(device.Level, device.State(now, utc), now, utc, device.Alarm?.Kind ?? string.Empty);
+            Post(device, now, utc);
         }
     }
 
@@ -125,38 +138,56 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
 
     private void Share(IReadOnlyCollection<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
-        if (!terms.HasDevices)
+        shared.Update(devices);
+        if (devices.Count < SharedAlarm.Fewest && !impaired.IsOn)
         {
+            ForgetShared(devices.Count);
             return;
         }
 
-        shared.Update(devices, utc);
-        if (shared.Present != postedShared)
+        isSharedPosted = true;
+        if (Announcement is not null && !isSharedAnnounced)
         {
-            (postedShared, sharedSince) = (shared.Present, utc);
-            due.Add(new(LiveTopic.All, LiveKind.Alarm, shared.Present is { } alarm ? LivePost.Of(alarm) : null));
+            isSharedAnnounced = true;
+            due.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, outputs)));
         }
 
-        if (devices.Count >= SharedAlarm.Fewest)
+        var alarm = impaired.AddTo(shared.Present);
+        if (PostAlarm(LiveTopic.All, alarm))
         {
-            isSharedPosted = true;
-            PostState(LiveTopic.All, shared.State(sharedSince), now, utc);
-            if (Announcement is not null && !isSharedAnnounced)
-            {
-                isSharedAnnounced = true;
-                due.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, outputs)));
-            }
+            sharedSince = alarm?.Time ?? utc;
         }
+
+        PostState(LiveTopic.All, impaired.AddTo(shared.State(sharedSince)), now, utc);
     }
 
-    private void PostAlarm(WatchedDevice device)
+    private void Post(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
     {
-        var shown = shared.Covers(device) ? null : device.Alarm;
-        if (alarms.GetValueOrDefault(device.Level) != shown)
+        var isCovered = shared.Covers(device);
+        var alarm = terms.HasDevices ? device.Alarm : impaired.AddTo(device.Alarm);
+        var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
+        PostAlarm(device.Level, isCovered ? null : alarm);
+        PostQuestion(device);
+        PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, alarm?.Kind ?? string.Empty);
+    }
+
+    // True if it differs from the last one.
+    private bool PostAlarm(string level, LiveAlarm? alarm)
+    {
+        if (alarms.GetValueOrDefault(level) == alarm)
         {
-            alarms[device.Level] = shown;
-            due.Add(new(device.Level, LiveKind.Alarm, shown is null ? null : LivePost.Of(WithAnswers(shown))));
+            return false;
         }
+
+        if (level == LiveTopic.All)
+        {
+            // An alarm that goes on after a restart must not end for a moment.
+            due.RemoveAll(static post => post is { Level: LiveTopic.All, Kind: LiveKind.Alarm, Payload: null });
+        }
+
+        alarms[level] = alarm;
+        due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))));
+        return true;
     }
 
     private LiveAlarm WithAnswers(LiveAlarm alarm)

@@ -17,7 +17,7 @@ internal sealed class SharedAlarm(string dataset)
     public bool Covers(WatchedDevice device) => Present is { } all && device.Alarm?.Kind == all.Kind;
 
     /// <summary>Looks at all devices again.</summary>
-    public void Update(IReadOnlyCollection<WatchedDevice> devices, DateTimeOffset utc)
+    public void Update(IReadOnlyCollection<WatchedDevice> devices)
     {
         if (Present is { } present && IsMost(devices.Count(device => device.Alarm?.Kind == present.Kind), devices.Count))
         {
@@ -27,13 +27,16 @@ internal sealed class SharedAlarm(string dataset)
         Present = null;
         foreach (var kind in LiveAlarm.Kinds.Where(static kind => kind != "test"))
         {
-            var times = devices.Where(device => device.Alarm?.Kind == kind).Select(device => device.AlarmAt).Order().ToList();
+            // The alarms' own times are stored, so a restart finds the same alarm again.
+            var times = devices.Select(static device => device.Alarm).OfType<LiveAlarm>().Where(alarm => alarm.Kind == kind)
+                .Select(static alarm => alarm.Time).Order().ToList();
             var needed = Math.Max(Fewest, (devices.Count / 2) + 1);
-            if (times.Count >= needed && times.Skip(needed - 1).Zip(times).Any(pair => pair.First - pair.Second <= Together))
+            var ends = times.Skip(needed - 1).Where((end, first) => end - times[first] <= Together);
+            if (ends.Take(1).ToList() is [var since])
             {
                 var isMajor = devices.Any(device => device.Alarm is { Severity: AlarmWords.Major } alarm && alarm.Kind == kind);
                 var severity = isMajor ? AlarmWords.Major : AlarmWords.Warning;
-                Present = new($"{dataset}: {times.Count} of {devices.Count} devices {Words(kind)}", severity, utc, kind, []);
+                Present = new($"{dataset}: {times.Count} of {devices.Count} devices {Words(kind)}", severity, since, kind, []);
                 return;
             }
         }

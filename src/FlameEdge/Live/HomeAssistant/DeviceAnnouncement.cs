@@ -18,68 +18,96 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
 
     private static readonly string Version = typeof(DeviceAnnouncement).Assembly.GetName().Version?.ToString(3) ?? "0";
 
-    /// <summary>The message.</summary>
+    /// <summary>Takes the place of the agent's name in the ids of devices and entities; null for that name.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>What was announced before.</summary>
+    public AnnouncedEntities Entities { get; init; } = new([]);
+
+    /// <summary>Takes a line if something does not fit the message.</summary>
+    public Action<string> Warn { get; init; } = static _ => { };
+
+    /// <summary>The message. If it is too long, measured values are left out from the end, then the lists of classes.</summary>
     /// <param name="level">The device as a topic's level.</param>
     /// <param name="name">Its own name; <c>all</c> for all devices together, whose values are no device's.</param>
-    /// <param name="outputs">What a model gives. People answer with the classes of the dataset, where it names any. Classes are left out where the message is too long with them, and measured values from the end.</param>
+    /// <param name="outputs">What a model gives. People answer with the classes of the dataset, if it names any.</param>
     public byte[] Of(string level, string name, ModelOutputs outputs)
     {
-        var message = Of(level, name, outputs, areChoices: true);
-        return message.Length <= BulletinTopic.MaximumRetainedBytes ? message
-            : outputs.Numbers.Count > 0 ? Of(level, name, outputs with { Numbers = [.. outputs.Numbers.SkipLast(1)] })
-            : Of(level, name, outputs, areChoices: false);
+        var shown = outputs;
+        var areChoices = true;
+        while (true)
+        {
+            var components = Components(level, name, shown, areChoices);
+            var message = Message(level, name, components);
+            if (message.Length <= LiveTopic.LongestListBytes || !areChoices)
+            {
+                Entities.Note(components);
+                return message;
+            }
+
+            areChoices = shown.Numbers.Count > 0;
+            shown = shown with { Numbers = [.. shown.Numbers.Take(shown.Numbers.Count * 3 / 4)] };
+            Warn($"Home Assistant does not get all {(areChoices ? "measured values" : "classes")} of '{terms.Dataset}', "
+                + $"because an announcement has at most {LiveTopic.LongestListBytes} bytes. Use fewer or shorter names");
+        }
     }
 
-    private byte[] Of(string level, string name, ModelOutputs outputs, bool areChoices)
+    private string IdOf(string level)
     {
         var state = TextOf(level, LiveKind.State);
-        var id = $"{state[..state.IndexOf('/', StringComparison.Ordinal)]}_{agent}_{terms.Dataset}_{level}";
+        return $"{state[..state.IndexOf('/', StringComparison.Ordinal)]}_{Id ?? agent.Value}_{terms.Dataset}_{level}";
+    }
+
+    private byte[] Message(string level, string name, JsonObject components) => Encoding.UTF8.GetBytes(new JsonObject
+    {
+        ["dev"] = new JsonObject
+        {
+            ["ids"] = new JsonArray(IdOf(level)),
+            ["name"] = name == LiveTopic.All ? terms.Dataset : name,
+            ["mf"] = "FlameEdge",
+            ["mdl"] = terms.Dataset,
+        },
+        ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = Version },
+        ["avty_t"] = board.AliveTextOf(agent),
+        ["avty_tpl"] = "{{ value_json.state }}",
+        ["pl_avail"] = "online",
+        ["pl_not_avail"] = "lost",
+        ["stat_t"] = TextOf(level, LiveKind.State),
+        ["qos"] = 1,
+        ["cmps"] = components,
+    }.ToJsonString());
+
+    private JsonObject Components(string level, string name, ModelOutputs outputs, bool areChoices)
+    {
+        var id = IdOf(level);
+        var entities = new AlarmEntities(id, kind => TextOf(level, kind));
         var components = new JsonObject
         {
-            ["alarm"] = new JsonObject
-            {
-                ["p"] = "binary_sensor",
-                ["uniq_id"] = $"{id}_alarm",
-                ["name"] = "Alarm",
-                ["dev_cla"] = "problem",
-                ["val_tpl"] = "{{ 'ON' if value_json.alarm else 'OFF' }}",
-                ["json_attr_t"] = state,
-                ["json_attr_tpl"] = "{{ {'text': value_json.text} | to_json }}",
-            },
-            ["sending"] = new JsonObject
-            {
-                ["p"] = "binary_sensor",
-                ["uniq_id"] = $"{id}_sending",
-                ["name"] = "Sending",
-                ["dev_cla"] = "connectivity",
-                ["val_tpl"] = "{{ 'OFF' if value_json.silent else 'ON' }}",
-            },
-            ["test"] = new JsonObject
-            {
-                ["p"] = "button",
-                ["uniq_id"] = $"{id}_test",
-                ["name"] = "Test alarm",
-                ["cmd_t"] = TextOf(level, LiveKind.Command),
-                ["pl_prs"] = "test",
-            },
+            ["alarm"] = entities.Alarm(),
+            ["sending"] = entities.Sending(),
+            ["test"] = entities.Test(),
+            ["agent"] = entities.Agent(board.AliveTextOf(agent)),
         };
-        if (name != LiveTopic.All)
+        if (name == LiveTopic.All)
         {
-            AddValues(components, id, level, outputs, areChoices);
+            return components;
         }
 
-        return Encoding.UTF8.GetBytes(new JsonObject
+        components["pause"] = entities.Pause();
+        if (terms is { Model: not null, QuestionsPerDay: > 0 })
         {
-            ["dev"] = new JsonObject { ["ids"] = new JsonArray(id), ["name"] = name == LiveTopic.All ? terms.Dataset : name, ["mf"] = "FlameEdge", ["mdl"] = terms.Dataset },
-            ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = Version },
-            ["avty_t"] = board.AliveTextOf(agent),
-            ["avty_tpl"] = "{{ value_json.state }}",
-            ["pl_avail"] = "online",
-            ["pl_not_avail"] = "lost",
-            ["stat_t"] = state,
-            ["qos"] = 1,
-            ["cmps"] = components,
-        }.ToJsonString());
+            components["question"] = entities.Question();
+        }
+
+        AddValues(components, id, level, outputs, areChoices);
+
+        // Until the model is open, it is not known which entities it has.
+        if (terms.Model is null || outputs.Classes.Count + outputs.Numbers.Count > 0)
+        {
+            Entities.AddRemovals(components);
+        }
+
+        return components;
     }
 
     private void AddValues(JsonObject components, string id, string level, ModelOutputs outputs, bool areChoices)
@@ -112,7 +140,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
                 ["uniq_id"] = $"{id}_answer",
                 ["name"] = "What was it?",
                 ["cmd_t"] = TextOf(level, LiveKind.Answer),
-                ["ops"] = ArrayOf(["usual", .. (terms.Classes.Count > 0 ? terms.Classes : classes).DefaultIfEmpty("unusual")]),
+                ["ops"] = ArrayOf(["usual", .. terms.Classes.Count > 0 ? terms.Classes : classes, "unusual"]),
                 ["val_tpl"] = Unknown,
             };
         }

@@ -33,10 +33,28 @@ internal static class NumberSensors
                     sensor["unit_of_meas"] = unit;
                 }
 
+                if (DeviceClassOf(label.Unit) is { } deviceClass)
+                {
+                    sensor["dev_cla"] = deviceClass;
+                }
+
                 // Escaped, a name cannot end the text that it stands in. Home Assistant shows None as unknown.
                 sensor["val_tpl"] = $$$"""{{ value_json.get('numbers', {}).get('{{{JsonEncodedText.Encode(label.Column)}}}', {}).get('{{{key}}}', 'None') }}""";
                 components[entity] = sensor;
             }
         }
     }
+
+    // Only units of one meaning whose class allows the state class "measurement": Home Assistant rejects other pairs.
+    private static string? DeviceClassOf(string? unit) => unit switch
+    {
+        "°C" or "°F" => "temperature",
+        "W" or "kW" => "power",
+        "V" or "mV" => "voltage",
+        "A" or "mA" => "current",
+        "Hz" or "kHz" => "frequency",
+        "Pa" or "hPa" or "kPa" or "bar" or "mbar" or "psi" => "pressure",
+        "lx" => "illuminance",
+        _ => null,
+    };
 }

@@ -27,7 +27,8 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, 
             string? why;
             try
             {
-                why = await KeepAsync(answer, cancellationToken);
+                // It has left the queue, so a stop of the agent must not cut it off.
+                why = await KeepAsync(answer, CancellationToken.None);
             }
             catch (StateException exception)
             {
@@ -36,7 +37,8 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, 
 
             if (why is not null)
             {
-                await host.RefuseAsync(new(host.Agent, monitor.Terms.Dataset, answer.Level, LiveKind.Answer), why, cancellationToken);
+                var topic = new LiveTopic(host.Agent, monitor.Terms.Dataset, answer.Level, LiveKind.Answer);
+                await host.RefuseAsync(topic, why, command: null, cancellationToken);
             }
         }
     }
@@ -49,6 +51,12 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, 
         {
             return "nothing is known of the device at that time; "
                 + "the agent has every window of the last hours since its start, and one of each minute of the last 7 days";
+        }
+
+        if (answer.IsAboutLast)
+        {
+            shown = [shown[^1]];
+            answer = answer with { From = shown[0].Time, Windows = shown };
         }
 
         var kept = await rows.PutAsync(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass), cancellationToken);

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 
@@ -6,6 +7,9 @@ namespace FlameEdge.Live.Running;
 /// <summary>Posts of monitors.</summary>
 internal static class LiveBoardPosts
 {
+    private const int IdDigits = 8;
+    private const int LongestCommand = 100;
+
     /// <summary>Posts a payload, or takes down what stands there; a refusal is told and does no other harm.</summary>
     public static async Task TryPostAsync(this MonitorHost host, LiveTopic topic, byte[]? payload, CancellationToken cancellationToken)
     {
@@ -19,11 +23,27 @@ internal static class LiveBoardPosts
         }
     }
 
-    /// <summary>Tells people, in the log and by an event, that what they wrote has no effect.</summary>
-    public static async Task RefuseAsync(this MonitorHost host, LiveTopic topic, string why, CancellationToken cancellationToken)
+    /// <summary>Reports that an answer or a command has no effect: in the log, on the device's topic, and by an event.</summary>
+    /// <param name="host">The agent.</param>
+    /// <param name="topic">Where the request was sent.</param>
+    /// <param name="why">What is wrong, and what to do.</param>
+    /// <param name="command">The text of a command; null for an answer.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public static async Task RefuseAsync(
+        this MonitorHost host, LiveTopic topic, string why, string? command, CancellationToken cancellationToken)
     {
         var text = host.Board.TextOf(topic);
         host.Tell($"a message on {text} is refused: {why}");
+        var refusal = new LiveRefusal
+        {
+            Id = Guid.NewGuid().ToString("N")[..IdDigits],
+            Kind = topic.Kind == LiveKind.Answer ? "answer" : "command",
+            Command = command?[..Math.Min(command.Length, LongestCommand)],
+            Why = why,
+            Time = host.Time.GetUtcNow(),
+        };
+        var json = JsonSerializer.SerializeToUtf8Bytes(refusal, LiveJson.Default.LiveRefusal);
+        await host.TryPostAsync(topic with { Kind = LiveKind.Refusal }, json, cancellationToken);
         try
         {
             await host.Refuse(text, why, cancellationToken);

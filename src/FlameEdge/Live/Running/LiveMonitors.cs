@@ -1,4 +1,3 @@
-using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Telemetry;
@@ -15,24 +14,42 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Hosting.Monitoring;
 
 /// <summary>The monitors of an agent: they see its sensors' data as it arrives, and tell people what it shows.</summary>
-/// <param name="collector">What they watch.</param>
-/// <param name="host">The agent that they run in.</param>
-public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host) : IAsyncDisposable
+public sealed class LiveMonitors : IAsyncDisposable
 {
-    private const int LongestCommand = 1024;
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
 
     // After a longer stall of this loop, missing messages do not count as silence.
     private static readonly TimeSpan LongestStall = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMinutes(1);
-    private readonly MonitorStore store = new(host.State);
+    // The last turn also posts, and the broker may be away.
+    private static readonly TimeSpan LongestLastTurn = TimeSpan.FromSeconds(5);
+
+    private readonly TelemetryCollector collector;
+    private readonly MonitorHost host;
+    private readonly MonitorStore store;
+    private readonly TrackedBoard board;
+    private readonly RetainedKeeper retained;
+    private readonly RequestListener requests;
     private readonly Signal hurry = new();
     private readonly AsyncLock gate = new();
     private readonly TaskCompletionSource needed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TaskCompletionSource listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource turned = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Dictionary<string, (string? Prefix, string? Id)> discoveries = [];
     private volatile MonitorRun[] monitors = [];
     private bool isBegun;
+
+    /// <summary>Creates monitors that watch nothing yet.</summary>
+    /// <param name="collector">What they watch.</param>
+    /// <param name="host">The agent that they run in.</param>
+    public LiveMonitors(TelemetryCollector collector, MonitorHost host)
+    {
+        this.collector = collector;
+        board = new(host.Board);
+        this.host = host with { Board = board };
+        store = new(host.State);
+        retained = new(host, board);
+        requests = new(host, () => monitors.Select(static run => run.Monitor), turned.Task);
+    }
 
     /// <summary>What they watch at present, for the agent's metrics; null without monitors. Safe to ask on any thread.</summary>
     public LiveFigures? Figures => LiveFigures.Of([.. monitors.Select(static run => run.Monitor)]);
@@ -49,9 +66,12 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
                       from dataset in datasets
                       where dataset.Name == monitor.Dataset
                       select MonitorTerms.Of(monitor, dataset) with { IsMetered = isMetered }).ToList();
+        var announced = settings.DistinctBy(static monitor => monitor.Dataset)
+            .ToDictionary(static one => one.Dataset, static one => (one.Discovery, one.DiscoveryId), StringComparer.Ordinal);
         using (await gate.EnterAsync(cancellationToken))
         {
-            var kept = monitors.Where(monitor => wanted.Any(terms => terms.IsSame(monitor.Monitor.Terms))).ToList();
+            var kept = monitors.Where(monitor => wanted.Any(terms =>
+                terms.IsSame(monitor.Monitor.Terms) && discoveries.GetValueOrDefault(terms.Dataset) == announced[terms.Dataset])).ToList();
             var added = wanted.Where(terms => kept.TrueForAll(monitor => !terms.IsSame(monitor.Monitor.Terms))).ToList();
             if (isBegun && added.Count == 0 && kept.Count == monitors.Length)
             {
@@ -65,27 +85,29 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
                 await models.UseAsync(wanted.Where(terms => LearnedModelName.Read(terms.Model ?? string.Empty) is not null).ToDictionary(terms => terms.Dataset, terms => terms.Model!, StringComparer.Ordinal), cancellationToken); // not null: it was read
             }
 
+            if (!isBegun)
+            {
+                await retained.LoadAsync(cancellationToken);
+            }
+
             foreach (var ended in monitors.Except(kept))
             {
                 await ended.EndAsync(cancellationToken);
+                board.Disown(ended.Monitor.Terms.Dataset);
                 await host.TryPostAsync(ended.ModelTopic, null, cancellationToken);
             }
 
             var known = await store.LoadAsync(cancellationToken);
-            foreach (var terms in added)
-            {
-                var monitor = new DatasetMonitor(
-                    terms, host.Time, terms.IsAnnounced ? new DeviceAnnouncement(host.Board, host.Agent, terms).Of : null)
-                    { Hurry = hurry.Send };
-                monitor.Restore(known.Where(memory => memory.Dataset == terms.Dataset));
-                kept.Add(new(monitor, host with { LearnerOf = collector.LearnerOf }));
-            }
-
-            monitors = [.. kept];
+            discoveries = announced;
+            monitors = [.. kept, .. added.Select(terms => Start(terms, known))];
             LiveMetrics.Watch(host.Agent.Value, () => Figures?.Devices);
             isBegun = true;
             await collector.ObserveAsync(Of, cancellationToken);
             await ClearAsync([.. known.Where(memory => memory.IsPosted && !wanted.Any(terms => terms.Dataset == memory.Dataset))], cancellationToken);
+            if (monitors.Length == 0)
+            {
+                await retained.TidyAsync(isUrgent: true, cancellationToken);
+            }
         }
 
         if (monitors.Length > 0)
@@ -97,7 +119,7 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
     }
 
     /// <summary>Tells what the monitors find, and does what people want, until cancelled.</summary>
-    public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync);
+    public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, LookAsync);
 
     /// <summary>Writes what the monitors know. What they have posted stays: the agent comes back.</summary>
     public async ValueTask DisposeAsync()
@@ -105,10 +127,34 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
         using var held = await gate.EnterAsync(CancellationToken.None);
         foreach (var monitor in monitors)
         {
+            if (monitor.Monitor.Answers.HasMore)
+            {
+                await Deadline.TryAsync(LongestLastTurn, host.Time, monitor.TurnAsync, CancellationToken.None);
+            }
+
             await monitor.EndAsync(CancellationToken.None);
         }
 
+        if (board.HasNews && turned.Task.IsCompleted && !board.HasLeftovers)
+        {
+            await retained.SaveAsync(CancellationToken.None);
+        }
+
         LiveMetrics.Unwatch(host.Agent.Value);
+    }
+
+    private MonitorRun Start(MonitorTerms terms, IReadOnlyList<DeviceMemory> known)
+    {
+        DeviceAnnouncement? announcement = null;
+        if (discoveries[terms.Dataset] is ({ } prefix, var id))
+        {
+            board.DiscoveryPrefixes[terms.Dataset] = prefix;
+            announcement = new(host.Board, host.Agent, terms) { Id = id, Entities = retained.EntitiesOf(terms.Dataset), Warn = host.Tell };
+        }
+
+        var monitor = new DatasetMonitor(terms, host.Time, announcement is null ? null : announcement.Of) { Hurry = hurry.Send };
+        monitor.Restore(known.Where(memory => memory.Dataset == terms.Dataset));
+        return new(monitor, host with { LearnerOf = collector.LearnerOf });
     }
 
     private DatasetMonitor? Of(string dataset) => Array.Find(monitors, run => run.Monitor.Terms.Dataset == dataset)?.Monitor;
@@ -118,7 +164,7 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
     private async Task TurnAsync(CancellationToken cancellationToken)
     {
         // Who sees a device's first state may answer at once.
-        await listening.Task.WaitAsync(cancellationToken);
+        await requests.Listening.WaitAsync(cancellationToken);
         var turnedAt = host.Time.GetTimestamp();
         var hurried = Task.CompletedTask;
         while (true)
@@ -138,8 +184,11 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
 
                     await monitor.TurnAsync(cancellationToken);
                 }
+
+                await retained.TidyAsync(isUrgent: monitors.Length == 0, cancellationToken);
             }
 
+            turned.TrySetResult();
             turnedAt = host.Time.GetTimestamp();
         }
     }
@@ -165,54 +214,31 @@ public sealed class LiveMonitors(TelemetryCollector collector, MonitorHost host)
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
         await needed.Task.WaitAsync(cancellationToken);
-        while (true)
-        {
-            try
-            {
-                await using var messages = host.Board.WatchAsync(host.Agent, [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant], cancellationToken).GetAsyncEnumerator(cancellationToken);
-                var next = messages.MoveNextAsync();
-                listening.TrySetResult(); // The subscription is on its way, and what is posted comes after it.
-                while (await next)
-                {
-                    await ObeyAsync(messages.Current, cancellationToken);
-                    next = messages.MoveNextAsync();
-                }
-            }
-            catch (ChannelException exception)
-            {
-                host.Tell($"monitors receive no commands: {exception.Message}");
-            }
-
-            await Task.Delay(AskAgainAfter, host.Time, cancellationToken);
-        }
+        await requests.RunAsync(cancellationToken);
     }
 
-    private async Task ObeyAsync(LiveMessage message, CancellationToken cancellationToken)
+    // The state may be older than what the broker retains: it was lost, or restored from a backup.
+    private async Task LookAsync(CancellationToken cancellationToken)
     {
-        if (message.Topic.Kind == LiveKind.HomeAssistant)
+        await turned.Task.WaitAsync(cancellationToken);
+        IReadOnlyCollection<string> prefixes;
+        using (await gate.EnterAsync(cancellationToken))
         {
-            // It has started: some brokers give its subscription nothing that is retained.
-            foreach (var run in message.Payload.Span.SequenceEqual("online"u8) ? monitors : [])
-            {
-                run.Monitor.AnnounceAgain();
-            }
-
-            return;
+            prefixes = retained.DiscoveryPrefixes;
         }
 
-        // A retained command would be obeyed at every start.
-        if (message.IsRetained)
+        var found = await host.FindRetained(prefixes, cancellationToken);
+        using (await gate.EnterAsync(cancellationToken))
         {
-            return;
+            retained.Take(found);
         }
 
-        var text = Encoding.UTF8.GetString(message.Payload.Span[..Math.Min(message.Payload.Length, LongestCommand)]);
-        var why = Of(message.Topic.Dataset) is { } monitor
-            ? (message.Topic.Kind == LiveKind.Answer ? monitor.Answer(message.Topic.Device, text) : monitor.Command(message.Topic.Device, text))
-            : $"there is no monitor of '{message.Topic.Dataset}'";
-        if (why is not null)
+        if (found.Count > 0)
         {
-            await host.RefuseAsync(message.Topic, why, cancellationToken);
+            hurry.Send();
         }
+
+        // The end of one loop would end the others.
+        await Task.Delay(Timeout.InfiniteTimeSpan, host.Time, cancellationToken);
     }
 }

@@ -27,6 +27,13 @@ public sealed record MonitorHost
     /// <summary>Who learns from a dataset while it comes; null for nobody.</summary>
     internal Func<string, IWindowLearner?> LearnerOf { get; init; } = static _ => null;
 
+    /// <summary>Reads what the broker retains of the agent's live data, with these prefixes for announcements.</summary>
+    internal Func<IReadOnlyCollection<string>, CancellationToken, Task<IReadOnlyList<LiveMessage>>> FindRetained { get; init; } =
+        static (_, _) => Task.FromResult<IReadOnlyList<LiveMessage>>([]);
+
+    /// <summary>When the agent's last run last wrote its state; null if that is not known.</summary>
+    internal DateTimeOffset? LastActive { get; init; }
+
     /// <summary>Opens models.</summary>
     public required OpenClassifier Open { get; init; }
 

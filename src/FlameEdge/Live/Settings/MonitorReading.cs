@@ -16,7 +16,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     private const int MostQuestions = 24;
     private const double LeastFalseAlarms = 0.05;
     private const double MostFalseAlarms = 5;
-    private static readonly string[] Discoveries = ["homeassistant"];
+    private static readonly string[] TimeKeys = [".silentAfter", ".alarm.raiseAfter", ".alarm.clearAfter", ".alarm.acceptAfter"];
 
     /// <summary>Reads the list. Whatever the text, the answer is a reading: one wrong item takes nothing from the others.</summary>
     public static MonitorReading Read(ReadOnlySpan<byte> json)
@@ -88,9 +88,21 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
         }
         catch (JsonException error)
         {
-            refused.Add(new($"{key}{error.Path?.TrimStart('$')}", "its value is of the wrong kind"));
+            var path = error.Path?.TrimStart('$') ?? string.Empty;
+            refused.Add(new($"{key}{path}", TimeKeys.Contains(path) ? NoTime(ValueAt(item, path)) : "its value is of the wrong kind"));
         }
     }
+
+    private static string ValueAt(JsonElement item, string path) => path.Split('.', StringSplitOptions.RemoveEmptyEntries)
+        .Aggregate(item, static (parent, name) =>
+            parent.ValueKind == JsonValueKind.Object && parent.TryGetProperty(name, out var child) ? child : default)
+        .ToString();
+
+    private static string NoTime(string value) => LacksUnit(value)
+        ? $"a time needs a unit: write \"{value}s\" for seconds, or use m, h or d"
+        : "its value is of the wrong kind; write a time in quotes, such as \"30s\", \"5m\", \"8h\" or \"7d\"";
+
+    private static bool LacksUnit(string value) => value is [.., >= '0' and <= '9'] && Durations.TryParse($"{value}s", out _);
 
     private static string? JobModelOf(MonitorSettings settings) => settings.Model is { } model && !IsFile(model) ? model : null;
 
@@ -120,7 +132,11 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
             ("alarm.acceptAfter", settings.Alarm.AcceptAfter, true),
         })
         {
-            if (text is not null && !Durations.TryParse(text, out _) && !(mayBeNever && text == MonitorSettings.Never))
+            if (text is not null && LacksUnit(text))
+            {
+                yield return (key, NoTime(text));
+            }
+            else if (text is not null && !Durations.TryParse(text, out _) && !(mayBeNever && text == MonitorSettings.Never))
             {
                 yield return (key, $"'{text}' is no time; write one such as 30s, 5m, 8h or 7d{(mayBeNever ? $", or {MonitorSettings.Never}" : string.Empty)}");
             }
@@ -146,9 +162,14 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
             yield return ("alarm.classes", "name classes of the model");
         }
 
-        if (settings.Discovery is not null && !Discoveries.Contains(settings.Discovery))
+        if (settings.Discovery is { } prefix && DiscoveryPrefix.Problem(prefix) is { } why)
         {
-            yield return ("discovery", $"it must be {string.Join(" or ", Discoveries)}, or be left out");
+            yield return ("discovery", why);
+        }
+
+        if (settings.DiscoveryId is { } id && !SafeName.IsSafe(id))
+        {
+            yield return ("discoveryId", $"it must be a name like an agent's: 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
         }
     }
 }

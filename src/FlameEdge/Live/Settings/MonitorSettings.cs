@@ -24,8 +24,11 @@ public sealed class MonitorSettings
     /// <summary>Questions to people about windows that the model is not sure of: 0 to 24 a day for the whole dataset.</summary>
     public int QuestionsPerDay { get; set; } = 3;
 
-    /// <summary><c>homeassistant</c> announces each device to Home Assistant.</summary>
+    /// <summary>Announces each device to Home Assistant under this discovery prefix, usually <c>homeassistant</c>.</summary>
     public string? Discovery { get; set; }
+
+    /// <summary>Replaces the agent's name in Home Assistant's ids, so that another agent can take over the same devices.</summary>
+    public string? DiscoveryId { get; set; }
 
     /// <summary>Unknown keys; they are refused.</summary>
     [JsonExtensionData]

@@ -16,18 +16,19 @@ public sealed class DeviceAnnouncementTests
     // What a platform takes beside the common keys; the second list must be there.
     private static readonly Dictionary<string, (string[] May, string[] Must)> Platforms = new()
     {
-        ["binary_sensor"] = (["val_tpl"], ["uniq_id"]),
+        ["binary_sensor"] = (["val_tpl", "stat_t", "avty_tpl"], ["uniq_id"]),
+        ["switch"] = (["val_tpl", "cmd_t", "pl_on", "pl_off", "stat_on", "stat_off"], ["uniq_id", "cmd_t"]),
         ["sensor"] = (["val_tpl", "stat_cla", "ops"], ["uniq_id"]),
         ["select"] = (["val_tpl", "cmd_t", "ops"], ["uniq_id", "cmd_t", "ops"]),
         ["button"] = (["cmd_t", "pl_prs"], ["uniq_id", "cmd_t"]),
     };
 
     [Theory]
-    [InlineData("press-1", "press-1", null, 0, "alarm, answer, sending, test, unusual")]
-    [InlineData("press-1-32b1", "Press 1 \"left\"", "machines.onnx", 0, "alarm, answer, class, sending, test, unusual")]
-    [InlineData("press-1", "press-1", "machines.onnx", 3, "alarm, answer, class, sending, test, unusual")]
-    [InlineData("press-1", "press-1", "machines.onnx", 300, "alarm, class, sending, test, unusual")]
-    [InlineData("all", "all", "machines.onnx", 3, "alarm, sending, test")]
+    [InlineData("press-1", "press-1", null, 0, "agent, alarm, answer, pause, sending, test, unusual")]
+    [InlineData("press-1-32b1", "Press 1 \"left\"", "machines.onnx", 0, "agent, alarm, answer, class, pause, sending, test, unusual")]
+    [InlineData("press-1", "press-1", "machines.onnx", 300, "agent, alarm, answer, class, pause, sending, test, unusual")]
+    [InlineData("press-1", "press-1", "machines.onnx", 3000, "agent, alarm, class, pause, sending, test, unusual")]
+    [InlineData("all", "all", "machines.onnx", 3, "agent, alarm, sending, test")]
     public void The_message_keeps_to_the_documented_form(string level, string name, string? model, int classes, string entities)
     {
         using var message = JsonDocument.Parse(Announce(level, name, model, [.. Enumerable.Range(1, classes).Select(number => $"class \"{number}\"")]));
@@ -45,8 +46,10 @@ public sealed class DeviceAnnouncementTests
             Assert.Empty(must.Except(keys));
 
             // An enum sensor must list its values, and only an enum sensor may.
-            Assert.Equal(entity.Name == "class" && classes is > 0 and < 300, keys.Contains("dev_cla") && entity.Value.GetProperty("dev_cla").GetString() == "enum");
-            Assert.Equal(entity.Name == "answer" || (entity.Name == "class" && classes is > 0 and < 300), keys.Contains("ops"));
+            Assert.Equal(
+                entity.Name == "class" && classes is > 0 and < 3000,
+                keys.Contains("dev_cla") && entity.Value.GetProperty("dev_cla").GetString() == "enum");
+            Assert.Equal(entity.Name == "answer" || (entity.Name == "class" && classes is > 0 and < 3000), keys.Contains("ops"));
         }
 
         var ids = root.GetProperty("cmps").EnumerateObject().Select(entity => entity.Value.GetProperty("uniq_id").GetString()).ToList();
@@ -55,10 +58,11 @@ public sealed class DeviceAnnouncementTests
 
     [Theory]
     [InlineData(null, "", "", "", "usual, unusual")]
-    [InlineData(null, "healthy, bearing", "healthy, bearing", "", "usual, healthy, bearing")]
-    [InlineData("machines.onnx", "", "healthy, bearing", "healthy, bearing", "usual, healthy, bearing")]
-    [InlineData("machines.onnx", "healthy, bearing, belt", "healthy, bearing", "healthy, bearing", "usual, healthy, bearing, belt")]
-    [InlineData("machines.onnx", "", "usual, bearing, bearing", "usual, bearing", "usual, bearing")]
+    [InlineData(null, "healthy, bearing", "healthy, bearing", "", "usual, healthy, bearing, unusual")]
+    [InlineData("machines.onnx", "", "healthy, bearing", "healthy, bearing", "usual, healthy, bearing, unusual")]
+    [InlineData(
+        "machines.onnx", "healthy, bearing, belt", "healthy, bearing", "healthy, bearing", "usual, healthy, bearing, belt, unusual")]
+    [InlineData("machines.onnx", "", "usual, bearing, bearing", "usual, bearing", "usual, bearing, unusual")]
     public void People_answer_with_the_classes_of_the_dataset_or_else_of_the_model(string? model, string ofDataset, string known, string shown, string answers)
     {
         using var message = JsonDocument.Parse(Announce("press-1", "press-1", model, Split(known), Split(ofDataset)));
@@ -86,11 +90,11 @@ public sealed class DeviceAnnouncementTests
     }
 
     [Fact]
-    public void Of_many_measured_values_the_first_are_announced()
+    public void Eight_measured_values_are_all_announced()
     {
         using var message = JsonDocument.Parse(Announce("press-1", "press-1", "load", new ModelOutputs([]) { Numbers = [.. Enumerable.Range(1, 8).Select(number => new NumberLabel($"temperature of zone '{number}'", "°C", 0, 1))], Ahead = TimeSpan.FromHours(1) }));
         var names = message.RootElement.GetProperty("cmps").EnumerateObject().Where(entity => entity.Name.Contains('_', StringComparison.Ordinal)).Select(entity => entity.Value.GetProperty("name").GetString()!).ToList();
-        Assert.InRange(names.Count, 3, 23);
+        Assert.Equal(24, names.Count);
         Assert.Equal("temperature of zone '1'", names[0]);
     }
 
@@ -104,7 +108,7 @@ public sealed class DeviceAnnouncementTests
     {
         var terms = new MonitorTerms { Dataset = "presses", Form = new([], string.Empty), HasDevices = true, RaiseAfter = default, ClearAfter = default, Model = model, Classes = ofDataset ?? [] };
         var json = new DeviceAnnouncement(new TestBoard(), new("line-3"), terms).Of(level, name, outputs);
-        Assert.True(json.Length <= BulletinTopic.MaximumRetainedBytes);
+        Assert.True(json.Length <= LiveTopic.LongestListBytes);
         return json;
     }
 }

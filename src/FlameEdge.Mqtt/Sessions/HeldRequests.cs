@@ -1,0 +1,51 @@
+using FlameEdge.Channels;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
+
+namespace FlameEdge.Mqtt.Sessions;
+
+/// <summary>Answers and commands for this agent that no monitor has read yet. Not thread-safe.</summary>
+/// <remarks>The broker sends what it has kept as soon as the agent connects, long before the monitors listen.</remarks>
+/// <param name="logger">Gets one line if there are too many.</param>
+internal sealed partial class HeldRequests(ILogger logger)
+{
+    /// <summary>As many as mosquitto keeps for a client by default.</summary>
+    public const int Most = 1000;
+
+    // Monitors read no more of a request.
+    private const int LongestBytes = 1024;
+
+    private readonly List<LiveMessage> _held = [];
+    private bool _hasWarned;
+
+    /// <summary>Holds a request, or drops and counts it if there is no room.</summary>
+    public void Add(LiveMessage request)
+    {
+        if (_held.Count < Most)
+        {
+            var payload = request.Payload[..Math.Min(request.Payload.Length, LongestBytes)].ToArray();
+            _held.Add(request with { Payload = payload, IsLate = true });
+            return;
+        }
+
+        Queues.CountDrop("monitors");
+        if (!_hasWarned)
+        {
+            _hasWarned = true;
+            LogFull(Most);
+        }
+    }
+
+    /// <summary>Removes and returns the requests of these kinds, the oldest first.</summary>
+    public IReadOnlyList<LiveMessage> Take(IReadOnlyList<LiveKind> kinds)
+    {
+        var taken = _held.FindAll(request => kinds.Contains(request.Topic.Kind));
+        _held.RemoveAll(request => kinds.Contains(request.Topic.Kind));
+        return taken;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "More than {Most} answers and commands came while no monitor listened. The later ones are dropped; send them again.")]
+    private partial void LogFull(int most);
+}

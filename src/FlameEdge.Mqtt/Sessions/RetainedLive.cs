@@ -1,0 +1,46 @@
+using System.Collections.Concurrent;
+using System.Text;
+using FlameEdge.Channels;
+
+namespace FlameEdge.Mqtt.Sessions;
+
+/// <summary>Finds the messages about live data that a broker retains under an agent's name.</summary>
+internal static class RetainedLive
+{
+    // 32 monitors with 256 devices and four messages each are half of this.
+    private const int Most = 65_536;
+    private static readonly LiveKind[] Kinds = [LiveKind.Devices, LiveKind.Alarm, LiveKind.State, LiveKind.Question, LiveKind.Model];
+
+    /// <summary>What the broker lets the agent read of them. Only the list of devices has its payload.</summary>
+    /// <param name="session">The agent's session.</param>
+    /// <param name="discoveryPrefixes">Where it may have announced devices.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public static async Task<IReadOnlyList<LiveMessage>> FindAsync(
+        MqttSession session, IReadOnlyCollection<string> discoveryPrefixes, CancellationToken cancellationToken)
+    {
+        var found = new ConcurrentQueue<LiveMessage>();
+        var aliveTopic = Encoding.UTF8.GetBytes($"\"{session.Topics.Alive(session.Agent)}\"");
+        string[] filters =
+        [
+            .. Kinds.Select(kind => session.Topics.AnyLive(session.Agent, kind)),
+            .. discoveryPrefixes.Select(prefix => TopicScheme.AnyDiscovery(prefix, session.Agent)),
+        ];
+        await session.Short.ReadRetainedAsync(filters, Take, cancellationToken);
+        return [.. found];
+
+        void Take(TopicMessage message)
+        {
+            var read = TopicScheme.ReadDiscovery(message.Topic) ?? (session.Topics.Read(message.Topic) as LiveDataTopic)?.Topic;
+            if (read is not { } topic || found.Count >= Most)
+            {
+                return;
+            }
+
+            // An agent of the same name in a fleet with another prefix announces its devices on the same topics.
+            if (topic.Kind != LiveKind.Discovery || message.Payload.Span.IndexOf(aliveTopic) >= 0)
+            {
+                found.Enqueue(new(topic, topic.Kind == LiveKind.Devices ? message.Payload : default) { IsRetained = true });
+            }
+        }
+    }
+}

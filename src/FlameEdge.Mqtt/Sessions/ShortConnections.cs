@@ -1,0 +1,136 @@
+using System.Buffers;
+using FlameEdge.Channels;
+using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Waiting;
+using MQTTnet;
+using MQTTnet.Formatter;
+
+namespace FlameEdge.Mqtt.Sessions;
+
+/// <summary>Connections for one small task each. Their failures are no errors, and do not disturb the session's own connections.</summary>
+/// <remarks>Some brokers end a connection that subscribes without the right to do so. So what may be forbidden is read here.</remarks>
+/// <param name="options">The broker.</param>
+/// <param name="connects">Makes the options of a connection.</param>
+/// <param name="controlId">The client id of the session's control connection.</param>
+/// <param name="version">The version of MQTT that the broker accepts.</param>
+internal sealed class ShortConnections(
+    MqttOptions options, ClientOptionsBuilder connects, string controlId, Func<MqttProtocolVersion> version)
+{
+    // A broker sends what it has kept in one go; silence of this length is the end.
+    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+
+    // For a broker that never falls silent.
+    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LongestAtStart = TimeSpan.FromSeconds(5);
+
+    /// <summary>Reads the retained messages under some filters, as far as the broker allows it.</summary>
+    /// <param name="filters">The most important first.</param>
+    /// <param name="received">Gets each message; it must be quick.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public Task ReadRetainedAsync(
+        IReadOnlyList<string> filters, Action<TopicMessage> received, CancellationToken cancellationToken)
+    {
+        var heard = new Wakeup();
+        return ListenAsync(filters, Take, token => UntilQuietAsync(heard, token), cancellationToken);
+
+        void Take(TopicMessage message)
+        {
+            if (message.IsRetained)
+            {
+                received(message);
+                heard.Send();
+            }
+        }
+    }
+
+    /// <summary>Subscribes to what the broker allows of some filters, and listens for a while.</summary>
+    /// <param name="filters">The most important first.</param>
+    /// <param name="received">Gets each message; it must be quick.</param>
+    /// <param name="wait">Runs once the broker has granted a subscription. Its end ends the connection.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public Task ListenAsync(
+        IReadOnlyList<string> filters,
+        Action<TopicMessage> received,
+        Func<CancellationToken, Task> wait,
+        CancellationToken cancellationToken)
+    {
+        return UseAsync(() => connects.Passing($"{controlId}_look", version()), Take, SubscribeAsync, Longest, cancellationToken);
+
+        void Take(MqttApplicationMessage message) =>
+            received(new(message.Topic, message.Payload.ToArray()) { IsRetained = message.Retain });
+
+        async Task SubscribeAsync(MqttConnection connection, CancellationToken token)
+        {
+            var isGranted = false;
+            foreach (var filter in filters)
+            {
+                isGranted |= await connection.TrySubscribeAsync([filter], token) is [];
+            }
+
+            if (isGranted)
+            {
+                await wait(token);
+            }
+        }
+    }
+
+    /// <summary>Reads what a broker of MQTT 3.1.1 has kept for the former run, then removes that run's session.</summary>
+    /// <remarks>Sessions do not expire there, so old subscriptions would add up for ever.</remarks>
+    public async Task EndFormerSessionAsync(Action<MqttApplicationMessage> received, CancellationToken cancellationToken)
+    {
+        var heard = new Wakeup();
+        var hasSession = false;
+        await UseAsync(() => connects.Resuming(controlId), Take, ReadAsync, LongestAtStart, cancellationToken);
+        if (hasSession)
+        {
+            await UseAsync(
+                () => connects.Passing(controlId, MqttProtocolVersion.V311),
+                static _ => { },
+                static (_, _) => Task.CompletedTask,
+                LongestAtStart,
+                cancellationToken);
+        }
+
+        void Take(MqttApplicationMessage message)
+        {
+            received(message);
+            heard.Send();
+        }
+
+        Task ReadAsync(MqttConnection connection, CancellationToken token)
+        {
+            hasSession = connection.Answer?.IsSessionPresent == true;
+            return hasSession ? UntilQuietAsync(heard, token) : Task.CompletedTask;
+        }
+    }
+
+    private static async Task UntilQuietAsync(Wakeup heard, CancellationToken cancellationToken)
+    {
+        while (await heard.WaitAsync(Quiet, TimeProvider.System, cancellationToken))
+        {
+            // More may follow.
+        }
+    }
+
+    private async Task UseAsync(
+        Func<ConnectAttempt> attempt,
+        Action<MqttApplicationMessage> received,
+        Func<MqttConnection, CancellationToken, Task> work,
+        TimeSpan limit,
+        CancellationToken cancellationToken)
+    {
+        await using var connection = new MqttConnection(1, received, static () => { }, new MqttTrafficCounter());
+        using var deadline = new Deadline(limit, TimeProvider.System, cancellationToken);
+        try
+        {
+            await connection.ConnectAsync(attempt(), options, deadline.Token);
+            await work(connection, deadline.Token);
+            await connection.CloseAsync(options.ConnectTimeout);
+        }
+        catch (Exception exception) when (ConnectionTrouble.Is(exception))
+        {
+            // The session's own connections report a broker that is away.
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+    }
+}

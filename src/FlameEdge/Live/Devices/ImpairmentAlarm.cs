@@ -1,0 +1,38 @@
+namespace FlameEdge.Live.Devices;
+
+/// <summary>The alarm of a dataset that the agent does not see as a whole. It is not stored: each run finds the cause anew.</summary>
+/// <param name="dataset">The telemetry dataset.</param>
+internal sealed class ImpairmentAlarm(string dataset)
+{
+    // Released tools and dashboards know this kind, and it means the same to people: values are missing.
+    private const string Kind = "silent";
+
+    // Even with six bytes for each character, the text fits a retained message.
+    private const int LongestText = 400;
+
+    private string? _why;
+    private DateTimeOffset _since;
+
+    /// <summary>True while there is an alarm.</summary>
+    public bool IsOn => _why is not null;
+
+    /// <summary>Takes the present cause; null for none. Another text does not begin another alarm.</summary>
+    public void Update(string? why, DateTimeOffset utc)
+    {
+        _since = IsOn ? _since : utc;
+        _why = why?[..Math.Min(why.Length, LongestText)];
+    }
+
+    /// <summary>The alarm to post under <c>all</c>. One that is there already gets the cause as a second part.</summary>
+    public LiveAlarm? AddTo(LiveAlarm? alarm) => (_why, alarm) switch
+    {
+        (null, _) => alarm,
+        (_, null or { Kind: "test" }) => new($"{dataset}: {_why}", AlarmWords.Major, _since, Kind, []),
+        _ => alarm with { Text = $"{alarm.Text}; {_why}", Severity = AlarmWords.Major },
+    };
+
+    /// <summary>The state to post under <c>all</c>.</summary>
+    public LiveState AddTo(LiveState state) => _why is null ? state
+        : state.Alarm ? state with { Text = $"{state.Text}; {_why}" }
+        : state with { Alarm = true, Text = _why, Since = _since };
+}

@@ -1,0 +1,20 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Live;
+
+/// <summary>The devices that an agent reports. Programs need it on brokers that send no retained messages for wildcards.</summary>
+public sealed record LiveDeviceList
+{
+    /// <summary>The devices as topics name them, by dataset.</summary>
+    public required IReadOnlyDictionary<string, IReadOnlyList<string>> Datasets { get; init; }
+
+    /// <summary>Number of devices that did not fit the message. Missing if all are listed.</summary>
+    public int? More { get; init; }
+
+    /// <summary>The listed devices whose names can be part of a topic.</summary>
+    internal IEnumerable<(string Dataset, string Level)> Devices() =>
+        from dataset in Datasets
+        from level in dataset.Value ?? []
+        where level is not null && SafeName.IsSafe(dataset.Key) && SafeName.IsSafe(level)
+        select (dataset.Key, level);
+}

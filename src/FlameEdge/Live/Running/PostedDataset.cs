@@ -1,0 +1,18 @@
+using System.Text.Json.Serialization;
+
+namespace FlameEdge.Live.Running;
+
+/// <summary>What an agent has posted of a dataset, as it is stored.</summary>
+/// <param name="Devices">The devices as topics' levels.</param>
+/// <param name="Discovery">The prefix of their announcements; null if there are none.</param>
+/// <param name="Entities">The platform of each entity that was ever announced, by its key.</param>
+internal sealed record PostedDataset(IReadOnlyList<string> Devices, string? Discovery, Dictionary<string, string> Entities);
+
+/// <summary>JSON of what was posted, by dataset, generated ahead of time.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(Dictionary<string, PostedDataset>), TypeInfoPropertyName = "Datasets")]
+internal sealed partial class PostedJson : JsonSerializerContext;

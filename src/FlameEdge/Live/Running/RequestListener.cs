@@ -1,0 +1,99 @@
+using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
+using FlameEdge.Live.Devices;
+
+namespace FlameEdge.Live.Running;
+
+/// <summary>Passes people's answers and commands to an agent's monitors, and reports what they refuse.</summary>
+/// <param name="host">The agent.</param>
+/// <param name="monitors">Its monitors at present.</param>
+/// <param name="firstTurn">Completes when the monitors have opened their models.</param>
+internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<DatasetMonitor>> monitors, Task firstTurn)
+{
+    private const int LongestRequest = 1024;
+    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMinutes(1);
+    private static readonly LiveKind[] Kinds = [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant];
+    private readonly LateRequests _late = new(host.LastActive, host.Time.GetUtcNow());
+    private readonly TaskCompletionSource _listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes when the subscription is on its way, so that what is posted comes after it.</summary>
+    public Task Listening => _listening.Task;
+
+    /// <summary>Listens until cancelled.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                await using var messages = host.Board.WatchAsync(host.Agent, Kinds, cancellationToken)
+                    .GetAsyncEnumerator(cancellationToken);
+                var next = messages.MoveNextAsync();
+                _listening.TrySetResult();
+                while (await next)
+                {
+                    await TakeAsync(messages.Current, cancellationToken);
+                    next = messages.MoveNextAsync();
+                }
+            }
+            catch (ChannelException exception)
+            {
+                host.Tell($"monitors receive no commands: {exception.Message}");
+            }
+
+            await Task.Delay(AskAgainAfter, host.Time, cancellationToken);
+        }
+    }
+
+    private async Task TakeAsync(LiveMessage message, CancellationToken cancellationToken)
+    {
+        if (message.Topic.Kind == LiveKind.HomeAssistant)
+        {
+            // It has started: some brokers give its subscription nothing that is retained.
+            foreach (var monitor in message.Payload.Span.SequenceEqual("online"u8) ? monitors() : [])
+            {
+                monitor.AnnounceAgain();
+            }
+
+            return;
+        }
+
+        // A retained command would be obeyed at every start.
+        if (message.IsRetained)
+        {
+            return;
+        }
+
+        var isAnswer = message.Topic.Kind == LiveKind.Answer;
+        if (isAnswer)
+        {
+            // It may name a class that only the model knows.
+            await firstTurn.WaitAsync(cancellationToken);
+        }
+
+        var text = Encoding.UTF8.GetString(message.Payload.Span[..Math.Min(message.Payload.Length, LongestRequest)]);
+        if (Pass(message, text) is { } why)
+        {
+            await host.RefuseAsync(message.Topic, why, isAnswer ? null : text, cancellationToken);
+        }
+    }
+
+    // Returns why it is refused, or null.
+    private string? Pass(LiveMessage message, string text)
+    {
+        var topic = message.Topic;
+        if (monitors().FirstOrDefault(one => one.Terms.Dataset == topic.Dataset) is not { } monitor)
+        {
+            return $"there is no monitor of '{topic.Dataset}'";
+        }
+
+        if (topic.Kind == LiveKind.Answer)
+        {
+            return monitor.Answer(topic.Device, message.IsLate ? _late.Answer(text) : text);
+        }
+
+        var (command, why) = message.IsLate ? _late.Command(text) : (text, null);
+        return command is null ? why : monitor.Command(topic.Device, command);
+    }
+}

@@ -1,0 +1,82 @@
+using FlameEdge.Channels;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Live.Running;
+
+/// <summary>A board that knows which retained messages the monitors have posted, and which others may be left at the broker.</summary>
+/// <remarks>Only one caller at a time may post retained messages or use its other members.</remarks>
+/// <param name="board">The agent's board.</param>
+internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
+{
+    private readonly HashSet<LiveTopic> _posted = [];
+    private readonly HashSet<LiveTopic> _left = [];
+
+    /// <summary>Where the devices of each dataset are announced, or were last.</summary>
+    public Dictionary<string, string> DiscoveryPrefixes { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The retained messages of the present monitors.</summary>
+    public IReadOnlySet<LiveTopic> Posted => _posted;
+
+    /// <summary>Is set when a device comes, goes or is announced.</summary>
+    public bool HasNews { get; set; }
+
+    /// <summary>True while messages may be at the broker that are not among <see cref="Posted"/>.</summary>
+    public bool HasLeftovers => _left.Count > 0;
+
+    /// <summary>Notes messages that may be at the broker. Those that no monitor posts or clears are left over.</summary>
+    public void Suspect(IEnumerable<LiveTopic> topics) => _left.UnionWith(topics.Where(topic => !_posted.Contains(topic)));
+
+    /// <summary>The monitor of a dataset has ended. Its messages are left over, unless the next monitor posts them.</summary>
+    public void Disown(string dataset)
+    {
+        _left.UnionWith(_posted.Where(topic => topic.Dataset == dataset));
+        _posted.ExceptWith(_left);
+        HasNews = true;
+    }
+
+    /// <summary>Removes and returns what is left over. Announcements come first: their templates fail on an empty state.</summary>
+    public IReadOnlyList<LiveTopic> TakeLeftovers()
+    {
+        LiveTopic[] left = [.. _left.OrderBy(static topic => topic.Kind != LiveKind.Discovery)];
+        _left.Clear();
+        return left;
+    }
+
+    /// <summary>The topic with the prefix of its dataset, if it is an announcement.</summary>
+    public LiveTopic Place(LiveTopic topic) =>
+        topic.Kind == LiveKind.Discovery && DiscoveryPrefixes.TryGetValue(topic.Dataset, out var prefix)
+            ? topic with { DiscoveryPrefix = prefix }
+            : topic;
+
+    /// <inheritdoc/>
+    public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
+    {
+        topic = Place(topic);
+        if (topic.IsRetained)
+        {
+            _left.Remove(topic);
+            HasNews |= (_posted.Add(topic) && topic.Kind == LiveKind.State) || topic.Kind == LiveKind.Discovery;
+        }
+
+        return board.PostAsync(topic, payload, cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken)
+    {
+        topic = Place(topic);
+        _left.Remove(topic);
+        HasNews |= _posted.Remove(topic) && topic.Kind is LiveKind.State or LiveKind.Discovery;
+        return board.ClearAsync(topic, cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public IAsyncEnumerable<LiveMessage> WatchAsync(AgentId? agent, IReadOnlyList<LiveKind> kinds, CancellationToken cancellationToken) =>
+        board.WatchAsync(agent, kinds, cancellationToken);
+
+    /// <inheritdoc/>
+    public string TextOf(LiveTopic topic) => board.TextOf(Place(topic));
+
+    /// <inheritdoc/>
+    public string AliveTextOf(AgentId agent) => board.AliveTextOf(agent);
+}

@@ -1,0 +1,16 @@
+namespace FlameEdge.Live.Settings;
+
+/// <summary>How the topics begin on which Home Assistant looks for devices.</summary>
+internal static class DiscoveryPrefix
+{
+    // With the four levels that follow, a topic stays within the 256 bytes that hosted brokers allow.
+    private const int Longest = 64;
+
+    /// <summary>Why a text cannot be one; null if it can.</summary>
+    public static string? Problem(string prefix) => prefix.Length <= Longest && prefix.Split('/').All(IsLevel)
+        ? null
+        : $"it must be the discovery prefix of Home Assistant, such as homeassistant: at most {Longest} letters, digits, _, - and /";
+
+    private static bool IsLevel(string level) =>
+        level.Length > 0 && level.All(static character => char.IsAsciiLetterOrDigit(character) || character is '_' or '-');
+}

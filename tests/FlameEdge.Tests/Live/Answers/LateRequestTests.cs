@@ -1,0 +1,87 @@
+using FlameEdge.Channels;
+using FlameEdge.Live.Running;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Tests.Live.Answers;
+
+/// <summary>What people sent while the agent was away applies to the time that they meant.</summary>
+public sealed class LateRequestTests
+{
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    [Theory]
+    [InlineData("worn", new[] { 10f })]
+    [InlineData("""{"from":"2026-03-02T00:08:30Z","class":"worn"}""", new[] { 9f, 10f })]
+    public async Task An_answer_labels_windows_from_before_the_restart_only(string text, float[] labelled)
+    {
+        var played = Played("worn");
+        var minute = 0;
+        await played.PlayAsync(10 * Minute, Minute, ("press-1", () => [++minute, 0]));
+        await played.PlayAsync(Minute, Minute);
+        await played.RestartAsync();
+        var late = new LateRequests(stopped: null, played.Time.GetUtcNow());
+        await played.PlayAsync(Minute, Minute, ("press-1", () => [99, 0]));
+
+        Assert.Null(played.Monitor.Answer("press-1", late.Answer(text)));
+        await played.PlayAsync(Minute, Minute);
+
+        Assert.Equal(labelled, (await RowsAsync(played)).Select(static row => row.Values[0]));
+    }
+
+    [Theory]
+    [InlineData(9, "pause 5m", "pause 5m", false)]
+    [InlineData(70, "pause 8h", "pause 25200s", false)]
+    [InlineData(70, "pause 1h", null, true)]
+    [InlineData(70, "resume", "resume", false)]
+    [InlineData(70, "pause soon", "pause soon", false)]
+    [InlineData(-600, "pause 1h", "pause 1h", false)]
+    [InlineData(1, "history 8h a1", null, false)]
+    public void A_pause_ends_at_most_ten_minutes_later_than_it_was_meant_to(int minutesAway, string sent, string? done, bool isRefused)
+    {
+        var stopped = new DateTimeOffset(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
+
+        var (text, why) = new LateRequests(stopped, stopped.AddMinutes(minutesAway)).Command(sent);
+
+        Assert.Equal((done, isRefused), (text, why is not null));
+    }
+
+    [Theory]
+    [InlineData("us\u00e9", "use\u0301")]
+    [InlineData("use\u0301", "us\u00e9")]
+    public async Task A_class_is_found_in_either_Unicode_form(string declared, string answered)
+    {
+        var played = Played(declared);
+        await played.PlayAsync(Minute, Minute, ("press-1", () => [1, 0]));
+
+        Assert.Null(played.Monitor.Answer("press-1", answered));
+        await played.PlayAsync(Minute, Minute);
+
+        Assert.Equal(declared, Assert.Single(await RowsAsync(played)).Class);
+        Assert.Equal([0, 1], await new PeoplesTelemetry(played.State, Played(answered).Dataset).CountAsync(null, CancellationToken.None));
+    }
+
+    [Fact]
+    public async Task An_answer_that_cannot_be_kept_is_refused_on_the_topic_of_its_device()
+    {
+        var disk = new FullDiskStore();
+        var played = new PlayedRun(dataset: Played("worn").Dataset, state: disk);
+        await played.PlayAsync(Minute, Minute, ("press-1", () => [1, 0]));
+        disk.RefusesCommits = true;
+
+        Assert.Null(played.Monitor.Answer("press-1", "worn"));
+        await played.PlayAsync(Minute, Minute);
+
+        var refusal = Assert.Single(played.Board.Sent);
+        Assert.Equal(("press-1", LiveKind.Refusal), (refusal.Level, refusal.Kind));
+        Assert.Contains("\"kind\":\"answer\",\"why\":\"it could not be kept, answer again", refusal.Text, StringComparison.Ordinal);
+        Assert.Single(played.Refused);
+    }
+
+    private static PlayedRun Played(string fault) =>
+        new(dataset: new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["good", fault] });
+
+    private static Task<IReadOnlyList<LabelledRow>> RowsAsync(PlayedRun played) =>
+        new PeoplesRows(played.State, "presses", RowForm.Of(played.Dataset)).LearnedAsync(CancellationToken.None);
+}

@@ -1,0 +1,90 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Channels;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.HomeAssistant;
+using FlameEdge.Models;
+using FlameEdge.Testing;
+using Microsoft.Extensions.Time.Testing;
+
+namespace FlameEdge.Tests.Live.HomeAssistant;
+
+/// <summary>Entities come and go with the monitor's settings, and keep their ids.</summary>
+public sealed class AnnouncedEntitiesTests
+{
+    private static readonly MonitorTerms Terms = new()
+    {
+        Dataset = "ovens",
+        Form = new(["x"], string.Empty),
+        HasDevices = true,
+        RaiseAfter = default,
+        ClearAfter = default,
+        IsAnnounced = true,
+    };
+
+    private static readonly ModelOutputs Heat = new([]) { Numbers = [new("heat", "°C", 0, 1), new("used", "kWh", 0, 1)] };
+    private readonly AnnouncedEntities _entities = new([]);
+    private readonly List<string> _log = [];
+
+    [Fact]
+    public void Entities_of_a_removed_model_are_removed_but_not_those_of_one_that_is_still_opening()
+    {
+        Announce(Terms with { Model = "baking", QuestionsPerDay = 3 }, Heat);
+
+        Assert.Null(Announce(Terms with { Model = "baking", QuestionsPerDay = 3 }, new([]))["heat_value"]);
+        var without = Announce(Terms, new([]));
+        Assert.Equal("""{"p":"sensor"}""", without["heat_value"]?.ToJsonString());
+        Assert.Equal("""{"p":"sensor"}""", without["class"]?.ToJsonString());
+        Assert.Equal("""{"p":"binary_sensor"}""", without["question"]?.ToJsonString());
+    }
+
+    [Fact]
+    public void A_unit_gives_a_device_class_only_if_it_can_be_a_measurement()
+    {
+        var entities = Announce(Terms with { Model = "baking" }, Heat);
+
+        Assert.Equal("temperature", (string?)entities["heat_expected"]?["dev_cla"]);
+        Assert.Null(entities["used_value"]?["dev_cla"]);
+    }
+
+    [Theory]
+    [InlineData(null, "flameedge_bakery_ovens_oven-1_alarm")]
+    [InlineData("hall", "flameedge_hall_ovens_oven-1_alarm")]
+    public void The_agent_s_name_in_ids_can_be_replaced_and_topics_keep_it(string? id, string expected)
+    {
+        var entities = Announce(Terms, new([]), id);
+
+        Assert.Equal(expected, (string?)entities["alarm"]?["uniq_id"]);
+        Assert.Equal("flameedge/fleet/bakery/alive", (string?)entities["agent"]?["stat_t"]);
+        Assert.Equal("flameedge/live/bakery/ovens/oven-1/command", (string?)entities["pause"]?["cmd_t"]);
+    }
+
+    [Fact]
+    public void What_does_not_fit_is_left_out_with_a_warning()
+    {
+        NumberLabel[] labels = [.. Enumerable.Range(0, 200).Select(static number => new NumberLabel($"zone-{number}", null, 0, 1))];
+
+        var entities = Announce(Terms with { Model = "baking" }, new([]) { Numbers = labels });
+
+        Assert.NotNull(entities["zone-50_value"]);
+        Assert.Null(entities["zone-199_value"]);
+        Assert.Contains("does not get all measured values of 'ovens'", _log[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_forgotten_device_loses_its_announcement_before_its_state()
+    {
+        var monitor = new DatasetMonitor(Terms, new FakeTimeProvider(), static (_, _, _) => [1]);
+        monitor.Hear("oven-1");
+        monitor.TakeDue();
+
+        Assert.Null(monitor.Command("oven-1", "forget"));
+
+        Assert.Equal([LiveKind.Discovery, LiveKind.State], monitor.TakeDue().Posts.Take(2).Select(static post => post.Kind));
+    }
+
+    private JsonNode Announce(MonitorTerms terms, ModelOutputs outputs, string? id = null)
+    {
+        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms) { Id = id, Entities = _entities, Warn = _log.Add };
+        return JsonNode.Parse(announcement.Of("oven-1", "oven-1", outputs))!["cmps"]!; // Every message has them.
+    }
+}
