@@ -121,7 +121,8 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <summary>Every device that agents monitor, then each of them again when it changes. A slow reader gets the newest state of each device, and misses older ones.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached, or does not let this client read.</exception>
     public IAsyncEnumerable<LiveDevice> WatchAsync(CancellationToken cancellationToken = default) => StreamAsync(
-        (session, token) => new Latest<DeviceId, DeviceReading>(static device => device.Id).WatchAsync(new LiveFeed(session.Session.Live, session.Bulletin, session.Self, static _ => true, _time).WatchAsync, token).Select(LiveDevice.Of),
+        (session, token) => new Latest<DeviceId, DeviceReading>(static device => device.Id)
+            .WatchAsync(FeedOf(session).WatchAsync, token).Select(LiveDevice.Of),
         cancellationToken);
 
     /// <summary>Says what a device showed: the answer to its question, or without one about its alarm, else about its last window.</summary>
@@ -134,7 +135,8 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(device);
         ArgumentException.ThrowIfNullOrWhiteSpace(answer);
-        return device.Question is { Classes: var classes } && !classes.Contains(answer, StringComparer.OrdinalIgnoreCase) && answer is not ("usual" or "unusual")
+        return device.Question is { Classes: var classes } && answer is not ("usual" or "unusual")
+            && !classes.Select(ComposedText.Of).Contains(ComposedText.Of(answer), StringComparer.OrdinalIgnoreCase)
             ? throw new ArgumentException($"'{answer}' is none of the question's classes: {string.Join(", ", classes)}. 'usual' and 'unusual' are answers too", nameof(answer))
             : PostAsync(device, LiveKind.Answer, DeviceWords.Answer(device.Question, answer), cancellationToken);
     }
@@ -189,6 +191,11 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         ArgumentException.ThrowIfNullOrEmpty(job);
         return SafeName.IsSafe(job) ? new(job) : throw new ArgumentException($"'{job}' cannot be the name of a job. JobStatus.Job has it", nameof(job));
     }
+
+    private LiveFeed FeedOf(OperatorSession session) => new(session.Session.Live, session.Bulletin, session.Self, static _ => true, _time)
+    {
+        Finder = new(session.Session, session.Controller),
+    };
 
     private async Task PostAsync(LiveDevice device, LiveKind kind, string text, CancellationToken cancellationToken)
     {

@@ -27,6 +27,9 @@ public sealed record LiveDevice
     /// <summary>What people are asked about it; null where nothing is open.</summary>
     public LiveQuestion? Question { get; init; }
 
+    /// <summary>The last answer or command that its agent has refused, until another one takes effect; null for none.</summary>
+    public LiveRefusal? Refusal { get; init; }
+
     /// <summary>True while its agent is lost. The other values are then out of date.</summary>
     public bool IsLost { get; init; }
 
@@ -45,6 +48,7 @@ public sealed record LiveDevice
         State = device.State?.Value ?? new() { Device = device.Id.Device, Since = device.Alarm?.Value.Time ?? device.Question?.Value.Time ?? default },
         Alarm = device.Alarm?.Value,
         Question = device.Question?.Value,
+        Refusal = device.Refusal?.Value,
         IsLost = device.IsLost,
         IsGone = device.Condition == DeviceCondition.Gone,
     };

@@ -22,6 +22,11 @@ internal static class DeviceJson
             Write(json, "state", device.State?.Json);
             Write(json, "alarm", device.Alarm?.Json);
             Write(json, "question", device.Question?.Json);
+            if (device.Refusal is { } refusal)
+            {
+                Write(json, "refusal", refusal.Json);
+            }
+
             json.WriteEndObject();
         }
 

@@ -59,6 +59,10 @@ internal sealed class DeviceText(TimeProvider time)
     public string Answer(LiveAnswer answer) =>
         $"Kept at {Clock(answer.Time)}: {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {PlainText.Of(answer.Class)}.";
 
+    /// <summary>Why a request had no effect.</summary>
+    public string Refusal(LiveRefusal refusal) =>
+        PlainText.Of($"Refused at {Clock(refusal.Time)}, {(refusal.Command is { } command ? $"'{command}'" : "an answer")}: {refusal.Why}");
+
     /// <summary>A value that led to an alarm.</summary>
     public static string Reason(LiveReason reason) => string.Create(
         CultureInfo.InvariantCulture,

@@ -12,6 +12,7 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
 {
     private readonly DeviceText text = new(time);
     private readonly Dictionary<DeviceId, string> last = [];
+    private readonly Dictionary<DeviceId, string> refused = [];
     private readonly TextWriter output = PipedOutput.Of(streams.Output);
 
     /// <summary>Writes until cancelled, or only what stands.</summary>
@@ -23,7 +24,7 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
             {
                 if (isList && !isJson)
                 {
-                    await ShowAsync([.. DeviceList.Sorted(devices)]);
+                    Terminal.Show(streams.Output, new DeviceTable(text).Of([.. DeviceList.Sorted(devices)]));
                 }
                 else
                 {
@@ -32,6 +33,7 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
 
                 if (isList)
                 {
+                    await NoteAsync(devices.Count, feed);
                     return;
                 }
             }
@@ -42,10 +44,14 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
         }
     }
 
-    private async Task ShowAsync(IReadOnlyList<DeviceReading> devices)
+    private async Task NoteAsync(int count, LiveFeed feed)
     {
-        Terminal.Show(streams.Output, new DeviceTable(text).Of(devices));
-        if (devices.Count == 0)
+        if (feed.Finder is { IsNeeded: true } finder && (count == 0 || !finder.HasAllAgents))
+        {
+            await streams.Error.WriteLineAsync("this broker sends no retained messages for wildcards, so devices may be missing; "
+                + "name an agent with --agent, or leave out --list and wait a minute");
+        }
+        else if (count == 0 && !isJson)
         {
             await streams.Error.WriteLineAsync("no device is watched; agents watch their sensors once their configuration has 'monitors'");
         }
@@ -59,11 +65,19 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
             if (isJson)
             {
                 output.WriteLine(DeviceJson.Line(device));
+                continue;
             }
-            else if (text.Line(device) is var line && last.GetValueOrDefault(device.Id) != line)
+
+            if (text.Line(device) is var line && last.GetValueOrDefault(device.Id) != line)
             {
                 output.WriteLine(line);
                 last[device.Id] = line;
+            }
+
+            if (device.Refusal?.Value is { } refusal && refused.GetValueOrDefault(device.Id) != refusal.Id)
+            {
+                output.WriteLine($"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {text.Refusal(refusal)}");
+                refused[device.Id] = refusal.Id;
             }
         }
 

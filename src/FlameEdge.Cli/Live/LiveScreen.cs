@@ -14,6 +14,7 @@ internal sealed class LiveScreen(DeviceText text)
 
     // Most of the lines are for devices.
     private const int PartForReasons = 3;
+    private const int LinesOfRefusal = 3;
     private const string Keys = "up, down: select  u: usual  t: test  p: pause 8 h  r: resume  f: forget  q: end";
     private readonly DeviceTable table = new(text);
     private DeviceReading? forgotten;
@@ -92,8 +93,13 @@ internal sealed class LiveScreen(DeviceText text)
             .. question is not null && question.Id == askedId ? new[] { text.Question(question) } : [],
             .. asked is var (_, classes) ? AnswerKeys.Lines(classes, width, lines) : [],
             .. device?.State?.Value.Answer is { Class: not null } kept ? new[] { text.Answer(kept) } : [],
+            .. device?.Refusal?.Value is { } refusal ? Fold(text.Refusal(refusal), width).Take(Math.Min(lines, LinesOfRefusal)) : [],
         ];
     }
+
+    // The remedy is at the end of a refusal, so its line is not cut.
+    private static IEnumerable<string> Fold(string line, int width) =>
+        line.Chunk(Math.Max(1, width)).Select(static part => new string(part));
 
     private string Counts(int shown) => string.Concat(
         $"devices: {Devices.All.Count}  alarms: {Devices.All.Count(static device => device.Condition == DeviceCondition.Alarm)}",

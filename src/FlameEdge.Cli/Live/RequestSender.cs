@@ -48,7 +48,8 @@ internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
         try
         {
             await live.PostAsync(request.Topic, System.Text.Encoding.UTF8.GetBytes(request.Text), cancellationToken);
-            return request.Device.IsLost ? $"'{PlainText.Of(request.Words)}' is sent; {request.Device.Id.Agent} is offline and reads it when it is back" : $"'{PlainText.Of(request.Words)}' is sent";
+            var later = $"; {request.Device.Id.Agent} is offline, and the broker keeps it, by default for 1 h";
+            return $"'{PlainText.Of(request.Words)}' is sent{(request.Device.IsLost ? later : string.Empty)}";
         }
         catch (ChannelException exception)
         {

@@ -5,6 +5,7 @@ using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 using FlameEdge.Watching;
 using Spectre.Console;
 
@@ -23,7 +24,14 @@ internal static class LiveVerb
         {
             await using var session = await asking.ConnectAsync(parsed, cancellationToken);
             var pattern = parsed.GetValue(agents);
-            var feed = new LiveFeed(session.Session.Live, session.Bulletin, session.Self, agent => IsShown(session, agent, pattern), TimeProvider.System);
+            var feed = new LiveFeed(
+                session.Session.Live, session.Bulletin, session.Self, agent => IsShown(session, agent, pattern), TimeProvider.System)
+            {
+                Finder = new(session.Session, session.Controller)
+                {
+                    Only = pattern is not null && SafeName.IsSafe(pattern) ? new AgentId(pattern) : null,
+                },
+            };
             var streams = parsed.InvocationConfiguration;
             if (!asking.IsJson(parsed) && !parsed.GetValue(list) && streams.Output == Console.Out && !Console.IsOutputRedirected && AnsiConsole.Profile.Capabilities.Interactive)
             {

@@ -15,6 +15,9 @@ internal sealed record DeviceReading(DeviceId Id)
     /// <summary>What people are asked about it; null where nothing is open.</summary>
     public Posted<LiveQuestion>? Question { get; init; }
 
+    /// <summary>The last request that its agent has refused, until another one takes effect; null for none.</summary>
+    public Posted<LiveRefusal>? Refusal { get; init; }
+
     /// <summary>True while its agent is lost: what it shows now is unknown.</summary>
     public bool IsLost { get; init; }
 

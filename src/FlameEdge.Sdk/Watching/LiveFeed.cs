@@ -24,8 +24,13 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     // Some brokers give a subscription with wildcards nothing that is retained, not even the own life sign.
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(3);
 
+    private static readonly LiveKind[] Kinds = [LiveKind.State, LiveKind.Alarm, LiveKind.Question, LiveKind.Refusal];
+
     private readonly LivePicture picture = new();
     private readonly Channel<(LiveMessage? Message, Bulletin? Sign)> news = Channel.CreateBounded<(LiveMessage?, Bulletin?)>(Capacity);
+
+    /// <summary>Finds the devices on a broker that sends no retained messages for wildcards; null to do without.</summary>
+    public DeviceFinder? Finder { get; init; }
 
     /// <summary>All devices at once, and from then on each change, until cancelled. Call it once.</summary>
     /// <exception cref="Diagnostics.ChannelException">The broker does not let this program read.</exception>
@@ -34,7 +39,18 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         await using var pumps = new TaskGroup(error => news.Writer.TryComplete(error), cancellationToken);
         pumps.Add(token => PumpAsync(MessagesAsync(token), token));
         pumps.Add(token => PumpAsync(SignsAsync(token), token));
-        await GatherAsync(cancellationToken);
+        var hasRetained = Finder?.IsInProfile != true && await GatherAsync(cancellationToken);
+        if (!hasRetained && Finder is { } finder)
+        {
+            pumps.Add(finder.RunAsync);
+            foreach (var heard in picture.Devices)
+            {
+                finder.Hear(heard.Id);
+            }
+
+            await TaskGroup.RunAsync(cancellationToken, TakeAllAsync, finder.Found.WaitAsync);
+        }
+
         yield return [.. picture.Devices];
         await foreach (var item in news.Reader.ReadAllAsync(cancellationToken))
         {
@@ -45,7 +61,16 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         }
     }
 
-    private async Task GatherAsync(CancellationToken cancellationToken)
+    private async Task TakeAllAsync(CancellationToken cancellationToken)
+    {
+        await foreach (var item in news.Reader.ReadAllAsync(cancellationToken))
+        {
+            Take(item);
+        }
+    }
+
+    // False if the broker has not sent this program's own life sign, which it retains.
+    private async Task<bool> GatherAsync(CancellationToken cancellationToken)
     {
         using var deadline = new Deadline(LongestSilence, time, cancellationToken);
         var hasAnswered = false;
@@ -65,21 +90,33 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         {
             // That was all.
         }
+
+        return hasAnswered;
     }
 
     private IReadOnlyList<DeviceReading> Take((LiveMessage? Message, Bulletin? Sign) item) => item switch
     {
-        { Message: { } message } => IsName(message.Topic) && isShown(message.Topic.Agent) && picture.Take(message) is { } device ? [device] : [],
+        { Message: { } message } => IsName(message.Topic) && isShown(message.Topic.Agent) ? Take(message) : [],
         { Sign: { Topic.Agent: { } agent } sign } => picture.Take(agent, PresenceJson.ReadAlive(sign.Json.Span) is { State: AliveNote.Lost }),
         _ => [],
     };
+
+    private IReadOnlyList<DeviceReading> Take(LiveMessage message)
+    {
+        if (Finder is { IsNeeded: true } finder && !message.Payload.IsEmpty && message.Topic.IsRetained)
+        {
+            finder.Hear(DeviceId.Of(message.Topic));
+        }
+
+        return picture.Take(message) is { } device ? [device] : [];
+    }
 
     // No agent posts under other names.
     private static bool IsName(LiveTopic topic) => SafeName.IsSafe(topic.Agent.Value) && SafeName.IsSafe(topic.Dataset) && SafeName.IsSafe(topic.Device);
 
     private async IAsyncEnumerable<(LiveMessage?, Bulletin?)> MessagesAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var message in live.WatchAsync(null, [LiveKind.State, LiveKind.Alarm, LiveKind.Question], cancellationToken))
+        await foreach (var message in live.WatchAsync(null, Kinds, cancellationToken))
         {
             yield return (message, null);
         }

@@ -13,7 +13,7 @@ internal sealed class LivePicture
     /// <summary>All devices that are watched.</summary>
     public IReadOnlyCollection<DeviceReading> Devices => devices.Values;
 
-    /// <summary>Takes a <c>state</c>, an <c>alarm</c> or a <c>question</c>; the device as it is then, or null where nothing has changed.</summary>
+    /// <summary>Takes a state, an alarm, a question or a refusal. Returns the device as it is then, or null without a change.</summary>
     public DeviceReading? Take(LiveMessage message)
     {
         var id = DeviceId.Of(message.Topic);
@@ -22,7 +22,10 @@ internal sealed class LivePicture
         device = message.Topic.Kind switch
         {
             LiveKind.State when message.Payload.IsEmpty => device with { State = null },
-            LiveKind.State when Posted<LiveState>.Read(message.Payload, LiveJson.Default.LiveState) is { Value.Device: not null } state => device with { State = state },
+            LiveKind.State when Posted<LiveState>.Read(message.Payload, LiveJson.Default.LiveState) is { Value.Device: not null } state =>
+                device with { State = state, Refusal = HasObeyed(device.State?.Value, state.Value) ? null : device.Refusal },
+            LiveKind.Refusal when Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal) is { } refusal =>
+                device with { Refusal = refusal },
             LiveKind.Alarm when message.Payload.IsEmpty => device with { Alarm = null },
             LiveKind.Alarm when Posted<LiveAlarm>.Read(message.Payload, LiveJson.Default.LiveAlarm) is { Value: { Text: not null } } alarm && AreWhole(alarm.Value.Because) => device with { Alarm = alarm },
             LiveKind.Question when message.Payload.IsEmpty => device with { Question = null },
@@ -58,6 +61,9 @@ internal sealed class LivePicture
         changed.ForEach(device => devices[device.Id] = device);
         return changed;
     }
+
+    private static bool HasObeyed(LiveState? before, LiveState now) =>
+        before?.Answer != now.Answer || (before?.Paused is null) != (now.Paused is null);
 
     // A list may lack what its type promises.
     private static bool AreWhole(IReadOnlyList<LiveReason>? reasons) => reasons?.All(static reason => reason is { Value: not null }) == true;

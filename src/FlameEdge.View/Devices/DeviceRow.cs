@@ -36,6 +36,8 @@ internal sealed record DeviceRow
 
     public LiveAnswer? Answer { get; init; }
 
+    public LiveRefusal? Refusal { get; init; }
+
     /// <summary>The name of a device's row, the same as long as the device is there.</summary>
     public static string IdOf(LiveDevice device) => $"{device.Agent}/{device.Dataset}/{device.Id}";
 
@@ -57,6 +59,7 @@ internal sealed record DeviceRow
         Alarm = device.Alarm,
         Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question, // Older agents ask during an alarm too.
         Answer = device.State.Answer,
+        Refusal = device.Refusal,
     };
 
     private static string ConditionOf(LiveDevice device) => device switch

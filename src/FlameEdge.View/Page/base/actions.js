@@ -8,6 +8,7 @@ export class Actions {
   #isSending = false;
   #moved = -settleTime;
   #kept = null;
+  #refusal = null;
   #awaited = null;
 
   /** The line. */
@@ -18,10 +19,21 @@ export class Actions {
     this.#moved = performance.now();
   }
 
-  /** Takes the last answer that the agent has kept. If it is the one that was sent from here, the line confirms it. */
-  confirm(kept) {
+  /** Takes the last answer that the agent has kept, and its last refusal. The line reports what is about the request from here. */
+  confirm(kept, refusal) {
     this.#kept = kept ?? null;
-    if (this.#awaited === null || this.#isSending || kept?.class !== this.#awaited.text || JSON.stringify(kept) === this.#awaited.before) {
+    this.#refusal = refusal ?? null;
+    const awaited = this.#awaited;
+    if (awaited === null || this.#isSending) {
+      return;
+    }
+
+    if (refusal?.kind === awaited.kind && refusal.id !== awaited.refused && (refusal.command ?? awaited.text) === awaited.text) {
+      this.tell(`Refused: ${refusal.why}.`, true);
+      return;
+    }
+
+    if (awaited.kind !== "answer" || kept?.class !== awaited.text || JSON.stringify(kept) === awaited.before) {
       return;
     }
 
@@ -30,13 +42,18 @@ export class Actions {
     this.tell(isClass ? `Kept: ${number} of ${kept.class}.` : `Kept: ${number} as ${kept.class}.`, false);
   }
 
-  /** A button that sends the answer `text`. The line reports `done` until the agent confirms it. */
+  /** A button that sends the answer `text`. The line reports `done` until the agent confirms or refuses it. */
   answer(label, effect, text, send, done) {
-    return this.button(label, effect, send, done, text);
+    return this.button(label, effect, send, done, { kind: "answer", text });
+  }
+
+  /** A button that sends the command `text`. The line reports `done` unless the agent refuses it. */
+  command(label, effect, text, send, done) {
+    return this.button(label, effect, send, done, { kind: "command", text });
   }
 
   /** A button. `send` returns what went wrong, or null; `done` is then reported, or what it returns. */
-  button(label, effect, send, done, answer = null) {
+  button(label, effect, send, done, request = null) {
     const button = element("button", { type: "button" }, element("strong", {}, label), effect === null ? null : element("span", {}, effect));
     button.addEventListener("click", async () => {
       if (this.#isSending) {
@@ -51,11 +68,12 @@ export class Actions {
       this.#isSending = true;
       this.tell("Sending…", false);
       const before = JSON.stringify(this.#kept);
+      const refused = this.#refusal?.id;
       const problem = await send();
       this.#isSending = false;
       this.tell(problem ?? (typeof done === "function" ? done() : done), problem !== null);
-      this.#awaited = answer === null || problem !== null ? null : { text: answer, before };
-      this.confirm(this.#kept);
+      this.#awaited = request === null || problem !== null ? null : { ...request, before, refused };
+      this.confirm(this.#kept, this.#refusal);
     });
     return button;
   }

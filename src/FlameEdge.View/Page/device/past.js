@@ -36,7 +36,7 @@ export class Past {
     this.element.append(
       element("div", { class: "range-of-chart" }, this.#spans, this.#signals.element), this.chart.element,
       element("div", { class: "reading" }, element("p", {}, this.#readAt, this.#note), this.#again), this.#period.element);
-    this.#period.confirm(row.answer);
+    this.#period.confirm(row.answer, row.refusal);
     this.follow();
   }
 
@@ -44,7 +44,7 @@ export class Past {
   update(row) {
     const isNews = row.alarm?.time !== this.row.alarm?.time || (row.condition === "lost") !== (this.row.condition === "lost");
     this.row = row;
-    this.#period.confirm(row.answer);
+    this.#period.confirm(row.answer, row.refusal);
     if (isNews) {
       this.#read();
     }

@@ -52,9 +52,9 @@ export class Period {
     }
   }
 
-  /** Takes the last answer that the agent has kept. */
-  confirm(kept) {
-    this.#actions.confirm(kept);
+  /** Takes the last answer that the agent has kept, and its last refusal. */
+  confirm(kept, refusal) {
+    this.#actions.confirm(kept, refusal);
   }
 
   #button(id, text, effect) {

@@ -33,9 +33,10 @@ export class Details {
     this.#show("question", row.question, question => this.#question(question));
     this.#show("alarm", row.alarm, alarm => this.#alarm(alarm));
     this.#show("numbers", row.numbers, numbers => this.#numbers(numbers));
-    this.#show("place", [row.agent, row.dataset, row.name, clock(row.time), row.class, row.confidence, row.unusual], () => this.#place(row));
+    this.#show("place", [row.agent, row.dataset, row.name, clock(row.time), row.class, row.confidence, row.unusual, row.refusal],
+      () => this.#place(row));
     this.#show("commands", isAll(row), all => this.#commands(all));
-    this.#actions.confirm(row.answer);
+    this.#actions.confirm(row.answer, row.refusal);
   }
 
   #add(name) {
@@ -109,13 +110,15 @@ export class Details {
       ["Class", row.class ? `${row.class}${typeof row.confidence === "number" ? `, ${percent(row.confidence)} sure` : ""}` : "the model is not sure, or there is none"],
       ["Unusual", typeof row.unusual === "number" ? `${row.unusual.toFixed(2)}; an alarm begins at 1` : "not known yet"],
       ["Last message", clock(row.time) || "not known"],
+      ...row.refusal ? [[`Refused ${row.refusal.kind}`, `${clock(row.refusal.time)}: ${row.refusal.why}`]] : [],
     ];
     return [element("dl", {}, ...facts.map(([name, value]) => element("div", {}, element("dt", {}, name), element("dd", {}, value))))];
   }
 
   #commands(all) {
     const whom = all ? " For all devices of the dataset." : "";
-    const one = (label, effect, text) => this.#actions.button(label, effect + whom, () => command(this.id, text), `Sent: ${label.toLowerCase()}. The row changes when the agent has done it.`);
+    const one = (label, effect, text) => this.#actions.command(label, effect + whom, text, () => command(this.id, text),
+      `Sent: ${label.toLowerCase()}. The row changes when the agent has done it.`);
     return [element("div", { class: "buttons" },
       this.hasPage ? element("a", { href: linkTo({ device: this.id }) }, element("strong", {}, "Last hours"), element("span", {}, "Shows its signals and states as a chart.")) : null,
       one("Pause for 8 hours", "No alarms, no questions and no learning.", "pause 8h"),

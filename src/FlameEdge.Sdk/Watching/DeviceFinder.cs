@@ -1,0 +1,149 @@
+using FlameEdge.Channels;
+using FlameEdge.Live;
+using FlameEdge.Mqtt;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Watching;
+
+/// <summary>Makes a broker that sends no retained messages for wildcards, such as RabbitMQ, send those of all devices.</summary>
+/// <remarks>It subscribes to each topic by name for a moment. The messages go to those who watch their kind on the same session.</remarks>
+/// <param name="session">A visitor's session.</param>
+/// <param name="controller">Who knows the names of the agents.</param>
+internal sealed class DeviceFinder(MqttSession session, AgentId controller)
+{
+    // AWS IoT Core allows a client 50 subscriptions, and eight in a request.
+    private const int PerRequest = 8;
+    private const int MostRequestsHeld = 4;
+    private const int MostTopics = 200_000;
+
+    // Retained messages follow their subscription within this time.
+    private static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(400);
+    private static readonly LiveKind[] Kinds = [LiveKind.Alarm, LiveKind.State, LiveKind.Question];
+
+    private readonly Lock _gate = new();
+    private readonly HashSet<string> _known = new(StringComparer.Ordinal);
+    private readonly Queue<string> _unread = new();
+    private readonly Wakeup _added = new();
+    private readonly TaskCompletionSource _found = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The only agent of interest; null for all.</summary>
+    public AgentId? Only { get; init; }
+
+    /// <summary>True if the broker's profile says that it needs this.</summary>
+    public bool IsInProfile => session.Options.Profile.ExactRetained;
+
+    /// <summary>True once it runs.</summary>
+    public bool IsNeeded { get; private set; }
+
+    /// <summary>True if the names of all agents of interest were known.</summary>
+    public bool HasAllAgents { get; private set; }
+
+    /// <summary>Completes when the devices of all agents that it could name were read.</summary>
+    public Task Found => _found.Task;
+
+    /// <summary>Notes a device that has sent something. Its other messages, and the other devices of its agent, are read too.</summary>
+    public void Hear(DeviceId device)
+    {
+        AddAgent(device.Agent);
+        AddDevice(device);
+    }
+
+    /// <summary>Reads until cancelled. Call it once.</summary>
+    /// <exception cref="Diagnostics.ChannelException">The broker does not let this program read.</exception>
+    public Task RunAsync(CancellationToken cancellationToken)
+    {
+        IsNeeded = true;
+        return TaskGroup.RunAsync(cancellationToken, WatchListsAsync, ReadAllAsync);
+    }
+
+    private async Task WatchListsAsync(CancellationToken cancellationToken)
+    {
+        await foreach (var message in session.Live.WatchAsync(Only, [LiveKind.Devices], cancellationToken))
+        {
+            var list = Posted<LiveDeviceList>.Read(message.Payload, LiveJson.Default.LiveDeviceList)?.Value;
+            foreach (var (dataset, level) in list is not null && SafeName.IsSafe(message.Topic.Agent.Value) ? list.Devices() : [])
+            {
+                Hear(new(message.Topic.Agent, dataset, level));
+            }
+        }
+    }
+
+    private async Task ReadAllAsync(CancellationToken cancellationToken)
+    {
+        var names = new AgentNames(session, controller);
+        foreach (var agent in Only is { } only ? [only] : await names.FindAsync(cancellationToken))
+        {
+            AddAgent(agent);
+        }
+
+        HasAllAgents = Only is not null || names.IsListed;
+        while (true)
+        {
+            await ReadAsync(cancellationToken);
+            _found.TrySetResult();
+            await _added.WaitAsync(cancellationToken);
+        }
+    }
+
+    // Ends when no topic is left, and no message has named a new one for a moment.
+    private async Task ReadAsync(CancellationToken cancellationToken)
+    {
+        var held = new Queue<string[]>();
+        try
+        {
+            do
+            {
+                while (TakeUnread() is { Length: > 0 } topics)
+                {
+                    held.Enqueue(topics);
+                    await session.Control.SubscribeAsync(topics, cancellationToken);
+                    if (held.Count > MostRequestsHeld)
+                    {
+                        await session.Control.UnsubscribeAsync(held.Dequeue(), cancellationToken);
+                    }
+                }
+            }
+            while (await _added.WaitAsync(Quiet, TimeProvider.System, cancellationToken));
+        }
+        finally
+        {
+            await session.Control.UnsubscribeAsync([.. held.SelectMany(static topics => topics)], CancellationToken.None);
+        }
+    }
+
+    private void AddAgent(AgentId agent)
+    {
+        Add(session.Topics.Alive(agent));
+        Add(session.Topics.Live(new(agent, string.Empty, string.Empty, LiveKind.Devices)));
+    }
+
+    private void AddDevice(DeviceId device)
+    {
+        foreach (var kind in Kinds)
+        {
+            Add(session.Topics.Live(device.Topic(kind)));
+        }
+    }
+
+    private void Add(string topic)
+    {
+        lock (_gate)
+        {
+            if (_known.Count < MostTopics && _known.Add(topic))
+            {
+                _unread.Enqueue(topic);
+                _added.Send();
+            }
+        }
+    }
+
+    private string[] TakeUnread()
+    {
+        lock (_gate)
+        {
+            return [.. Enumerable.Range(0, Math.Min(PerRequest, _unread.Count)).Select(_ => _unread.Dequeue())];
+        }
+    }
+}
