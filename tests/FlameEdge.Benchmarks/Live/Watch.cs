@@ -61,11 +61,7 @@ internal sealed class Watch
                 usual.Count(judged.Score, now, state.IsOn);
             }
 
-            if (state.Since is { } since)
-            {
-                history.DropFrom(since);
-            }
-            else
+            if (!state.IsOn)
             {
                 history.Add(row, now);
                 if (now >= fitAt && !(isUnusual && usual.IsSettled))
@@ -87,15 +83,6 @@ internal sealed class Watch
         private int _seen;
 
         public IReadOnlyList<HistoryRow> Rows => [.. _rows.Select(entry => entry.Row)];
-
-        // The windows that have led to an alarm.
-        public void DropFrom(TimeSpan time)
-        {
-            while (_rows.Count > 0 && _rows[^1].Row.Time >= DateTimeOffset.UnixEpoch + time)
-            {
-                _rows.RemoveAt(_rows.Count - 1);
-            }
-        }
 
         public void Add(float[] window, TimeSpan now)
         {

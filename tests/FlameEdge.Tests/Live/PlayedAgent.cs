@@ -53,10 +53,14 @@ internal sealed class PlayedAgent
     private Func<IWindowClassifier>? Model { get; }
 
     public LiveAlarm? Alarm(string level) =>
-        Board.Retained.TryGetValue((level, LiveKind.Alarm), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) : null;
+        Board.Retained.TryGetValue((level, LiveKind.Alarm), out var json)
+            ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm)
+            : null;
 
     public LiveState? Shown(string level) =>
-        Board.Retained.TryGetValue((level, LiveKind.State), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveState) : null;
+        Board.Retained.TryGetValue((level, LiveKind.State), out var json)
+            ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveState)
+            : null;
 
     public void Send(string topic, string text, bool isRetained = false) => Send(topic, Encoding.UTF8.GetBytes(text), isRetained);
 
@@ -77,6 +81,7 @@ internal sealed class PlayedAgent
             Monitor.Excuse();
         }
 
+        _intake.Tick();
         return _run.TurnAsync(CancellationToken.None);
     }
 
@@ -92,7 +97,11 @@ internal sealed class PlayedAgent
     }
 
     /// <summary>Stops in order. Without this call, the next start is one after a kill.</summary>
-    public Task StopAsync() => _run.EndAsync(CancellationToken.None);
+    public Task StopAsync()
+    {
+        _intake.Tick(isEnding: true);
+        return _run.EndAsync(CancellationToken.None);
+    }
 
     /// <summary>Starts again with what is on disk.</summary>
     public async Task StartAsync()

@@ -134,7 +134,9 @@ internal sealed class AgentDatasets : IAsyncDisposable
     {
         var blind = monitors.Figures?.Blind;
         return (await collector.StatusAsync(cancellationToken)).ToDictionary(
-            status => status.Name, status => FiguresOf(status) with { Blind = blind?.GetValueOrDefault(status.Name) }, StringComparer.Ordinal);
+            status => status.Name,
+            status => FiguresOf(status) with { Blind = blind?.GetValueOrDefault(status.Name) },
+            StringComparer.Ordinal);
     }
 
     private static TelemetryFigures FiguresOf(TelemetryStatus status) => new()

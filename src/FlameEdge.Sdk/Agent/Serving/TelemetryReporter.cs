@@ -47,7 +47,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
             latest = figures;
 
             // A monitor that goes blind is reported at once. Its recovery waits, so a device that comes and goes causes few messages.
-            var isUrgent = figures.Any(dataset => dataset.Value.Blind is not null && announced.GetValueOrDefault(dataset.Key)?.Blind is null);
+            var isUrgent = figures.Any(one => one.Value.Blind is not null && announced.GetValueOrDefault(one.Key)?.Blind is null);
             var isEarly = announcedAt is { } last && time.GetElapsedTime(last) < Interval;
             var hasNews = figures.Any(dataset => IsWorthReporting(announced.GetValueOrDefault(dataset.Key), dataset.Value));
             if (!isUrgent && (!hasBegun || isEarly || !hasNews))

@@ -49,8 +49,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     /// <summary>Counts a score for the day's highest. Only what lasts long enough for an alarm counts, and during an alarm it stops at the limit.</summary>
     public void Count(double score, TimeSpan age, bool isAlarm)
     {
-        // A day does not end during an alarm. Each such day would lift the limit, until the alarm ends with the values unchanged.
-        if (!isAlarm && DayOf(age) is var day && day != _day)
+        if (DayOf(age) is var day && day != _day)
         {
             Close();
             _day = day;

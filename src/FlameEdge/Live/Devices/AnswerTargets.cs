@@ -18,6 +18,9 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
     /// <summary>The last window since the agent's start; null for none.</summary>
     public HistoryRow? Last { get; private set; }
 
+    /// <summary>The time of the newest window, also of an earlier run; null for none.</summary>
+    public DateTimeOffset? NewestTime => (Last ?? _recent.FirstOrDefault())?.Time;
+
     /// <summary>Takes the newest window.</summary>
     public void Add(HistoryRow row)
     {
@@ -28,6 +31,9 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
             _recent.Dequeue();
         }
     }
+
+    /// <summary>Takes the last window of an earlier run. On a slow sensor it may be the only one of an alarm.</summary>
+    public void Restore(HistoryRow row) => _recent.Enqueue(row);
 
     /// <summary>Closes the question if the answer is about its time.</summary>
     public void Close(GivenAnswer answer) =>

@@ -3,7 +3,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What a monitor cannot see, in words for the log, for <c>doctor</c>, and for the alarm of the dataset. Not thread-safe.</summary>
+/// <summary>What a monitor cannot see, in words for the log, <c>doctor</c> and the dataset's alarm. Not thread-safe.</summary>
 internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, DevicePosts posts)
 {
     // The texts of all datasets share the agent's retained birth.

@@ -49,6 +49,18 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <inheritdoc/>
     public long AnsweredAt { get; private set; }
 
+    /// <inheritdoc/>
+    public bool KnowsAny
+    {
+        get
+        {
+            lock (gate)
+            {
+                return devices.All.Count > 0;
+            }
+        }
+    }
+
     /// <summary>Called when something is to be posted at once.</summary>
     public Action Hurry { get; set; } = static () => { };
 

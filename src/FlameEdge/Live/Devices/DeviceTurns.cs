@@ -71,7 +71,7 @@ internal sealed class DeviceTurns(
         };
     }
 
-    // Returns since when windows have led to a new alarm for a class or for unusual behaviour. They are not usual either.
+    // Returns since when windows have led to a new alarm for a class. They are not usual either.
     private DateTimeOffset? Tick(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
     {
         var before = device.Alarm;
@@ -85,6 +85,6 @@ internal sealed class DeviceTurns(
             blind.Report(device);
         }
 
-        return device.HasBehaviourAlarm && device.Alarm?.Time != before?.Time ? utc - device.CauseLasted(now) - LongestDelay : null;
+        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before?.Time ? utc - device.CauseLasted(now) - LongestDelay : null;
     }
 }

@@ -15,7 +15,7 @@ internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
 
     /// <summary>Whether to learn now.</summary>
     /// <param name="at">The monitor's clock.</param>
-    /// <param name="isInDoubt">True while the last windows may lead to an alarm. They must not become usual before that is decided.</param>
+    /// <param name="isInDoubt">True while windows are unusual. The first ones are in the history, and would end their own alarm.</param>
     public bool IsDue(TimeSpan at, bool isInDoubt) => _isUrgent || (_hasNews && at >= _dueAt && !isInDoubt);
 
     /// <summary>A window without an alarm has come.</summary>

@@ -44,8 +44,8 @@ internal sealed class UsualWatch
     /// <inheritdoc cref="HeldState.ChangingSince"/>
     public TimeSpan? ChangingSince => unusual.ChangingSince;
 
-    /// <summary>True while windows are above a settled limit, but not yet for long enough for an alarm.</summary>
-    public bool IsInDoubt => usual.IsSettled && !IsOn && unusual.IsSo;
+    /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
+    public bool IsInDoubt => usual.IsSettled && (IsOn || unusual.IsSo);
 
     /// <summary>Judges these values too from now on, which follow those of a window.</summary>
     /// <param name="names">What they are called.</param>

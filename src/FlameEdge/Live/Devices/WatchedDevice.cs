@@ -48,6 +48,11 @@ internal sealed class WatchedDevice
         }
 
         targets = new(level, alarm) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        if (memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
+        {
+            targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
+        }
+
         pending = new(usual, classes, now);
         fits = new(memory?.FitSeconds, now);
         minute = new(level);
@@ -315,7 +320,7 @@ internal sealed class WatchedDevice
             Silence = habit,
             Usual = learned,
             FitSeconds = fits.SecondsLeft(now),
-            Unusual = last,
+            Unusual = last with { Time = targets.NewestTime },
             Classes = classes.Save(seen),
             Alarm = Alarm,
             AlarmClass = alarm.Class,

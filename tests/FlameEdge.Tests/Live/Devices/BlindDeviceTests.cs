@@ -35,7 +35,8 @@ public sealed class BlindDeviceTests
         Assert.Null(_agent.Alarm("a"));
 
         await _agent.SecondsAsync(1, () => _agent.Report(Celsius, Damp));
-        Assert.Equal(("silent", "a: no damp for 21 s", false), (_agent.Alarm("a")?.Kind, _agent.Alarm("a")?.Text, _agent.Shown("a")!.Silent));
+        Assert.Equal(("silent", "a: no damp for 21 s"), (_agent.Alarm("a")?.Kind, _agent.Alarm("a")?.Text));
+        Assert.False(_agent.Shown("a")!.Silent);
 
         await _agent.SecondsAsync(100, () => _agent.Report(Celsius, 0));
         Assert.NotNull(_agent.Monitor.Blind);

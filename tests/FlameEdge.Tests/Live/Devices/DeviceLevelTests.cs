@@ -1,3 +1,4 @@
+using FlameEdge.Live.Devices;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 using static FlameEdge.Tests.Live.Devices.PlayedRoom;
@@ -7,7 +8,10 @@ namespace FlameEdge.Tests.Live.Devices;
 /// <summary>Two devices never share a topic, and a device keeps the one that it has.</summary>
 public sealed class DeviceLevelTests
 {
-    // Names without Latin letters differ only by their hash, and the digits come after the cut.
+    private const string Decomposed = "Ku\u0308hlraum";
+    private const string Composed = "K\u00FChlraum";
+
+    // Names without Latin letters differ only by their hash.
     private static readonly string[] Twins =
     [
         .. Enumerable.Range(0, 2000).Select(static number => $"\u51B7{(char)(0x4E00 + number)}")
@@ -48,7 +52,7 @@ public sealed class DeviceLevelTests
     [Fact]
     public void Two_memories_of_one_topic_get_two_topics()
     {
-        var played = new PlayedMonitor(memories: Twins.Select(static name => new FlameEdge.Live.Devices.DeviceMemory { Name = name, Dataset = "presses" }));
+        var played = new PlayedMonitor(memories: Twins.Select(static name => new DeviceMemory { Name = name, Dataset = "presses" }));
 
         played.Turn();
 
@@ -66,6 +70,28 @@ public sealed class DeviceLevelTests
         _agent.Measure(4, device: taken);
 
         Assert.Equal(2, _agent.Monitor.Levels().Distinct().Count(SafeName.IsSafe));
+    }
+
+    [Fact]
+    public async Task A_stored_name_in_decomposed_form_meets_its_device_and_keeps_its_topic()
+    {
+        await _agent.StartWithAsync(Stored(Decomposed));
+        await _agent.SecondsAsync(30, () => _agent.Measure(4, device: Composed));
+        await _agent.StopAsync();
+        await _agent.StartAsync();
+        await _agent.SecondsAsync(30, () => _agent.Measure(4, device: Decomposed));
+
+        Assert.Equal([DeviceName.LevelOf(Decomposed)], _agent.Monitor.Levels());
+        Assert.Empty(_agent.Raised);
+    }
+
+    [Fact]
+    public async Task Of_two_stored_forms_of_one_name_the_one_that_sends_goes_on()
+    {
+        await _agent.StartWithAsync(Stored(Composed, silentSeconds: 9000), Stored(Decomposed));
+
+        Assert.Equal([DeviceName.LevelOf(Decomposed)], _agent.Monitor.Levels());
+        Assert.Single(await _agent.State.ListAsync("live", CancellationToken.None));
     }
 
     private static string Stored(string name, int silentSeconds = 0) =>

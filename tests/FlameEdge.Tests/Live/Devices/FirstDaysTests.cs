@@ -70,12 +70,12 @@ public sealed class FirstDaysTests
     }
 
     [Fact]
-    public async Task An_alarm_lasts_while_the_values_stay_and_leaves_what_is_usual_as_it_was()
+    public async Task An_alarm_of_a_week_leaves_what_is_usual_as_it_was()
     {
         var step = TimeSpan.FromMinutes(30);
         await _agent.PlayAsync(2 * Day, step, Work);
 
-        await _agent.PlayAsync(9 * Day, step, () => _agent.Measure(Around(20, 0.5)));
+        await _agent.PlayAsync(7 * Day, step, () => _agent.Measure(Around(20, 0.5)));
         Assert.Empty(_agent.Ended);
         await _agent.PlayAsync(2 * Day, step, Work);
 

@@ -1,9 +1,9 @@
+using System.Text;
 using System.Text.Json;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Live.Devices;
 
@@ -35,7 +35,7 @@ internal static class PlayedRoom
     }
 
     /// <summary>A message of the device <c>a</c> that makes no window.</summary>
-    public static void Report(this PlayedAgent agent, ulong valued, ulong missing) => agent.Monitor.Hear("a", new FieldSigns(valued, missing));
+    public static void Report(this PlayedAgent agent, ulong valued, ulong missing) => agent.Monitor.Hear("a", new(valued, missing));
 
     /// <summary>Lets seconds pass, each with a turn.</summary>
     public static Task SecondsAsync(this PlayedAgent agent, int seconds, Action? send = null) =>
@@ -47,7 +47,7 @@ internal static class PlayedRoom
         foreach (var json in memories)
         {
             var level = JsonSerializer.Deserialize(json, DeviceJson.Default.DeviceMemory)!.Level;
-            await agent.State.CommitAsync([new("live", $"rooms.{level}", System.Text.Encoding.UTF8.GetBytes(json))], CancellationToken.None);
+            await agent.State.CommitAsync([new("live", $"rooms.{level}", Encoding.UTF8.GetBytes(json))], CancellationToken.None);
         }
 
         await agent.StartAsync();

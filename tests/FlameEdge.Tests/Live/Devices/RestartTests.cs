@@ -183,7 +183,8 @@ public sealed class RestartTests
         await agent.StartWithAsync($$"""
             {"name":"a","dataset":"rooms","isPosted":true,"isAnnounced":false,"watchedSeconds":200000,"silentSeconds":{{silentSeconds}},
              "silence":{"day":2,"longestSeconds":[60,60,61]},
-             "usual":{"modes":[{"lows":[3,50],"highs":[5,70],"windows":2000,"isKept":false}],"days":[0.5,0.5],"begun":0,"day":2,"highest":1},
+             "usual":{"modes":[{"lows":[3,50],"highs":[5,70],"windows":2000,"isKept":false}],
+                      "days":[0.5,0.5],"begun":0,"day":2,"highest":1},
              "alarm":{"text":"a: as before","severity":"major","time":"2026-03-01T23:00:00+00:00","kind":"{{kind}}","because":[]},
              "alarmClass":"warm","isJudged":false,"since":"2026-03-01T23:00:00+00:00"}
             """);
