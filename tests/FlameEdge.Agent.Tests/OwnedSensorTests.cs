@@ -13,7 +13,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Agent.Tests;
 
-/// <summary>Sensors that people own, from the lines of their README to the alarm. The agent's clock is the test's: some of them are silent only after an hour.</summary>
+/// <summary>Sensors that people own, from the lines of their README to the alarm.</summary>
+/// <remarks>The agent's clock is the test's: some of them are silent only after hours.</remarks>
 public sealed class OwnedSensorTests : IDisposable
 {
     private static readonly string Profiles = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
@@ -81,7 +82,7 @@ public sealed class OwnedSensorTests : IDisposable
     {
         const int Step = 4;
         var seconds = 0;
-        for (; !end.IsCompleted && seconds < 2 * 3600; seconds += Step)
+        for (; !end.IsCompleted && seconds < 4 * 3600; seconds += Step)
         {
             time.Advance(TimeSpan.FromSeconds(Step));
 

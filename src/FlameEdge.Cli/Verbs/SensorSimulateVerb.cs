@@ -64,7 +64,8 @@ internal static class SensorSimulateVerb
         await using var session = await MqttSession.ConnectAsync(new() { Broker = broker, IsVisit = true, SessionExpiry = TimeSpan.Zero }, new(name), cancellationToken: cancellationToken);
         using var clock = new PeriodicTimer(sensors[0].Period / speed, TimeProvider.System);
         var period = sensors[0].Period / speed;
-        output.WriteLine($"{sensors.Count} sensors publish every {(period.TotalSeconds < 10 ? $"{period.TotalMilliseconds:0.#} ms" : $"{period.TotalSeconds:0.#} s")}");
+        var length = period.TotalSeconds < 10 ? $"{period.TotalMilliseconds:0.#} ms" : $"{period.TotalSeconds:0.#} s";
+        output.WriteLine($"{sensors.Count} sensors publish {(sensors[0].ReportsChanges ? "at most " : string.Empty)}every {length}");
         try
         {
             do

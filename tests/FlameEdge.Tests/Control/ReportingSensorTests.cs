@@ -34,11 +34,21 @@ public sealed class ReportingSensorTests
     [Fact]
     public void Energy_is_the_sum_of_power()
     {
-        var day = Day("shelly-gen2", "healthy").ConvertAll(static message => JsonDocument.Parse(message.Payload).RootElement);
+        var day = Day("shelly-gen1", "healthy").ToLookup(static message => message.Topic.Split('/')[^1]);
 
-        var used = day[^1].GetProperty("aenergy").GetProperty("total").GetDouble() - day[0].GetProperty("aenergy").GetProperty("total").GetDouble();
+        var wattMinutes = Number(day["energy"].Last()) - Number(day["energy"].First());
 
-        Assert.InRange(used / (day.Sum(static status => status.GetProperty("apower").GetDouble()) / 60), 0.97, 1.03);
+        Assert.InRange(wattMinutes / (day["power"].Sum(Number) / 2), 0.97, 1.03);
+    }
+
+    [Fact]
+    public void A_zigbee_sensor_reports_each_degree_and_else_once_an_hour()
+    {
+        var cycling = Day("zigbee2mqtt", "healthy")
+            .ConvertAll(static message => JsonDocument.Parse(message.Payload).RootElement.GetProperty("temperature").GetDouble());
+
+        Assert.All(cycling.Zip(cycling.Skip(1)), static pair => Assert.InRange(Math.Abs(pair.First - pair.Second), 0.99, 1.5));
+        Assert.InRange(Day("zigbee2mqtt", "door-open").Count, 24, 36);
     }
 
     private static List<SensorMessage> Day(string name, string state)

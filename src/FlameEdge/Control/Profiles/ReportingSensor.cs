@@ -33,7 +33,7 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
     };
 
     private readonly Refrigerator _refrigerator = new(random);
-    private readonly double _interval = telemetry.IntervalSeconds!.Value; // not null: only such devices are played here
+    private readonly ReportTimes _times = new(telemetry);
     private readonly SparkplugReports _sparkplug = new();
     private double _seconds;
     private double _changeAt;
@@ -43,7 +43,13 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
     public static IReadOnlyList<string> Quantities { get; } =
         [.. Numbers.Keys, "localTime", "minute", "energyByMinute", "utcTime", "device"];
 
-    /// <summary>The messages of the next report.</summary>
+    /// <inheritdoc cref="ReportTimes.StepSeconds"/>
+    public double StepSeconds => _times.StepSeconds;
+
+    /// <summary>Whether a field shows a measured number.</summary>
+    public static bool IsNumber(SensorField field) => field.Shows is { } quantity && Numbers.ContainsKey(quantity);
+
+    /// <summary>The messages of the next step; none if the device has nothing to report.</summary>
     public IReadOnlyList<SensorMessage> Next()
     {
         if (_seconds >= _changeAt)
@@ -52,9 +58,9 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
             _changeAt = _seconds + dwellSeconds;
         }
 
-        _seconds += _interval;
-        _refrigerator.Advance(_interval, _state == DoorOpen);
-        return Report();
+        _seconds += StepSeconds;
+        _refrigerator.Advance(StepSeconds, _state == DoorOpen);
+        return _times.IsDue(field => InUnit(Numbers[field.Shows!](_refrigerator), field.Unit)) ? Report() : []; // not null: checked
     }
 
     private List<SensorMessage> Report()

@@ -99,6 +99,9 @@ public sealed record SensorField(string Name, string Unit)
     /// <summary>Decimals of what is shown.</summary>
     public int Decimals { get; init; }
 
+    /// <summary>The device reports at once when what is shown has changed by so much since its last report; null if it does not.</summary>
+    public double? Change { get; init; }
+
     /// <summary>A value that does not change.</summary>
     public JsonElement? Value { get; init; }
 }

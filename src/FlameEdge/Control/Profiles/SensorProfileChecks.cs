@@ -56,6 +56,10 @@ internal static class SensorProfileChecks
         telemetry.Topic.Contains(SensorTopic.FieldPlace, StringComparison.Ordinal) == (telemetry.Format == "value") ? null : $"telemetry.topic is '{telemetry.Topic}', but must have {SensorTopic.FieldPlace} where the format is 'value', and only there",
         telemetry.Fields.FirstOrDefault(static field => (field.Shows is null) == (field.Value is null)) is { } odd ? $"telemetry.fields has '{odd.Name}', but with intervalSeconds it must have either 'shows' or 'value'" : null,
         telemetry.Fields.FirstOrDefault(static field => field.Shows is { } shown && !ReportingSensor.Quantities.Contains(shown)) is { } unknown ? $"telemetry.fields shows '{unknown.Shows}', but must show one of {string.Join(", ", ReportingSensor.Quantities)}" : null,
+        telemetry.Fields.FirstOrDefault(static field => field.Change is { } change && !(change > 0 && ReportingSensor.IsNumber(field)))
+            is { } changing
+            ? $"telemetry.fields has '{changing.Name}' with a change, which must be above 0, in a field that shows a number"
+            : null,
         telemetry.Fields.FirstOrDefault(static field => field.Decimals is < 0 or > 9) is { } precise ? $"telemetry.fields has '{precise.Name}' with {precise.Decimals} decimals, but must have 0 to 9" : null,
     ];
 

@@ -42,8 +42,12 @@ public sealed class SensorSimulator
         reporting = profile.Telemetry.IntervalSeconds is null ? null : new(profile.Telemetry, device, random, states, dwellSeconds);
     }
 
-    /// <summary>Time between messages, in the sensor's time.</summary>
-    public TimeSpan Period => TimeSpan.FromSeconds(profile.Telemetry.IntervalSeconds ?? (profile.Telemetry.SamplesPerMessage / profile.Telemetry.SampleRateHz));
+    /// <summary>Time between messages, in the sensor's time. A device that reports changes skips some of these.</summary>
+    public TimeSpan Period =>
+        TimeSpan.FromSeconds(reporting?.StepSeconds ?? (profile.Telemetry.SamplesPerMessage / profile.Telemetry.SampleRateHz));
+
+    /// <summary>True if it reports when a value changes.</summary>
+    internal bool ReportsChanges => profile.Telemetry.Fields.Any(static one => one.Change is not null);
 
     /// <summary>What a sensor of this class can show.</summary>
     public static IReadOnlyList<string> StatesOf(SensorProfile profile) => profile.Telemetry.IntervalSeconds is null ? KnownStates : RefrigeratorStates;
