@@ -131,6 +131,9 @@ public sealed class DisturbedWeekTests
             await (outage is null || outage.Break == Break.Reconnect || minute == outage.To ? agent.TurnAsync() : Task.CompletedTask);
         }
 
+        // The dataset's own alarm, for messages that are mostly dropped, counts messages and starts afresh with the agent.
+        agent.Raised.RemoveAll(static one => one.Level != "a");
+        agent.Ended.RemoveAll(static one => one.Level != "a");
         return agent;
     }
 
