@@ -142,6 +142,17 @@ public sealed class SignsOfLifeTests
         Assert.Equal(["a"], played.Offline);
     }
 
+    [Fact]
+    public void A_class_is_the_same_in_both_forms_of_its_accent()
+    {
+        var played = new PlayedIntake($"{Tanks},'classes':['ok','us\u00e9'],'label':{{'field':'s'}}");
+
+        played.Send("tank/a/data", "{'level':1,'flow':2,'s':'use\u0301'}");
+
+        Assert.Equal(1, Assert.Single(played.Rows).Label);
+        Assert.Empty(played.Log);
+    }
+
     [Theory]
     [InlineData("'offlineTopic':'#'", "offlineTopic")]
     [InlineData("'offlineTopic':'will'", "offlineTopic")]
