@@ -18,15 +18,17 @@ internal static class AbsentField
     public static string Explain(string name, IEnumerable<string> names, IEnumerable<string>? taken = null)
     {
         var usable = Usable(names).ToList();
-        var hint = NearestTo(name, usable.Except(taken ?? [])) is { } near ? $" (did you mean '{near}'?)" : string.Empty;
-        var length = 0;
-        var shown = usable
-            .OrderByDescending(other => other.AsSpan().CommonPrefixLength(name.AsSpan(0, name.LastIndexOf('.') + 1)))
-            .Take(MostShown)
-            .TakeWhile(other => (length += other.Length) <= LongestList)
-            .ToList();
-        var list = shown.Count == 0 ? "nothing that could be one" : string.Join(", ", shown);
-        return $"a message has no field '{name}'{hint}; it has {list}. Correct the name in the settings";
+        var hint = Hint(NearestTo(name, usable.Except(taken ?? [])));
+        return $"a message has no field '{name}'{hint}; it has {List(name, usable)}. Correct the name in the settings";
+    }
+
+    /// <summary>The same for a field that earlier messages had, so that its name is right.</summary>
+    public static string ExplainKnown(string name, IEnumerable<string> names)
+    {
+        var usable = Usable(names).ToList();
+        var near = usable.Find(other => other.Equals(name, StringComparison.OrdinalIgnoreCase));
+        return $"a message has no field '{name}'{Hint(near)}; it has {List(name, usable)}. "
+            + "Earlier messages had the field, so this is no mistake if the sensor sends only changes";
     }
 
     /// <summary>The name that was most likely meant: one with a few other letters, or the same at another depth. Null for none.</summary>
@@ -40,6 +42,20 @@ internal static class AbsentField
         return NearestName.Of(name[parent.Length..], siblings.Select(other => other[parent.Length..])) is { } sibling
             ? parent + sibling
             : NearestName.Of(name, others.Except(siblings)) ?? others.Find(other => EndsWith(other, name) || EndsWith(name, other));
+    }
+
+    private static string Hint(string? near) => near is null ? string.Empty : $" (did you mean '{near}'?)";
+
+    // The field's neighbours come first.
+    private static string List(string name, List<string> names)
+    {
+        var length = 0;
+        var shown = names
+            .OrderByDescending(other => other.AsSpan().CommonPrefixLength(name.AsSpan(0, name.LastIndexOf('.') + 1)))
+            .Take(MostShown)
+            .TakeWhile(other => (length += other.Length) <= LongestList)
+            .ToList();
+        return shown.Count == 0 ? "nothing that could be one" : string.Join(", ", shown);
     }
 
     private static bool EndsWith(string path, string end) =>

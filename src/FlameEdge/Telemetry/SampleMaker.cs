@@ -16,6 +16,10 @@ internal sealed class SampleMaker
     private readonly int[] _awaited;
     private readonly string? _measured;
 
+    // A message without any field is counted under the first one of the shared topics.
+    private readonly int _first;
+    private bool _hasFirstCome;
+
     /// <param name="settings">The dataset.</param>
     /// <param name="fields">The fields in order; null for one that has a topic of its own.</param>
     public SampleMaker(TelemetrySettings settings, IReadOnlyList<string?> fields)
@@ -25,6 +29,7 @@ internal sealed class SampleMaker
         Series = new(settings, Fields);
         _signCount = Math.Min(settings.Fields.Count, TelemetryChecks.MaximumFields);
         _units = new(settings);
+        _first = Math.Max(0, Array.FindIndex(Fields, static field => field is not null));
         _measured = settings.LearnsNumbers ? settings.Label.Field : null;
         _awaited = [.. fields.Select(static field => field is null ? 0 : PatientReadings)];
     }
@@ -54,6 +59,7 @@ internal sealed class SampleMaker
             hasValue = hasValue || HasValue(values);
         }
 
+        _hasFirstCome |= reading.Values[_first] is not null;
         if (!hasValue)
         {
             CountWithoutValue(reading, names, faults);
@@ -185,8 +191,8 @@ internal sealed class SampleMaker
         }
         else
         {
-            var name = Array.Find(Fields, static field => field is not null) ?? string.Empty;
-            faults.Add(name, () => AbsentField.Explain(name, names()));
+            var name = NameOf(_first);
+            faults.Add(name, () => _hasFirstCome ? AbsentField.ExplainKnown(name, names()) : AbsentField.Explain(name, names()));
         }
     }
 

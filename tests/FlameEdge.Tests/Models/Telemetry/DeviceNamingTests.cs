@@ -20,6 +20,19 @@ public sealed class DeviceNamingTests
         Assert.Equal(name, Assert.Single(reader.Last.WithoutSamples).Device);
     }
 
+    [Theory]
+    [InlineData("K\u00FChl", "Ku\u0308hl")]
+    [InlineData("Ku\u0308hl", "K\u00FChl")]
+    public void Accents_may_come_in_either_unicode_form(string written, string sent)
+    {
+        var keys = $$""" "filter":"a/+", "deviceLevel":1, "deviceField":"{{written}}", "fields":["t.{{written}}"] """;
+        string[] expected = ["K\u00FChl/K\u00FChl: 4"];
+
+        Assert.Equal(expected, PlayedReader.Of(keys).Show($$"""{"t":{"{{sent}}":4},"{{sent}}":"{{sent}}"}""", $"a/{sent}"));
+        Assert.Equal(expected, PlayedReader.Of(keys).Show($$"""{"t":[{"n":"{{sent}}","v":4}],"{{sent}}":"{{sent}}"}""", $"a/{sent}"));
+        Assert.Equal(expected, PlayedReader.Of($"{keys},\"format\":\"influx\"").Show($"t,{sent}={sent} {sent}=4", $"a/{sent}"));
+    }
+
     [Fact]
     public void One_message_may_hold_several_devices()
     {

@@ -63,6 +63,17 @@ public sealed class TagListTests
     }
 
     [Fact]
+    public void A_list_of_other_changes_does_not_blame_a_name_that_has_worked()
+    {
+        var reader = PlayedReader.Of(""" "fields":["io.Pump.Bar.v"] """);
+
+        reader.Read("""{"io":[{"id":"Pump.Bar","v":1}]}""");
+        reader.Read("""{"io":[{"id":"Pump.Amp","v":1}]}""");
+
+        Assert.Contains("'io.Pump.Bar.v'; it has io.Pump.Amp.v. Earlier messages had the field", reader.Fault.Why, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Time_and_class_may_be_items_beside_the_values()
     {
         var reader = PlayedReader.Of(""" "fields":["rpm"], "timeField":"clock", "classes":["on","off"], "label":{"field":"mode.value"} """);
