@@ -1,0 +1,57 @@
+using FlameEdge.Live.Settings;
+using FlameEdge.Tests.Models.Telemetry;
+using static FlameEdge.Tests.Models.Telemetry.SparkplugBytes;
+
+namespace FlameEdge.Tests.Live;
+
+/// <summary>A Sparkplug device, from its messages to its alarms.</summary>
+public sealed class SparkplugAlarmTests
+{
+    private const ulong Midnight = 1_772_409_600_000;
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly byte[] Session = Metric(Name("bdSeq"), LongValue(3));
+
+    private readonly PlayedAgent _agent = new(
+        PlayedReader.SettingsOf(""" "format":"sparkplug", "filter":"spBv1.0/dairy/#", "deviceLevel":4, "fields":["heat"] """).Sources[0],
+        MonitorReading.Read("""[{"dataset":"x","silentAfter":"10m"}]"""u8).For(["x"]).Monitors[0]);
+
+    private ulong Now => Midnight + (ulong)_agent.Time.Elapsed.TotalMilliseconds;
+
+    [Fact]
+    public async Task The_death_of_a_node_raises_the_alarm_of_its_device_until_the_next_birth()
+    {
+        SendBirths();
+        await _agent.PlayAsync(5 * Minute, Minute, SendData);
+
+        _agent.Send("spBv1.0/dairy/NDEATH/plc", Session);
+        await _agent.TurnAsync();
+        Assert.Equal("vat: is offline", Assert.Single(_agent.Raised).Alarm.Text);
+
+        await _agent.PlayAsync(Minute, Minute, SendBirths);
+        await _agent.PlayAsync(5 * Minute, Minute, SendData);
+        Assert.Null(_agent.Alarm("vat"));
+        Assert.Empty(_agent.Log);
+    }
+
+    [Fact]
+    public async Task An_agent_that_has_missed_the_birth_raises_an_alarm_and_logs_the_remedy()
+    {
+        SendBirths();
+        await _agent.PlayAsync(5 * Minute, Minute, SendData);
+        await _agent.StopAsync();
+        await _agent.StartAsync();
+
+        await _agent.PlayAsync(15 * Minute, Minute, SendData);
+
+        Assert.Equal("silent", _agent.Alarm("vat")?.Kind);
+        Assert.Contains(_agent.Log, static line => line.Contains("Node Control/Rebirth", StringComparison.Ordinal));
+    }
+
+    private void SendBirths()
+    {
+        _agent.Send("spBv1.0/dairy/NBIRTH/plc", Message(Now, Session));
+        _agent.Send("spBv1.0/dairy/DBIRTH/plc/vat", Message(Now, Metric(Name("heat"), Alias(1), DoubleValue(4))));
+    }
+
+    private void SendData() => _agent.Send("spBv1.0/dairy/DDATA/plc/vat", Message(Now, Metric(Alias(1), DoubleValue(4))));
+}
