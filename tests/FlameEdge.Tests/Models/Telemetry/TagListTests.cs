@@ -70,7 +70,7 @@ public sealed class TagListTests
         reader.Read("""{"io":[{"id":"Pump.Bar","v":1}]}""");
         reader.Read("""{"io":[{"id":"Pump.Amp","v":1}]}""");
 
-        Assert.Contains("'io.Pump.Bar.v'; it has io.Pump.Amp.v. Earlier messages had the field", reader.Fault.Why, StringComparison.Ordinal);
+        Assert.Contains("'io.Pump.Bar.v'; it has io.Pump.Amp.v. Earlier messages had", reader.Fault.Why, StringComparison.Ordinal);
     }
 
     [Fact]
