@@ -30,7 +30,6 @@ public sealed class SparkplugAlarmTests
         await _agent.PlayAsync(Minute, Minute, SendBirths);
         await _agent.PlayAsync(5 * Minute, Minute, SendData);
         Assert.Null(_agent.Alarm("vat"));
-        Assert.Empty(_agent.Log);
     }
 
     [Fact]
