@@ -12,6 +12,9 @@ internal static class TelemetryFindings
     // Released agents do not report whether they still fill their first window, so fewer messages without a row are no fault.
     private const int ManyMessages = 100;
 
+    // The first windows of a counter or before the first label give no row, and that is no fault.
+    private const int FewMessages = 20;
+
     /// <summary>A line for each dataset, and one that adds up those beyond twenty; none where nothing is collected.</summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentBirth> agents)
     {
@@ -41,7 +44,8 @@ internal static class TelemetryFindings
 
     // An agent that reports its recent losses also reports a full dataset as a fault. Of a released one, all drops since its start count.
     private static bool DropsMost(TelemetryFigures figures) => figures.DroppedPercent is { } percent
-        ? percent > 50 || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > OwnMessages(figures)
+        ? percent > 50
+            || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > Math.Max(FewMessages, OwnMessages(figures))
         : 2 * Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > OwnMessages(figures)
             || Dropped(figures, static reason => reason == DropReason.TooManyDevices) > 0;
 

@@ -26,6 +26,7 @@ public sealed class BlindTelemetryFindingTests
     }
 
     [Theory]
+    [InlineData("'messages':1,'rows':{},'windows':1,'dropped':{'empty window':1},'droppedPercent':0", "empty window: a window had")]
     [InlineData("'messages':12,'rows':{},'dropped':{}", "no rows of 12 messages")]
     [InlineData("'messages':300,'rows':{},'dropped':{},'droppedPercent':0,'waiting':'it has seen 5 h'", "300 messages; it has seen 5 h")]
     [InlineData("'messages':900,'rows':{'a':5},'dropped':{'other device':880},'droppedPercent':0", "other device: the sender has never")]
