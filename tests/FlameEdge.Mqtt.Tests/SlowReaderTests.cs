@@ -1,3 +1,4 @@
+using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models.Telemetry;
@@ -26,9 +27,12 @@ public sealed class SlowReaderTests
         // A message behind the others shows that they have all arrived.
         await using var last = session.Feed.WatchAsync(["plant/last"], token).GetAsyncEnumerator(token);
         var arrived = last.MoveNextAsync().AsTask();
+
+        // 1024 messages always fit the queue, and of this size no more do.
+        var large = Encoding.UTF8.GetBytes("""{"x":2}""".PadRight(17 << 10));
         for (var message = 0; message < Sent; message++)
         {
-            await session.PublishAsync("plant/x", """{"x":2}"""u8.ToArray(), retain: false, token);
+            await session.PublishAsync("plant/x", large, retain: false, token);
         }
 
         await session.PublishAsync("plant/last", "1"u8.ToArray(), retain: true, token);
