@@ -47,7 +47,7 @@ public sealed class TelemetrySettings
     [JsonPropertyName("timeUnitSeconds")]
     internal double? GivenTimeUnitSeconds { get; set; }
 
-    /// <summary>Samples a second. Needed for <c>window.seconds</c>, for <see cref="Bands"/>, and to notice gaps.</summary>
+    /// <summary>Samples a second. Needed for <see cref="Bands"/>, and to notice gaps.</summary>
     public double? RateHz { get; set; }
 
     /// <summary>Level of the topic that names the device, counted from 0: the only one of <see cref="DeviceLevels"/>, else null.</summary>
@@ -103,7 +103,7 @@ public sealed class TelemetrySettings
     /// <summary>How many rows the agent keeps.</summary>
     public TelemetryReservoirSettings Reservoir { get; set; } = new();
 
-    /// <summary>Messages a second that are read. The agent drops and counts the others.</summary>
+    /// <summary>Messages a second that are read; those of a minute may come at once. The agent drops and counts the others.</summary>
     public double MaximumRate { get; set; } = 1000;
 
     /// <summary>True where messages name their device; false where all are of one.</summary>
@@ -133,7 +133,7 @@ public sealed class TelemetryWindow
     /// <summary>Number of samples: 1 to 65536.</summary>
     public int? Samples { get; set; }
 
-    /// <summary>The same as a time. Needs <c>rateHz</c>.</summary>
+    /// <summary>The same as a time. Without <c>rateHz</c>, a window has any number of samples, weighted by time.</summary>
     public double? Seconds { get; set; }
 
     /// <summary>From the start of one window to the start of the next, in the same unit. By default windows do not overlap.</summary>
