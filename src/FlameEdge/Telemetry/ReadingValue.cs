@@ -15,14 +15,14 @@ internal static class ReadingValue
     // A four-digit year and a dash: 01/02/2026 could be two dates, and is refused.
     private const int YearDigits = 4;
 
-    /// <summary>The number in a text: 21.5, true or on (1), false or off (0); NaN for an empty text, null, nan and n/a.</summary>
+    /// <summary>The number in a text: 21.5; true, on or yes (1); false, off or no (0); NaN for no text, null, nan and n/a.</summary>
     public static double? Of(string text) => text.Trim() switch
     {
         var number when double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) => Fitting(value),
         var word => word.ToLowerInvariant() switch
         {
-            "true" or "on" => 1,
-            "false" or "off" => 0,
+            "true" or "on" or "yes" => 1,
+            "false" or "off" or "no" => 0,
             "" or "null" or "n/a" or "na" or "none" or "unavailable" or "unknown" => double.NaN,
             _ => null,
         },

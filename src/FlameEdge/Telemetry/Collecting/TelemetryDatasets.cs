@@ -6,6 +6,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting.Telemetry;
 
@@ -90,7 +91,12 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
 
     private static int IndexOf(IReadOnlyList<string> classes, string name)
     {
-        var exact = classes.Index().Where(pair => pair.Item == name).Select(pair => pair.Index).DefaultIfEmpty(-1).First();
-        return exact >= 0 ? exact : classes.Index().Where(pair => pair.Item.Equals(name, StringComparison.OrdinalIgnoreCase)).Select(pair => pair.Index).DefaultIfEmpty(-1).First();
+        var composed = ComposedText.Of(name);
+        return First(other => other == name)
+            ?? First(other => ComposedText.Of(other) == composed)
+            ?? First(other => ComposedText.Of(other).Equals(composed, StringComparison.OrdinalIgnoreCase))
+            ?? -1;
+
+        int? First(Func<string, bool> fits) => classes.Index().Where(pair => fits(pair.Item)).Min(static pair => (int?)pair.Index);
     }
 }

@@ -3,6 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -22,14 +23,16 @@ internal static class TelemetryReports
             counts[rows.Labels.Span[row]]++;
         }
 
+        IReadOnlyList<string> classes = dataset.HasFormerRules ? settings.Classes : [.. settings.Classes.Select(ComposedText.Of)];
         var report = new DataReport
         {
             Source = $"telemetry '{settings.Name}'",
             Rows = chosen.Rows.Length,
             HeldOut = dataset.IsScored ? 0 : chosen.HeldOut,
             IsScored = dataset.IsScored,
-            Classes = [.. settings.Classes.Select((name, index) => new ReportedClass(name, counts[index]))],
-            NamedClasses = settings.LearnsNumbers ? null : settings.Classes,
+            Classes = [.. classes.Select((name, index) => new ReportedClass(name, counts[index]))],
+            NamedClasses = settings.LearnsNumbers ? null : classes,
+            DependsOnRules = !classes.SequenceEqual(settings.Classes),
             Columns = LearnedColumns.Of(settings).All,
             Standardize = dataset.Standardize.Kind,
             Window = settings.Window.Samples is { } samples ? new(samples, settings.RateHz)
