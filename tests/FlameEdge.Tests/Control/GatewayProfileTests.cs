@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Control.Profiles;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Models.Telemetry;
 using FlameEdge.Topology;

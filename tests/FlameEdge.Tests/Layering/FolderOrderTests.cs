@@ -16,7 +16,7 @@ public partial class FolderOrderTests
         ["Live"] = "., Answers, Detecting, Settings | Classifying, History, Questions | Numbers | Devices | HomeAssistant | Running",
         ["Models"] = "Description | . | Declared",
         ["Parameters"] = ". | Codecs",
-        ["Telemetry"] = ". | Readings | Collecting",
+        ["Telemetry"] = ". | Payloads, Readings | Collecting",
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] = "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "
             + "Relative | Regression, Stored, Live | Messages | Roles, Bench",

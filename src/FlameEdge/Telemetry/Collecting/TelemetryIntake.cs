@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Readings;
 
 namespace FlameEdge.Telemetry.Collecting;

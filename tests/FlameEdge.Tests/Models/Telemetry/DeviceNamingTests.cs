@@ -1,6 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using CsCheck;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

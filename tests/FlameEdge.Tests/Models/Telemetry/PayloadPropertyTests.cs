@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using CsCheck;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

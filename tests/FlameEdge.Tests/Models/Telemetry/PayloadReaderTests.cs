@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

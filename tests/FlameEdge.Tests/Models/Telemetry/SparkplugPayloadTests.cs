@@ -1,5 +1,7 @@
 using CsCheck;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Payloads;
+using FlameEdge.Telemetry.Payloads.Sparkplug;
 using static FlameEdge.Tests.Models.Telemetry.SparkplugBytes;
 
 namespace FlameEdge.Tests.Models.Telemetry;

@@ -1,6 +1,6 @@
 using System.Text;
 using CsCheck;
-using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Tests.Models.Telemetry;
 

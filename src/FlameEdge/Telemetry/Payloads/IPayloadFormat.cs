@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads the messages of one dataset in one format. Not thread-safe.</summary>
 internal interface IPayloadFormat

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>One line of Influx line protocol: <c>measurement,tag=text field=1.5,count=3i 1767600011000000000</c>.</summary>
 internal sealed class InfluxLine

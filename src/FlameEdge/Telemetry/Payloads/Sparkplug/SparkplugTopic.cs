@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>A topic of Sparkplug B: <c>spBv1.0/GROUP/KIND/NODE</c>, and <c>/DEVICE</c> for the messages of a node's device.</summary>
 /// <param name="Group">The group of nodes.</param>

@@ -1,8 +1,8 @@
 using System.Text;
 using FlameEdge.Topology.Reading;
-using static FlameEdge.Telemetry.ProtobufReader;
+using static FlameEdge.Telemetry.Payloads.Sparkplug.ProtobufReader;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>The payload of a Sparkplug B message. The numbers of its fields are those of the schema in Sparkplug 3.0.</summary>
 internal sealed class SparkplugMessage

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads one message that is a list of named items, as SenML and gateways send it. Each item has some of the fields.</summary>
 internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fields, SampleMaker maker, PayloadFaults faults)

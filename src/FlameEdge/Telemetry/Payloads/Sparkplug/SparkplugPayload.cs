@@ -1,7 +1,7 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>Reads Sparkplug B: data, the births that explain its aliases, and deaths. A field is the name of a metric.</summary>
 internal sealed class SparkplugPayload : IPayloadFormat

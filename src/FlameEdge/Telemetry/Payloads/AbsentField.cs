@@ -1,6 +1,6 @@
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Explains that a message lacks a field, with the names that it has.</summary>
 internal static class AbsentField

@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>What is known of one Sparkplug node or device. Of its birth, only the metrics that the dataset reads are kept.</summary>
 /// <param name="topic">One of its topics.</param>

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Lists the paths in a JSON message, for a warning. Each is tried first, so it works in the settings.</summary>
 internal static class JsonNames

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads CSV messages: a line for each sample, its values separated by commas, semicolons or tabs.</summary>
 /// <remarks>Lines that follow each other with one device and label stay together.</remarks>

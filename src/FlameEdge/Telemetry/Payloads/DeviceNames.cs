@@ -1,7 +1,8 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Payloads.Sparkplug;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Names devices: the levels of <c>deviceLevel</c>, then the texts of <c>deviceField</c>, with a slash between them.</summary>
 /// <remarks>Not thread-safe.</remarks>

@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>What could not be read of one message, counted by field. The first fault of a field is explained; a message may hold thousands of the same.</summary>
 internal sealed class PayloadFaults

@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>The Sparkplug nodes and devices that one dataset has heard.</summary>
 /// <param name="fields">The names of the metrics that it reads.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads a dataset's fields, time, label and device out of JSON values.</summary>
 internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)

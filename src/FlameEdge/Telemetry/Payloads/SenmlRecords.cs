@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>The records of one SenML message (RFC 8428), in their order. A base name, time or value holds until the next one.</summary>
 internal sealed class SenmlRecords

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads JSON messages: an object, several objects one after the other, or a list of objects.</summary>
 /// <remarks>A field holds one value, or an array of samples.</remarks>

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>Reads the fields of one message of Protocol Buffers, in their order. It allocates nothing.</summary>
 internal ref struct ProtobufReader(ReadOnlySpan<byte> message)

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads the messages of a topic that carries one field: <c>21.5</c>, <c>ON</c>, or a JSON object with the field in it.</summary>
 /// <param name="field">The field.</param>

@@ -2,7 +2,7 @@ using System.Text;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads Influx line protocol. A field is a key, such as <c>heat</c>, or has its measurement: <c>oven.heat</c>.</summary>
 internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat

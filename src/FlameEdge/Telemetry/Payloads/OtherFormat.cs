@@ -1,6 +1,7 @@
 using System.Text;
+using FlameEdge.Telemetry.Payloads.Sparkplug;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Recognises the format of a message that could not be read in the dataset's own.</summary>
 internal static class OtherFormat

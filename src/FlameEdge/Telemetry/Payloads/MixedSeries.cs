@@ -1,6 +1,6 @@
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Warns, once for each cause, where values of several sensors count as one field of one device.</summary>
 /// <param name="settings">The dataset.</param>

@@ -1,7 +1,8 @@
 using System.Text;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Payloads.Sparkplug;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads messages of sensors. Whatever the bytes, the answer is samples and a count of what could not be read.</summary>
 /// <remarks>Not thread-safe: it remembers what earlier messages had.</remarks>

@@ -1,6 +1,6 @@
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Makes samples of the readings of one dataset, by the same rules for every format. Not thread-safe.</summary>
 internal sealed class SampleMaker

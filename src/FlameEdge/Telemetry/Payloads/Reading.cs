@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>What a message has of one device at one time, in any format. <see cref="SampleMaker"/> makes samples of it.</summary>
 internal sealed class Reading(int fieldCount)

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace FlameEdge.Telemetry;
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>One metric of a Sparkplug B message. Data messages often have only its alias and value; its birth has name and type.</summary>
 internal sealed class SparkplugMetric
