@@ -36,7 +36,8 @@ public sealed class ReleasedTelemetryTests : IDisposable
                 (await collector.StatusAsync(TestContext.Current.CancellationToken)).Sum(static dataset => dataset.Messages) >= measured);
         }
 
-        Assert.Empty(told);
+        // Two of the messages have a time that is 5 s ahead. The released version made no row of them either.
+        Assert.Contains("does not fit the times before and after it", Assert.Single(told), StringComparison.Ordinal);
         Assert.Equal(23, expected.Count); // Two heads, nine rows and twelve.
         Assert.NotEqual(before, expected);
         Assert.Equal(expected, await DocumentsAsync("before"));

@@ -20,11 +20,17 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     private double _patience = LeastPatience;
     private double _shift;
 
-    /// <summary>True while readings wait for a missing one. <see cref="Release"/> ends that in time.</summary>
-    public bool IsHolding => _early.Count > 0;
+    /// <summary>True while readings wait for a missing one, or for a next one. <see cref="Release"/> ends that in time.</summary>
+    public bool IsHolding => _early.Count > 0 || HasLeapt;
 
     /// <summary>The usual seconds between two readings; 0 while that is not known.</summary>
     public double Step => _times.Step;
+
+    // If a wrong time so far ahead were used, all readings up to it would count as late, and a monitor would not judge them.
+    private double Leap => Math.Min(_times.Reach, Step == 0 ? double.MaxValue : Step * (_times.IsSteady ? MostMissing + 1.5 : 20));
+
+    // A gap in a backlog looks like a wrong time, until more readings follow or none does.
+    private bool HasLeapt => _doubted is [var first, ..] && first.Seconds > _times.Newest && first.Seconds - _times.Newest <= _times.Reach;
 
     /// <summary>Takes a reading. False if it is a repeat, which is not used.</summary>
     /// <param name="reading">The reading.</param>
@@ -56,8 +62,15 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
             return true;
         }
 
+        var hadLeapt = HasLeapt;
         DismissDoubted(due);
         Place(reading, due);
+        if (hadLeapt)
+        {
+            // The dropped reading is the one that is missing before this one.
+            ReleaseEarly(double.PositiveInfinity, due);
+        }
+
         return true;
     }
 
@@ -65,6 +78,15 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     /// <param name="now">Seconds on the clock of arrivals. Infinity lets all pass.</param>
     /// <param name="due">Receives them.</param>
     public void Release(double now, List<TimedReading> due)
+    {
+        ReleaseEarly(now, due);
+        if (HasLeapt && now - _doubted[^1].Arrival > Math.Max(_patience, MostMissing * Step))
+        {
+            SetClock(due);
+        }
+    }
+
+    private void ReleaseEarly(double now, List<TimedReading> due)
     {
         while (_early.Count > 0 && !(FollowsShortGap(_early[0]) && _early.Count <= MostMissing && now - _early[0].Arrival < _patience))
         {
@@ -86,7 +108,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         else
         {
             Insert(_early, reading);
-            Release(reading.Arrival, due);
+            ReleaseEarly(reading.Arrival, due);
         }
     }
 
@@ -96,7 +118,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         var elapsed = reading.Arrival - _times.NewestArrival;
 
         // An hourly sensor has the same local time twice when summer time ends.
-        return ahead < 0 || ahead > elapsed + _times.Reach || (ahead == 0 && elapsed > Hour / 2 && IsAnHourBack(reading));
+        return ahead < 0 || ahead > elapsed + Leap || (ahead == 0 && elapsed > Hour / 2 && IsAnHourBack(reading));
     }
 
     private bool IsAnHourBack(TimedReading reading) =>
@@ -124,7 +146,8 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     {
         foreach (var reading in _doubted)
         {
-            if (Math.Abs(reading.Seconds - _times.Newest) <= _times.Reach && !_times.Has(reading.Seconds))
+            var ahead = reading.Seconds - _times.Newest;
+            if (ahead >= -_times.Reach && ahead <= Leap && !_times.Has(reading.Seconds))
             {
                 Pass(reading, due);
             }
@@ -140,7 +163,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     // After a step back of up to two hours, later times are moved so that they continue the earlier ones.
     private void SetClock(List<TimedReading> due)
     {
-        Release(double.PositiveInfinity, due);
+        ReleaseEarly(double.PositiveInfinity, due);
         var first = _doubted[0];
         var back = first.Seconds > _times.Newest ? 0 : _times.Newest + Math.Max(Step, first.Arrival - _times.NewestArrival) - first.Seconds;
         if (Math.Abs(back - Hour) <= Hour / 4 && first.Seconds + Hour >= _times.Newest)

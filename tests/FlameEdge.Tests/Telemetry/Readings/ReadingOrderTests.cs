@@ -196,6 +196,34 @@ public sealed class ReadingOrderTests
         Assert.Equal((10, "repeated 190"), (played.Heard.Count, played.Dropped));
     }
 
+    [Theory]
+    [InlineData(7)]
+    [InlineData(50)]
+    public void One_time_that_is_minutes_ahead_does_not_hide_the_readings_up_to_it(int ahead)
+    {
+        var played = new PlayedIntake(Single);
+
+        for (var minute = 0; minute < 30; minute++)
+        {
+            played.Send(Start + minute + (minute == 10 ? ahead : 0), minute);
+            played.Pass(60);
+        }
+
+        Assert.Equal(Enumerable.Range(0, 30).Where(static minute => minute != 10).Select(static minute => (float)minute), played.Firsts);
+        Assert.Equal("wrong time 1", played.Dropped);
+    }
+
+    [Fact]
+    public void The_last_reading_of_a_backlog_is_used_although_a_gap_lies_before_it()
+    {
+        var played = new PlayedIntake(Single);
+
+        new[] { 0, 1, 2, 3, 4, 30 }.ToList().ForEach(minute => played.Send(Start + minute, minute));
+        played.Pass(300);
+
+        Assert.Equal([0, 1, 2, 3, 4, 30], played.Firsts);
+    }
+
     [Fact]
     public void A_clock_that_stands_still_does_not_make_every_known_value_a_repeat()
     {
