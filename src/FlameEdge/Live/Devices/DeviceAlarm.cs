@@ -17,9 +17,6 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     /// <summary>The alarm; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
 
-    /// <summary>When it was raised, on the monitor's clock.</summary>
-    public TimeSpan RaisedAt { get; private set; }
-
     /// <summary>The class that raised it; null for another reason.</summary>
     public string? Class { get; private set; }
 
@@ -38,10 +35,9 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     private bool ShowsCause => Present?.Kind == "class" ? classes.Class == Class : Present?.Kind == "unusual" && usual.OfLimit > 1;
 
     /// <summary>Goes on with the alarm of an earlier run.</summary>
-    public void Restore(DeviceMemory memory, TimeSpan now, DateTimeOffset utc)
+    public void Restore(DeviceMemory memory, DateTimeOffset utc)
     {
         Present = memory.Alarm is { Kind: not "test" } alarm ? alarm : null;
-        RaisedAt = now - (utc - (Present?.Time ?? utc));
         Class = Present?.Kind == "class" ? memory.AlarmClass : null;
         _blindness = silence.Cause;
         _judged = memory.IsJudged ? Present?.Time : null;
@@ -121,7 +117,6 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         };
         Class = kind == "class" ? named : null;
         Present = kind is null ? null : new($"{shown}: {text}", severity, utc, kind, because);
-        RaisedAt = now;
         _blindness = silence.Cause;
         Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc) ?? Period;
     }

@@ -44,7 +44,7 @@ internal sealed class WatchedDevice
         alarm = new(terms, Shown, silence, classes, usual);
         if (memory is not null)
         {
-            alarm.Restore(memory, now, utc);
+            alarm.Restore(memory, utc);
         }
 
         targets = new(level, alarm) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
@@ -70,9 +70,6 @@ internal sealed class WatchedDevice
 
     /// <summary>Why it needs attention; null where it does not.</summary>
     public LiveAlarm? Alarm => alarm.Present;
-
-    /// <summary>When the alarm was raised.</summary>
-    public TimeSpan AlarmAt => alarm.RaisedAt;
 
     /// <inheritdoc cref="DeviceAlarm.Text"/>
     public string AlarmText => alarm.Text;
