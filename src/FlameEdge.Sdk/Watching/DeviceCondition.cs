@@ -9,7 +9,7 @@ internal enum DeviceCondition
     /// <summary>Its agent is lost.</summary>
     Unknown,
 
-    /// <summary>It sends nothing.</summary>
+    /// <summary>It sends no values.</summary>
     Silent,
 
     /// <summary>People have paused it.</summary>

@@ -24,7 +24,7 @@ public sealed record LiveState
     /// <summary>Measured values by name, such as <c>power</c>, if a model predicts them.</summary>
     public IReadOnlyDictionary<string, LiveNumber>? Numbers { get; init; }
 
-    /// <summary><c>true</c> if the device sends nothing.</summary>
+    /// <summary><c>true</c> if the device sends no values.</summary>
     public bool Silent { get; init; }
 
     /// <summary><c>true</c> while there is an alarm.</summary>
