@@ -206,7 +206,8 @@ public sealed class LiveMonitors : IAsyncDisposable
                 }
             }
 
-            await store.SaveAsync(devices.Key, [.. devices.Select(memory => (memory.Level, (DeviceMemory?)(memory with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null })))], cancellationToken);
+            var cleared = devices.Select(memory => memory with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null });
+            await store.SaveAsync(devices.Key, [.. cleared.Select(memory => (memory.Level, (DeviceMemory?)memory))], cancellationToken);
         }
     }
 
