@@ -1,4 +1,4 @@
-// Written by tests/tools/unicode-tables.py. Do not edit.
+// Written by unicode-tables.py in this folder. Do not edit.
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Facts of the Unicode Character Database 14.0.0, three numbers a row.</summary>

@@ -1,6 +1,6 @@
 """Writes the tables that ComposedText needs, from the Unicode data of this Python.
 
-Usage: python3 tests/tools/unicode-tables.py > src/FlameEdge/Topology/Reading/UnicodeTables.cs
+Usage, in this folder: python3 unicode-tables.py > UnicodeTables.cs
 """
 import sys
 import textwrap
@@ -29,7 +29,7 @@ for point in range(sys.maxunicode + 1):
     elif combining:
         classes.append([point, point, combining])
 
-print("// Written by tests/tools/unicode-tables.py. Do not edit.")
+print("// Written by unicode-tables.py in this folder. Do not edit.")
 print("namespace FlameEdge.Topology.Reading;\n")
 print(f"/// <summary>Facts of the Unicode Character Database {unicodedata.unidata_version}, three numbers a row.</summary>")
 print("internal static class UnicodeTables\n{")
