@@ -22,8 +22,10 @@ public sealed class MetricsPageTests
             .Where(line => line.StartsWith("| `flameedge.", StringComparison.Ordinal))
             .Select(line => string.Join(" |", line.Split(" |")[..4]));
 
+        // Tests that run beside this one add examples to a meter of the same name.
+        var ours = probe.Instruments.Values.Where(one => !one.Name.StartsWith("example.", StringComparison.Ordinal));
         Assert.Equal(
-            probe.Instruments.Values.Select(one => $"| `{one.Name}` | {one.Unit} | {KindOf(one)} | {one.Description}").Order(StringComparer.Ordinal),
+            ours.Select(one => $"| `{one.Name}` | {one.Unit} | {KindOf(one)} | {one.Description}").Order(StringComparer.Ordinal),
             listed.Order(StringComparer.Ordinal));
     }
 
