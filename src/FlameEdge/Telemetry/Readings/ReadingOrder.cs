@@ -27,7 +27,9 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     public double Step => _times.Step;
 
     // If a wrong time so far ahead were used, all readings up to it would count as late, and a monitor would not judge them.
-    private double Leap => Math.Min(_times.Reach, Step == 0 ? double.MaxValue : Step * (_times.IsSteady ? MostMissing + 1.5 : 20));
+    private double Leap => Math.Min(
+        _times.Reach,
+        Step == 0 ? double.MaxValue : _times.IsSteady ? (MostMissing + 1.5) * Step : Math.Max(20 * Step, MostMissing * _times.LongestStep));
 
     // A gap in a backlog looks like a wrong time, until more readings follow or none does.
     private bool HasLeapt => _doubted is [var first, ..] && first.Seconds > _times.Newest && first.Seconds - _times.Newest <= _times.Reach;

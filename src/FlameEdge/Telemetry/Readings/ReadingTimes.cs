@@ -30,6 +30,9 @@ internal sealed class ReadingTimes(double? rateHz)
     /// <summary>The usual distance between two readings; 0 while there is none.</summary>
     public double Step { get; private set; }
 
+    /// <summary>The longest of the last distances; 0 while there is none.</summary>
+    public double LongestStep { get; private set; }
+
     /// <summary>True if most readings keep that distance, so that a missing one shows.</summary>
     public bool IsSteady { get; private set; }
 
@@ -127,6 +130,7 @@ internal sealed class ReadingTimes(double? rateHz)
         steps = steps[..count];
         steps.Sort();
         Step = samples / rateHz ?? (count == 0 ? 0 : steps[(count - 1) / 2]);
+        LongestStep = count == 0 ? 0 : steps[^1];
         var alike = 0;
         foreach (var step in steps)
         {
@@ -136,6 +140,6 @@ internal sealed class ReadingTimes(double? rateHz)
         IsSteady = rateHz is not null || (alike >= LeastSteps && 3 * alike >= 2 * count);
 
         // Before there is a rhythm, a device may as well send once a week.
-        Reach = count < 2 ? 7 * 24 * Hour : Math.Max(Hour, Math.Max(20 * Step, 2 * steps[^1]));
+        Reach = count < 2 ? 7 * 24 * Hour : Math.Max(Hour, Math.Max(20 * Step, 2 * LongestStep));
     }
 }

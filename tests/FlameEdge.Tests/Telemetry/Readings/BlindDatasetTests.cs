@@ -131,6 +131,9 @@ public sealed class BlindDatasetTests
             played.Send(second * 1000, second);
         }
 
+        // They came at once, so the last two wait 5 s for a third that confirms their times.
+        played.Pass(6);
+
         Assert.Equal("gap 29", played.Dropped);
         Assert.EndsWith("'gap'", Assert.Single(played.Impairments), StringComparison.Ordinal);
     }
