@@ -51,6 +51,9 @@ public class SenderMatrixTests
         Assert.DoesNotContain("desk", (await fleet.AskAsync("fleet", "list", "--format", "json")).Output, StringComparison.Ordinal);
 
         await fleet.ForgeAsync("fleet/boss/config", """{"forgotten":{"gone":true}}""", isRetained: true);
+
+        // Messages on different topics may overtake each other.
+        await fleet.SettleAsync();
         await fleet.ForgeAsync("fleet/gone/birth", $$"""{"agent":"gone","incarnation":1,{{Hardware}}}""", isRetained: true);
         await fleet.ForgeAsync("job/vib/gone/state", """{"state":"running","round":1}""", isRetained: true);
         await fleet.HearAsync("fleet/gone/birth", text => text.Length == 0, "nothing");
