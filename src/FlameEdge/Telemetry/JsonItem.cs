@@ -52,7 +52,7 @@ internal static class JsonItem
     /// <summary>True for a key under which items have their value.</summary>
     public static bool IsValueKey(string key) => ValueKeys.Contains(key);
 
-    /// <summary>The value of an object; null where it has none.</summary>
+    /// <summary>The value in an object; null if the object has no value.</summary>
     public static JsonElement? ValueOf(JsonElement item)
     {
         foreach (var key in ValueKeys)

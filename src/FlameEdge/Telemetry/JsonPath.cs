@@ -26,10 +26,10 @@ internal sealed class JsonPath
     /// <summary>The path in its composed form.</summary>
     public string Text { get; }
 
-    /// <summary>The value; null where the message has none there.</summary>
+    /// <summary>The value at this path; null if the message lacks the path.</summary>
     public JsonElement? Find(JsonElement root) => IsKeyOf(root, out var value) ? value : Below(root, 0, isItem: false)?.Element;
 
-    /// <summary>The value and how it was found; null where the message has none there.</summary>
+    /// <summary>The value and how it was found; null if the message lacks the path.</summary>
     /// <param name="root">Where the path begins.</param>
     /// <param name="isItem">True if that is an item of a list.</param>
     public JsonHit? Locate(JsonElement root, bool isItem = false) =>

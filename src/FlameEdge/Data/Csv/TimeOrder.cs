@@ -23,7 +23,7 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
     /// <summary>Rows of a time that occurs again with other values.</summary>
     public HashSet<int> Doubled { get; } = [];
 
-    /// <summary>Rows without a value that another row stands in for.</summary>
+    /// <summary>Rows that have no value, and for which another row is used.</summary>
     public HashSet<int> Passed { get; } = [];
 
     /// <summary>For each place in the file that gets another row, that row. A series keeps the places that it has.</summary>

@@ -18,7 +18,7 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     /// <summary>A file to learn from.</summary>
     /// <param name="source">Names times and labels.</param>
     /// <param name="table">One of its files.</param>
-    /// <param name="partColumn">The column that tells devices apart; null where the file is one's.</param>
+    /// <param name="partColumn">The column that names the device; null if the file has one device.</param>
     /// <exception cref="DatasetException">A column is missing or holds no times, or the file mixes several series.</exception>
     public static TimedFile Of(SourceSpec source, CsvTable table, string? partColumn)
     {

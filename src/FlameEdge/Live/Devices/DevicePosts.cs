@@ -19,7 +19,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     private bool isSharedAnnounced;
     private bool isSharedPosted;
 
-    /// <summary>The retained messages of a device, in the order in which they are taken down.</summary>
+    /// <summary>The retained messages of a device, in the order in which the agent deletes them.</summary>
     /// <remarks>The announcement goes first, because Home Assistant's templates fail on an empty state.</remarks>
     public static IReadOnlyList<LiveKind> RetainedKinds(bool isAnnounced) => isAnnounced
         ? [LiveKind.Discovery, LiveKind.State, LiveKind.Alarm, LiveKind.Question]

@@ -36,7 +36,7 @@ internal sealed class DeviceNames(TelemetrySettings settings)
 
     /// <summary>The whole name of a device. Null if the message lacks a part of it, which is counted.</summary>
     /// <param name="topic">Where the message came.</param>
-    /// <param name="textOf">Gives the text of the n-th <c>deviceField</c>; null where the message has none.</param>
+    /// <param name="textOf">Gives the text of the n-th <c>deviceField</c>; null if the message lacks that field.</param>
     /// <param name="names">Lists what the message has, for a warning.</param>
     /// <param name="faults">Takes the fault; null where it is none.</param>
     public string? Of(string topic, Func<int, string?> textOf, Func<IEnumerable<string>> names, PayloadFaults? faults)
