@@ -172,7 +172,7 @@ internal sealed class WatchedDevice
     /// <summary>Lets the window that waits for the history count as unusual, or as usual, if it is of this time.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => minute.Mark(from, to, isUnusual);
 
-    /// <summary>The window to store for the last minute; null if none is due. When the agent stops, the open minute is stored too.</summary>
+    /// <summary>The window to store for the last minute; null if none is due. At a stop, the open minute is due too.</summary>
     public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
     /// <summary>Whether what is usual should be learned anew.</summary>

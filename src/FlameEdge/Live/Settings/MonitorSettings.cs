@@ -15,7 +15,10 @@ public sealed class MonitorSettings
     /// <summary>What names the classes, or predicts measured values: a job such as <c>machines</c>, one version of its model such as <c>machines@3fa1c0de</c>, or an ONNX file in the data folder.</summary>
     public string? Model { get; set; }
 
-    /// <summary>A device that sends no value for so long is silent, such as <c>30s</c>; <c>never</c> turns this off. By default twice its longest pause of the last 7 days, at least 10 s, and 1 h on the first day.</summary>
+    /// <summary>
+    /// A device that sends no value for so long is silent, such as <c>30s</c>; <c>never</c> turns this off.
+    /// By default twice its longest pause of the last 7 days, at least 10 s, and 1 h on the first day.
+    /// </summary>
     public string? SilentAfter { get; set; }
 
     /// <summary>What raises an alarm, and when.</summary>

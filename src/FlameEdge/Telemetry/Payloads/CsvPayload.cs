@@ -30,7 +30,8 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
 
             if (rows.Count == PayloadReader.MostSamples)
             {
-                faults.Add(string.Empty, static () => $"a message holds more than {PayloadReader.MostSamples} lines; send them in several messages");
+                faults.Add(string.Empty, static () =>
+                    $"a message holds more than {PayloadReader.MostSamples} lines; send them in several messages");
                 return [];
             }
 
@@ -101,7 +102,9 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
         if (SeparatorOf(line) is not { } separator)
         {
             var shown = ReceivedText.Quote(line);
-            faults.Add(string.Empty, () => $"line {number} of a message is {shown}, but 'columns' names {settings.Columns.Count}: {ReceivedText.List(settings.Columns)}. Separate as many values with commas, or correct 'columns'");
+            faults.Add(string.Empty, () =>
+                $"line {number} of a message is {shown}, but 'columns' names {settings.Columns.Count}: "
+                + $"{ReceivedText.List(settings.Columns)}. Separate as many values with commas, or correct 'columns'");
             return null;
         }
 
@@ -150,7 +153,8 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
         return false;
     }
 
-    // The one that makes as many cells as there are columns; one at the end makes an empty cell more. Commas come last: beside another separator they are decimal.
+    // Finds the separator that gives as many cells as there are columns. One at the end of the line adds an empty cell.
+    // Commas are tried last: beside another separator they are decimal marks.
     private byte? SeparatorOf(ReadOnlySpan<byte> line)
     {
         foreach (var separator in ";\t,"u8)
@@ -202,13 +206,16 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
         return true;
     }
 
-    private static double? NumberIn(ReadOnlySpan<byte> cell) => Utf8Parser.TryParse(cell, out double value, out var used) && used == cell.Length && Math.Abs(value) <= float.MaxValue
-        ? value
-        : ReadingValue.Of(Encoding.UTF8.GetString(cell).Trim('"'));
+    private static double? NumberIn(ReadOnlySpan<byte> cell) =>
+        Utf8Parser.TryParse(cell, out double value, out var used) && used == cell.Length && Math.Abs(value) <= float.MaxValue
+            ? value
+            : ReadingValue.Of(Encoding.UTF8.GetString(cell).Trim('"'));
 
     // Some loggers repeat the names of the columns in every message.
     private bool IsHead(ReadOnlySpan<byte> line) =>
-        line is [not ((>= (byte)'0' and <= (byte)'9') or (byte)'-'), ..] && Encoding.UTF8.GetString(line).TrimEnd(' ', ',', ';', '\t').Split(',', ';', '\t').Select(static name => name.Trim(' ', '"')).SequenceEqual(settings.Columns, StringComparer.OrdinalIgnoreCase);
+        line is [not ((>= (byte)'0' and <= (byte)'9') or (byte)'-'), ..]
+        && Encoding.UTF8.GetString(line).TrimEnd(' ', ',', ';', '\t').Split(',', ';', '\t')
+            .Select(static name => name.Trim(' ', '"')).SequenceEqual(settings.Columns, StringComparer.OrdinalIgnoreCase);
 
     private sealed record Row(double[] Values, string?[] DeviceParts)
     {

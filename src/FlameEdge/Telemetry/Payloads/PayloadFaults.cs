@@ -1,17 +1,20 @@
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>What could not be read of one message, counted by field. The first fault of a field is explained; a message may hold thousands of the same.</summary>
+/// <summary>What could not be read of one message, counted by field.</summary>
+/// <remarks>Only the first fault of a field is explained: a message may hold thousands of the same.</remarks>
 internal sealed class PayloadFaults
 {
     private readonly Dictionary<string, (long Count, string Why)> found = new(StringComparer.Ordinal);
 
     /// <summary>The field, or nothing for the message itself; how often; the first cause with its remedy.</summary>
-    public IEnumerable<(string Field, long Count, string Why)> All => found.Select(fault => (fault.Key, fault.Value.Count, fault.Value.Why));
+    public IEnumerable<(string Field, long Count, string Why)> All =>
+        found.Select(fault => (fault.Key, fault.Value.Count, fault.Value.Why));
 
     /// <summary>Counts a fault.</summary>
     /// <param name="field">The field; empty for the message itself.</param>
     /// <param name="why">Explains it: what came, and what to do.</param>
-    public void Add(string field, Func<string> why) => found[field] = found.TryGetValue(field, out var known) ? (known.Count + 1, known.Why) : (1, why());
+    public void Add(string field, Func<string> why) =>
+        found[field] = found.TryGetValue(field, out var known) ? (known.Count + 1, known.Why) : (1, why());
 
     /// <summary>Puts one fault of the message itself in place of all others.</summary>
     public void Replace(string why)
