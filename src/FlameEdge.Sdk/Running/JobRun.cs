@@ -20,6 +20,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 {
     // The word from above is on its way, and who hears it must still pass it on.
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ConnectPause = TimeSpan.FromSeconds(5);
     private readonly List<WorkerId> workers = request.Workers.Count == 0 ? [.. plan.Workers.Select(worker => worker.Id)] : [.. request.Workers.Select(name => new WorkerId(name))];
     private ReplayScript? replay;
 
@@ -144,7 +145,10 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         {
             if (request.HasBroker && !plan.Workers.Where(plan.IsTop).All(top => workers.Contains(top.Id)))
             {
-                var bulletin = await fleet.BulletinOfAsync(plan.Find(workers[0])!.RunsOn, cancellationToken);
+                // The workers need the same connection, and end the run with its error. A second report of it would only confuse.
+                var bulletin = await Retry
+                    .While<ChannelException>(static error => error.Fault == ChannelFault.BrokerUnreachable, ConnectPause, request.Time)
+                    .ExecuteAsync(async token => await fleet.BulletinOfAsync(plan.Find(workers[0])!.RunsOn, token), cancellationToken);
                 var end = await EndedRunCheck.WaitAsync(bulletin, plan, folder.State, cancellationToken);
                 await Task.Delay(Farewell, request.Time, cancellationToken);
                 return end;
