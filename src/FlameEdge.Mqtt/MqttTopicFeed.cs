@@ -12,13 +12,13 @@ namespace FlameEdge.Mqtt;
 internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : ITopicFeed
 {
     private readonly Lock gate = new();
-    private (IReadOnlyList<string> Filters, FeedQueue Queue)[] readers = [];
+    private (string[] Filters, FeedQueue Queue)[] readers = [];
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var queue = new FeedQueue(queueName);
-        var reader = (filters, queue);
+        var reader = (filters.ToArray(), queue);
         lock (gate)
         {
             readers = [.. readers, reader];
@@ -49,11 +49,24 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         ReadOnlyMemory<byte>? payload = null;
         foreach (var (filters, queue) in readers)
         {
-            if (filters.Any(filter => TopicFilter.Matches(filter, message.Topic)))
+            if (MatchesAny(filters, message.Topic))
             {
                 // Copied: the client reuses its buffer.
                 queue.Add(new(message.Topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
             }
         }
+    }
+
+    private static bool MatchesAny(string[] filters, string topic)
+    {
+        foreach (var filter in filters)
+        {
+            if (TopicFilter.Matches(filter, topic))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 }

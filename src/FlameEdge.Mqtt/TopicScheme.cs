@@ -70,7 +70,13 @@ public sealed class TopicScheme
         kind == LiveKind.Discovery ? AnyDiscovery(HomeAssistant, agent) : Live(agent?.Value ?? Any, Any, Any, kind);
 
     /// <summary>Takes a topic apart; null where it is none of ours.</summary>
-    public ReceivedTopic? Read(string topic) => topic.Split('/') switch
+    /// <remarks>Most messages are those of sensors. Their topics are not split.</remarks>
+    public ReceivedTopic? Read(string topic) =>
+        topic.StartsWith(prefix, StringComparison.Ordinal) || topic.StartsWith(HomeAssistant, StringComparison.Ordinal)
+            ? ReadLevels(topic)
+            : null;
+
+    private ReceivedTopic? ReadLevels(string topic) => topic.Split('/') switch
     {
         [var first, "data", var job, var channel, var group, var agent, var worker, var to] when first == prefix =>
             new DataTopic(new JobId(job), new ChannelName(channel), new GroupName(group), new AgentId(agent), new WorkerId(worker), to),

@@ -40,20 +40,22 @@ public static class TopicFilter
     /// <summary>Whether a topic is one of a filter's.</summary>
     public static bool Matches(string filter, string topic)
     {
-        var (wanted, found) = (filter.Split('/'), topic.Split('/'));
-        for (var level = 0; level < wanted.Length; level++)
+        // Each message of a sensor comes here, so nothing is allocated.
+        var found = topic.AsSpan().Split('/');
+        foreach (var level in filter.AsSpan().Split('/'))
         {
-            if (wanted[level] == "#")
+            var wanted = filter.AsSpan(level);
+            if (wanted is "#")
             {
                 return true;
             }
 
-            if (level >= found.Length || (wanted[level] != "+" && wanted[level] != found[level]))
+            if (!found.MoveNext() || (wanted is not "+" && !wanted.SequenceEqual(topic.AsSpan(found.Current))))
             {
                 return false;
             }
         }
 
-        return wanted.Length == found.Length;
+        return !found.MoveNext();
     }
 }

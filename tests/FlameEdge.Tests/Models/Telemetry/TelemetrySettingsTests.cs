@@ -191,5 +191,11 @@ public sealed class TelemetrySettingsTests
     [InlineData("a/+", "a/b/c", false)]
     [InlineData("a/#", "a/b/c", true)]
     [InlineData("a/b/c", "a/b", false)]
+    [InlineData("a/#", "a", true)]
+    [InlineData("a/+", "a", false)]
+    [InlineData("a/+", "a/", true)]
+    [InlineData("a/+/c", "a//c", true)]
+    [InlineData("a/b", "a/b/", false)]
+    [InlineData("a/b", "a/bc", false)]
     public void A_filter_matches_as_a_brokers_does(string filter, string topic, bool matches) => Assert.Equal(matches, TopicFilter.Matches(filter, topic));
 }
