@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Predicting;
@@ -41,7 +42,7 @@ public sealed class LiveClassifier : IWindowClassifier
             }
 
             var columns = predictor.Columns;
-            int[] places = [.. columns.Numbers.Select(column => values.Index().Where(value => value.Item == column).Select(value => value.Index).DefaultIfEmpty(-1).First())];
+            var places = ColumnPlaces.Of(columns.Numbers, values);
             string[] missing = [.. columns.Numbers.Where((_, index) => places[index] < 0), .. columns.Texts];
             return missing.Length == 0
                 ? new LiveClassifier(predictor, places)

@@ -59,5 +59,5 @@ internal sealed class LiveNumbers : INumberModel
 
     // A file has the value itself, a window its mean.
     private static int PlaceOf(string column, IReadOnlyList<string> values) =>
-        new[] { column, $"{column} mean" }.SelectMany(name => values.Index().Where(value => value.Item == name)).Select(static value => value.Index).FirstOrDefault(-1);
+        ColumnPlaces.Of([column, $"{column} mean"], values).FirstOrDefault(static place => place >= 0, -1);
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Models.Description;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Predicting;
 
@@ -21,9 +22,10 @@ internal static class NamedRow
             return value;
         }
 
-        // As in files: other capitals count where only one column fits.
-        return row.Keys.Where(name => name.Trim().Equals(column, StringComparison.OrdinalIgnoreCase)).Take(2).ToArray() is [var only]
-            ? row[only]
+        // As in files: other capitals and Unicode forms count where only one column fits.
+        string[] names = [.. row.Keys];
+        return ColumnPlaces.Of([column], Array.ConvertAll(names, static name => name.Trim())) is [>= 0 and var place]
+            ? row[names[place]]
             : throw new ArgumentException($"The row has no '{column}'. Give null where the value is not known", nameof(row));
     }
 
@@ -44,6 +46,13 @@ internal static class NamedRow
         var text = Convert.ToString(value, CultureInfo.InvariantCulture)?.Trim() ?? string.Empty;
 
         // Compass points count in small letters too.
-        return description.Features.Where(feature => feature.Input == column).All(static feature => feature.Kind == "compass") ? text.ToUpperInvariant() : text;
+        var features = description.Features.Where(feature => feature.Input == column).ToList();
+        if (features.TrueForAll(static feature => feature.Kind == "compass"))
+        {
+            return text.ToUpperInvariant();
+        }
+
+        var known = features.SelectMany(static feature => feature.Values ?? []).ToList();
+        return known.Contains(text) ? text : known.Find(other => ComposedText.Of(other) == ComposedText.Of(text)) ?? text;
     }
 }

@@ -28,7 +28,7 @@ internal sealed class RowMaker
     /// <summary>Windows look like this from here on.</summary>
     public void Begin(RowForm form)
     {
-        int[] found = [.. description.Features.Select(feature => Array.IndexOf(form.Values, feature.Column))];
+        var found = ColumnPlaces.Of(Names, form.Values);
         Fault = Array.TrueForAll(found, static place => place < 0)
             ? $"its windows have none of the job's values {string.Join(", ", description.Features.Take(5).Select(static feature => feature.Column))}"
             : description.Window is { } window && form.Sampling != RowForm.SamplingOf(window.RateHz, window.Samples) ? "its windows are cut in another way than when the job began" : null;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Numbers;
@@ -9,7 +10,8 @@ namespace FlameEdge.Live.Numbers;
 internal sealed class NumberTrial(INumberModel current, INumberModel tried)
 {
     // By label of the model in use: where the new one has it.
-    private readonly int[] places = [.. current.Labels.Select(label => tried.Labels.Index().Where(other => other.Item.Column == label.Column).Select(static other => other.Index).FirstOrDefault(-1))];
+    private readonly int[] places = ColumnPlaces.Of(
+        [.. current.Labels.Select(static label => label.Column)], [.. tried.Labels.Select(static label => label.Column)]);
     private readonly (double Current, double Tried, int Count)[] errors = new (double, double, int)[current.Labels.Count];
     private int silent;
 

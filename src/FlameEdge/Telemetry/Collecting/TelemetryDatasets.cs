@@ -67,7 +67,7 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         }
 
         string[] names = [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)];
-        int[] columns = [.. description.Features.Select(feature => Array.IndexOf(names, feature.Input))];
+        var columns = ColumnPlaces.Of([.. description.Features.Select(static feature => feature.Input)], names);
         int[] classes = [.. settings.Classes.Select(name => IndexOf(description.Classes, name))];
         if (classes.Contains(-1))
         {

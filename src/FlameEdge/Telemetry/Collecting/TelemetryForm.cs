@@ -20,13 +20,15 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
     public bool Matches(TelemetryForm other) => Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
 
     /// <summary>True where rows of this form can be read as rows of the other.</summary>
-    public bool CanBecome(TelemetryForm other) => Sampling == other.Sampling && Features.Intersect(other.Features).Any() && Classes.Intersect(other.Classes).Any();
+    public bool CanBecome(TelemetryForm other) => Sampling == other.Sampling
+        && Features.Any(name => PlaceOf(name, other.Features) >= 0)
+        && Classes.Any(name => PlaceOf(name, other.Classes) >= 0);
 
     /// <summary>Reads rows of this form as rows of the other, by names. What a row lacks is a missing value; rows without any value and rows of a class that the other has not are left out.</summary>
     public IEnumerable<(int Place, TelemetryRow Row)> Convert(IEnumerable<(int Place, TelemetryRow Row)> rows, TelemetryForm other)
     {
-        int[] columns = [.. other.Features.Select(name => Array.IndexOf(Features, name))];
-        int[] labels = [.. Classes.Select(name => Array.IndexOf(other.Classes, name))];
+        int[] columns = [.. other.Features.Select(name => PlaceOf(name, Features))];
+        int[] labels = [.. Classes.Select(name => PlaceOf(name, other.Classes))];
         return from entry in rows
                where labels[entry.Row.Label] >= 0
                let features = Array.ConvertAll(columns, column => column < 0 ? float.NaN : entry.Row.Features[column])
@@ -36,7 +38,14 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
 
     /// <summary>Counts by class in the order of the other form; a count for all classes together stays.</summary>
     public long[] Convert(long[] seen, TelemetryForm other) =>
-        seen.Length != Classes.Length || seen.Length == 1 ? seen : [.. other.Classes.Select(name => Array.IndexOf(Classes, name) is var at and >= 0 ? seen[at] : 0)];
+        seen.Length != Classes.Length || seen.Length == 1
+            ? seen
+            : [.. other.Classes.Select(name => PlaceOf(name, Classes) is var at and >= 0 ? seen[at] : 0)];
+
+    // An editor may save the settings in another Unicode form.
+    private static int PlaceOf(string name, string[] names) => Array.IndexOf(names, name) is >= 0 and var exact
+        ? exact
+        : Array.FindIndex(names, other => ComposedText.Of(other) == ComposedText.Of(name));
 
     // The increase of a counter is another label than its value.
     private static string CountersOf(NumberTerms numbers, TelemetrySettings settings) =>

@@ -24,6 +24,9 @@ internal static class TelemetryReports
         }
 
         IReadOnlyList<string> classes = dataset.HasFormerRules ? settings.Classes : [.. settings.Classes.Select(ComposedText.Of)];
+        var columns = LearnedColumns.Of(settings).All;
+        var hasOtherForms = settings.Fields.Any(static field => ComposedText.Of(field) != field);
+        var composes = hasOtherForms && !dataset.HasFormerRules && !HasLookalikes(settings.Fields);
         var report = new DataReport
         {
             Source = $"telemetry '{settings.Name}'",
@@ -32,8 +35,8 @@ internal static class TelemetryReports
             IsScored = dataset.IsScored,
             Classes = [.. classes.Select((name, index) => new ReportedClass(name, counts[index]))],
             NamedClasses = settings.LearnsNumbers ? null : classes,
-            DependsOnRules = !classes.SequenceEqual(settings.Classes),
-            Columns = LearnedColumns.Of(settings).All,
+            DependsOnRules = composes || !classes.SequenceEqual(settings.Classes),
+            Columns = [.. columns.Select(column => column with { Column = NameOf(column.Column) })],
             Standardize = dataset.Standardize.Kind,
             Window = settings.Window.Samples is { } samples ? new(samples, settings.RateHz)
                 : settings is { Window.Seconds: { } seconds, RateHz: { } rate } ? new((int)Math.Round(seconds * rate), rate) : null,
@@ -41,13 +44,21 @@ internal static class TelemetryReports
         report = !settings.LearnsNumbers ? report : report with
         {
             Labels = LabelKind.Measured,
-            Measured = MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows), // Such rows have values.
+            Measured = Array.ConvertAll(
+                MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows), // Such rows have values.
+                label => label with { Column = NameOf(label.Column) }),
             Ahead = NumberTerms.Of(settings)?.Ahead?.TotalSeconds,
         };
         return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, chosen.Table, chosen.Rows) : report;
+
+        string NameOf(string column) => composes ? ComposedText.Of(column) : column;
     }
 
     /// <summary>The description of a dataset that is learned from alone.</summary>
     public static DataDescription DescriptionOf(DatasetSpec dataset, TelemetrySettings settings, Dataset rows) =>
         DataDescription.Of([Of(dataset with { IsScored = false, ReportsSums = true }, settings, rows)]);
+
+    // Two fields of one dataset stay two, even if their names look the same.
+    private static bool HasLookalikes(IReadOnlyList<string> fields) =>
+        fields.DistinctBy(ComposedText.Of, StringComparer.Ordinal).Count() < fields.Count;
 }

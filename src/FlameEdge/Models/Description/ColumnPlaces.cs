@@ -1,0 +1,21 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Models.Description;
+
+/// <summary>Finds the columns of a job or a model among those of a device, which may spell them in another way.</summary>
+internal static class ColumnPlaces
+{
+    /// <summary>The place of each wanted column; -1 if the device lacks it.</summary>
+    /// <remarks>Another Unicode form or other capitals count if only one name fits, and that name is not wanted itself.</remarks>
+    public static int[] Of(IReadOnlyList<string> wanted, IReadOnlyList<string> names)
+    {
+        var exact = names.Index().ToLookup(static name => name.Item, static name => name.Index, StringComparer.Ordinal);
+        var others = names.Index().ExceptBy(wanted, static name => name.Item, StringComparer.Ordinal)
+            .ToLookup(static name => ComposedText.Of(name.Item), StringComparer.OrdinalIgnoreCase);
+        return [.. wanted.Select(column => exact.Contains(column) ? exact[column].First() : Alike(ComposedText.Of(column)))];
+
+        int Alike(string column) => Only(others[column].Where(name => ComposedText.Of(name.Item) == column)) ?? Only(others[column]) ?? -1;
+    }
+
+    private static int? Only(IEnumerable<(int Index, string Item)> names) => names.ToArray() is [var only] ? only.Index : null;
+}
