@@ -49,6 +49,9 @@ public sealed record JobSetup
     /// <summary>Incarnations of these workers lie above it. A fleet puts the attempt of a placement into the high half, so that a worker that moved is newer than all that was heard of it.</summary>
     public long IncarnationFloor { get; init; }
 
+    /// <summary>True if workers that start for the first time, and send no report on their data, read files by the former rules.</summary>
+    internal bool HasFormerRules { get; init; }
+
     /// <summary>Verdicts of a former run that are to be repeated; null for a new run.</summary>
     public ReplayScript? Replay { get; init; }
 

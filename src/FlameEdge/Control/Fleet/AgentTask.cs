@@ -50,6 +50,10 @@ public sealed record TaskJob
 
     /// <summary>SHA-256 of the checkpoint that a worker starts from, by worker.</summary>
     public IReadOnlyDictionary<string, string>? Checkpoints { get; init; }
+
+    /// <summary><c>true</c> if the job has no agent that reads files by older rules.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasCurrentRules { get; init; }
 }
 
 /// <summary>What workers should do.</summary>

@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Control.Jobs;
 
@@ -15,13 +16,16 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             return [];
         }
 
+        // Workers of a job that names its features and classes send no reports, so only the controller sees an older agent.
+        var hasOlderAgent = record.Workers.Any(worker =>
+            worker.Agent is { } agent && fleet.Find(agent)?.Birth?.Supports.Contains(DataRules.Support) == false);
         return record.Workers
             .Where(worker => worker is { Agent: not null, Attempt: > 0 })
             .Where(worker => !(IsOver && (worker.RetryAt is not null || worker.Phase == WorkPhase.Done)))
             .Select(worker => (Agent: worker.Agent!, Worker: worker is { RetryAt: null, IsLeaving: false } ? worker : null))
             .Concat(Refusers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
             .GroupBy(entry => entry.Agent, entry => entry.Worker, StringComparer.Ordinal)
-            .Select(group => (group.Key, TaskOf([.. group.OfType<WorkerRecord>()], document, desired)));
+            .Select(group => (group.Key, TaskOf([.. group.OfType<WorkerRecord>()], document, desired, hasOlderAgent)));
     }
 
     /// <summary>Agents that have refused a trainer and may take it again. They keep its state, such as its spent privacy budget.</summary>
@@ -31,7 +35,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
         .Distinct(StringComparer.Ordinal)
         .Where(agent => fleet.Find(agent) is { IsDraining: false });
 
-    private TaskJob TaskOf(List<WorkerRecord> workers, string document, DesiredWork desired)
+    private TaskJob TaskOf(List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent)
     {
         var attempts = workers.ToDictionary(worker => worker.Id, worker => worker.Attempt, StringComparer.Ordinal);
         var checkpoints = workers.Where(worker => worker.Checkpoint is not null)
@@ -47,6 +51,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             Workers = new SortedDictionary<string, int>(attempts, StringComparer.Ordinal),
             Leased = [.. leased.Order(StringComparer.Ordinal)],
             Checkpoints = checkpoints.Count > 0 ? checkpoints : null,
+            HasCurrentRules = !hasOlderAgent,
         };
     }
 

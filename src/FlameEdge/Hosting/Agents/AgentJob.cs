@@ -248,7 +248,12 @@ internal sealed partial class AgentJob : IAsyncDisposable
 
             foreach (var (name, attempt) in task.Workers)
             {
-                var order = known with { Desired = task.Desired, Checkpoint = task.Checkpoints?.GetValueOrDefault(name) };
+                var order = known with
+                {
+                    Desired = task.Desired,
+                    Checkpoint = task.Checkpoints?.GetValueOrDefault(name),
+                    HasFormerRules = !task.HasCurrentRules,
+                };
                 if (workers.TryGetValue(name, out var worker))
                 {
                     worker.Set(order);

@@ -307,6 +307,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Observer = watch.Observer,
             Compute = core.Compute,
             IncarnationFloor = (long)Attempt << 32,
+            HasFormerRules = started.HasFormerRules,
             Time = core.Setup.Time,
             Loggers = log,
         };

@@ -4,6 +4,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -73,7 +74,13 @@ public sealed partial class FleetAgent : IDisposable
     /// <summary>How it is.</summary>
     public AgentState State => StateNow();
 
-    private AgentBirth Birth => core.Facts.Birth with { Incarnation = core.Incarnation, Session = session, Supports = [DatasetNames.Support, StartModel.Support, KindCatalog.Support], Uses = setup.Models?.Uses is { Count: > 0 } uses ? uses : null };
+    private AgentBirth Birth => core.Facts.Birth with
+    {
+        Incarnation = core.Incarnation,
+        Session = session,
+        Supports = [DatasetNames.Support, StartModel.Support, KindCatalog.Support, DataRules.Support],
+        Uses = setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
+    };
 
     /// <summary>It is something else from now on: told to the fleet, and every worker is looked at again.</summary>
     public void Change(AgentFacts facts)

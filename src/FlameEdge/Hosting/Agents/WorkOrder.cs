@@ -15,6 +15,9 @@ internal sealed record WorkOrder
     /// <summary>SHA-256 of the model that the job starts from; null for one from its seed.</summary>
     public string? Start { get; init; }
 
+    /// <summary>True if an agent of the job, or its controller, knows only the former rules for files.</summary>
+    public bool HasFormerRules { get; init; }
+
     /// <summary>The job; null while it is not there.</summary>
     public JobPlan? Plan { get; init; }
 

@@ -59,9 +59,9 @@ public sealed class FleetJsonTests
             new AgentTask
             {
                 Epoch = 1, Controller = "c", Revision = 2, IsDraining = true, Models = new Dictionary<string, string> { ["j"] = Hash },
-                Jobs = [new() { Job = "j", Generation = "g", Document = Hash, Desired = DesiredWork.Pause, LeaseSeconds = 1.5, Workers = new Dictionary<string, int> { ["w_0"] = 1 }, Leased = ["w_0"], Checkpoints = new Dictionary<string, string> { ["w_0"] = Hash } }],
+                Jobs = [new() { Job = "j", Generation = "g", Document = Hash, Desired = DesiredWork.Pause, LeaseSeconds = 1.5, Workers = new Dictionary<string, int> { ["w_0"] = 1 }, Leased = ["w_0"], Checkpoints = new Dictionary<string, string> { ["w_0"] = Hash }, HasCurrentRules = true }],
             },
-            """{"epoch":1,"controller":"c","revision":2,"jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5,"workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"}}],"isDraining":true,"models":{"j":"ab12"}}""",
+            """{"epoch":1,"controller":"c","revision":2,"jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5,"workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}],"isDraining":true,"models":{"j":"ab12"}}""",
             """{"epoch":1,"controller":"c","revision":2}"""
         },
         {

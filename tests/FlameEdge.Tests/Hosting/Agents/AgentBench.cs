@@ -157,6 +157,7 @@ internal sealed class AgentBench : IAsyncDisposable
         Document = document,
         Desired = desired,
         LeaseSeconds = 15,
+        HasCurrentRules = true,
         Workers = (workers.Length == 0 ? ["trainer_0", "aggregator_0"] : workers).ToDictionary(worker => worker, _ => attempt),
         Leased = workers.Length == 0 || workers.Contains("aggregator_0") ? ["aggregator_0"] : [],
     };

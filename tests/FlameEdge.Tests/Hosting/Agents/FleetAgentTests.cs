@@ -3,7 +3,9 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement;
 using FlameEdge.Hosting;
+using FlameEdge.Models.Description;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
@@ -32,6 +34,23 @@ public sealed class FleetAgentTests : IAsyncLifetime
 
         Assert.Equal((1, 1), (bench.Runs.Started("trainer_0"), bench.Runs.Started("aggregator_0")));
         Assert.Equal(AgentCondition.Busy, bench.Said()!.State);
+    }
+
+    [Theory]
+    [InlineData(true, DataRules.Current)]
+    [InlineData(false, DataRules.Former)]
+    public async Task A_worker_keeps_the_rules_for_files_that_its_first_task_names(bool hasCurrentRules, int rules)
+    {
+        var document = await bench.ServeAsync();
+        await bench.StartAsync();
+
+        await bench.TaskAsync(1, AgentBench.Job(document) with { HasCurrentRules = hasCurrentRules });
+        await bench.UntilAsync(() => bench.Runs.IsRunning("trainer_0"), "the trainer does not run");
+        await bench.TaskAsync(2, AgentBench.Job(document, attempt: 2) with { HasCurrentRules = !hasCurrentRules });
+        await bench.UntilAsync(() => bench.Runs.Started("trainer_0") == 2, "the trainer does not run again");
+
+        var store = new DescriptionStore(bench.Folders.Open(Assert.Single(bench.Folders.List())), "trainer_0");
+        Assert.Equal(rules, await store.RulesAsync(TestContext.Current.CancellationToken));
     }
 
     [Fact]
