@@ -28,6 +28,20 @@ public class LiveClassifierTests
         Assert.Equal((expected.Class, (double)expected.Confidence), live.Classify([66, float.NaN, 2.5f]));
     }
 
+    [Theory]
+    [InlineData("H\u00F6he mean", "Ho\u0308he mean")]
+    [InlineData("Ho\u0308he mean", "H\u00F6he mean")]
+    public void A_predictor_finds_a_column_in_another_Unicode_form(string ofModel, string ofWindow)
+    {
+        using var model = new LearnedModel(Rows with { Features = [new() { Column = ofModel, Mean = [1], Deviation = [2] }] });
+        using var predictor = model.Open();
+        using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x", ofWindow], []);
+
+        var expected = predictor.Predict(new(1, [2.5f], []))[0];
+
+        Assert.Equal((expected.Class, (double)expected.Confidence), live.Classify([66, 2.5f]));
+    }
+
     [Fact]
     public void A_model_of_devices_with_scales_of_their_own_takes_it_from_the_windows()
     {

@@ -28,14 +28,42 @@ public sealed class ComposedTelemetryTests
         Assert.Equal(["fest", Decomposed], ReportOf(Decomposed, hasFormerRules: true).NamedClasses);
     }
 
+    [Fact]
+    public void Two_agents_that_spell_a_field_in_different_Unicode_forms_have_one_column()
+    {
+        var description = DataDescription.Of([ReportOf("lose", field: Decomposed), ReportOf("lose", field: Composed)]);
+
+        Assert.Equal($"{Composed} mean", Assert.Single(description.Features).Column);
+        Assert.True(ReportOf("lose", field: Decomposed).DependsOnRules);
+        Assert.Equal($"{Decomposed} mean", Assert.Single(ReportOf("lose", hasFormerRules: true, Decomposed).Columns).Column);
+    }
+
+    [Fact]
+    public void Stored_rows_stay_if_the_settings_are_saved_in_another_Unicode_form()
+    {
+        var before = new TelemetryForm(["x", Decomposed], ["fest", Decomposed], "1");
+        var after = new TelemetryForm([Composed], [Composed], "1");
+
+        Assert.True(before.CanBecome(after));
+        Assert.Equal([7L], before.Convert([3L, 7L], after));
+    }
+
+    [Theory]
+    [InlineData($"x;{Composed}", $"{Decomposed};x", 1, 0)]
+    [InlineData($"{Composed};{Decomposed}", $"{Decomposed};{Composed}", 1, 0)]
+    [InlineData("T;t", "t", -1, 0)]
+    [InlineData("ab;x", "Ab;AB;X", -1, 2)]
+    public void A_column_is_found_in_another_spelling_only_if_that_is_clear(string wanted, string names, int first, int second) =>
+        Assert.Equal([first, second], ColumnPlaces.Of(wanted.Split(';'), names.Split(';')));
+
     [Theory]
     [InlineData("Yes", 1)]
     [InlineData("no", 0)]
     public void Sensors_may_send_yes_and_no_as_files_do(string text, double value) => Assert.Equal(value, ReadingValue.Of(text));
 
-    private static DataReport ReportOf(string name, bool hasFormerRules = false)
+    private static DataReport ReportOf(string name, bool hasFormerRules = false, string field = "x")
     {
-        var settings = new TelemetrySettings { Name = "bolts", Fields = ["x"], Features = ["mean"], Classes = ["fest", name] };
+        var settings = new TelemetrySettings { Name = "bolts", Fields = [field], Features = ["mean"], Classes = ["fest", name] };
         var dataset = new DatasetSpec { Id = new("bolts"), HasFormerRules = hasFormerRules };
         return TelemetryReports.Of(dataset, settings, new Dataset("bolts", [1], 2, new float[] { 1, 2 }, new[] { 0, 1 }));
     }

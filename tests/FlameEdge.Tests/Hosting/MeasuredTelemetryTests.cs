@@ -86,6 +86,27 @@ public sealed class MeasuredTelemetryTests
         Assert.True(rows.HasNumbers);
     }
 
+    [Theory]
+    [InlineData("Ho\u0308he", "H\u00F6he")]
+    [InlineData("H\u00F6he", "Ho\u0308he")]
+    [InlineData("height", "Height")]
+    public async Task A_field_is_learned_from_however_another_device_spells_it(string field, string ofOther)
+    {
+        var settings = Settings(null);
+        settings.Fields = [field];
+        await using var collector = await StartAsync(settings);
+        _feed.Publish("plant/0", $$"""{"t":0,"{{field}}":3,"power":1}""");
+        _feed.Publish("plant/0", $$"""{"t":1,"{{field}}":8,"power":2}""");
+        await collector.UntilAsync(static status => status.Rows == 2);
+        var datasets = new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new()));
+        var own = await datasets.SurveyAsync(s_dataset, TestContext.Current.CancellationToken);
+
+        var description = DataDescription.Of([own!]) with { Features = [new() { Column = $"{ofOther} mean" }] };
+        var loaded = await datasets.LoadAsync(s_dataset, description, TestContext.Current.CancellationToken);
+
+        Assert.Equal([3f, 8f], loaded.Rows.Features.ToArray());
+    }
+
     [Fact]
     public async Task A_scale_that_is_given_needs_no_sums()
     {
