@@ -38,9 +38,11 @@ internal static class TimeColumn
 
     private static bool HasStamps(NumberColumn column)
     {
-        if (TimeNumbers.OfStamps(column.Values.ToArray()) is not { } times)
+        var values = column.Values.ToArray();
+        if (TimeNumbers.OfStamps(values) is not { } times)
         {
-            return false;
+            // A counter can look like the days of a spreadsheet, so these need a name.
+            return ColumnUse.HasTimeName(column) && TimeNumbers.Of(values) != values;
         }
 
         var (rises, falls) = Stretches.StepsOf(times, ChosenRows.All(times.Length));

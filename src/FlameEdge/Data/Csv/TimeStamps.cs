@@ -40,7 +40,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
 
     /// <summary>True for a text that can be read as a time.</summary>
     public static bool IsTime(string text) => TimeTexts.Plain(text, isRange: false).Text is var plain
-        && !(double.IsNaN(MonthFirst(plain)) && double.IsNaN(DayFirst(plain)));
+        && !(double.IsNaN(MonthFirst(plain)) && double.IsNaN(DayFirst(plain)) && double.IsNaN(MonthFirst(TimeTexts.WithDayFirst(plain))));
 
     /// <summary>Names the cell of a row that has no time.</summary>
     public static DataText Fault(CsvTable table, IReadOnlyList<string> columns, int row)
@@ -69,8 +69,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     {
         TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)]; // Of has looked for them.
         var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row)).Distinct());
-        var known = new Dictionary<string, (double Month, double Day)>(StringComparer.Ordinal);
-        var (monthFirst, dayFirst) = (new double[table.Count], new double[table.Count]);
+        var known = new Dictionary<string, (double Month, double Day, double Year)>(StringComparer.Ordinal);
+        var (monthFirst, dayFirst, yearFirst) = (new double[table.Count], new double[table.Count], new double[table.Count]);
         var isRewritten = false;
         for (var row = 0; row < table.Count; row++)
         {
@@ -78,16 +78,23 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             if (!known.TryGetValue(text, out var times))
             {
                 var (plain, more) = table.HasFormerRules ? (text, 0) : TimeTexts.Plain(text, isRange);
+                var day = DayFirst(plain);
+                if (double.IsNaN(day) && !table.HasFormerRules && !StartsWithYear(plain))
+                {
+                    day = MonthFirst(TimeTexts.WithDayFirst(plain));
+                    isRewritten |= !double.IsNaN(day);
+                }
+
                 isRewritten |= plain != text;
-                known.Add(text, times = (MonthFirst(plain) + more, DayFirst(plain) + more));
+                known.Add(text, times = (MonthFirst(plain) + more, day + more, MonthFirst(TimeTexts.WithYearFirst(plain)) + more));
             }
 
-            (monthFirst[row], dayFirst[row]) = times;
+            (monthFirst[row], dayFirst[row], yearFirst[row]) = times;
         }
 
         // 3/4/2025 is read as the whole column makes sense: all cells are times, they go one way, and else lie nearer together.
         var former = FormerFit(dayFirst).CompareTo(FormerFit(monthFirst)) < 0 ? dayFirst : monthFirst;
-        var best = table.HasFormerRules ? former : Fit(dayFirst).CompareTo(Fit(monthFirst)) < 0 ? dayFirst : monthFirst;
+        var best = table.HasFormerRules ? former : new[] { monthFirst, dayFirst, yearFirst }.MinBy(Fit) ?? former;
         if (best.Count(double.IsNaN) * 2L <= best.Length)
         {
             return new(best, isRewritten || best != former);
@@ -102,12 +109,14 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     private static string TextOf(TextColumn[] texts, int row) =>
         texts is [var only] ? only.Distinct[only.Code(row)] : string.Join(' ', texts.Select(column => column.Distinct[column.Code(row)]));
 
-    private static double MonthFirst(string text) =>
+    private static double MonthFirst(string? text) =>
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, Styles, out var time) ? SecondsOf(time) : double.NaN;
 
     // Trying all forms is slow, and none of them starts with a year.
-    private static double DayFirst(string text) => text is not [_, _, _, _, '-', _, _, '-', ..]
+    private static double DayFirst(string text) => !StartsWithYear(text)
         && DateTimeOffset.TryParseExact(text, s_days, CultureInfo.InvariantCulture, Styles, out var time) ? SecondsOf(time) : double.NaN;
+
+    private static bool StartsWithYear(string text) => text is [_, _, _, _, '-', _, _, '-', ..];
 
     private static double SecondsOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).TotalSeconds;
 

@@ -62,6 +62,24 @@ internal static partial class TimeTexts
             : (start, seconds);
     }
 
+    /// <summary>The text with a date such as <c>2.3.2026</c> written as <c>2026-03-02</c>; null if it has no such date.</summary>
+    public static string? WithDayFirst(string text)
+    {
+        if (text.Length > LongestText || ShortDate().Match(text) is not { Success: true } date)
+        {
+            return null;
+        }
+
+        var (day, month) = (NumberOf(date.Groups["day"]), NumberOf(date.Groups["month"]));
+        var year = CultureInfo.InvariantCulture.Calendar.ToFourDigitYear((int)NumberOf(date.Groups["year"]));
+        var rest = text[(date.Index + date.Length)..];
+        return string.Create(CultureInfo.InvariantCulture, $"{text[..date.Index]}{year:0000}-{month:00}-{day:00}{rest}");
+    }
+
+    /// <summary>The text with a date such as <c>26/03/02</c> written as <c>2026/03/02</c>; null if it starts with no such date.</summary>
+    public static string? WithYearFirst(string text) =>
+        text is [_, _, '-' or '/' or '.', _, _, '-' or '/' or '.', _, _, .. "" or [' ' or ',' or 'T', ..]] ? $"20{text}" : null;
+
     // Asked of every cell, so it uses no pattern.
     private static bool MayBeSpecial(ReadOnlySpan<char> text) => text.Length >= 5
         && (text[^1] is ')' or ']'
@@ -117,4 +135,10 @@ internal static partial class TimeTexts
 
     [GeneratedRegex(@"(?<=^|[ T])24:00(:00(\.0+)?)?(?![:.0-9])", Options, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Midnight();
+
+    [GeneratedRegex(
+        @"(?<=^|\s)(?<day>[0-9]{1,2})[./-] ?(?<month>[0-9]{1,2})[./-] ?(?<year>[0-9]{4}|[0-9]{2})(?![0-9:])",
+        Options,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex ShortDate();
 }

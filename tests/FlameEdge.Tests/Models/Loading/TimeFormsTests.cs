@@ -30,6 +30,17 @@ public class TimeFormsTests : TimedFiles
     [InlineData("26/10/2025 02:00 (CEST) - 26/10/2025 02:00 (CET);26/10/2025 02:00 (CET) - 26/10/2025 03:00 (CET)")]
     [InlineData("2025-01-05T10:00Z/2025-01-05T11:00Z;2025-01-05T11:00Z/2025-01-05T12:00Z")]
     [InlineData("13.01.2025 - 23:00;14.01.2025 - 00:00")]
+    [InlineData("04.06.2025 23:00 +02:00;05.06.2025 00:00 +02:00;05.06.2025 01:00 +02:00")]
+    [InlineData("26/10/2025 02:00:00+0200;26/10/2025 02:00:00+0100")]
+    [InlineData("06/04/2025 23:00 -04:00;06/05/2025 00:00 -04:00")]
+    [InlineData("\"4.6.2025, 23:00:00\";\"5.6.2025, 00:00:00\"")]
+    [InlineData("\"04.06.2025 23:00:00,250\";\"05.06.2025 00:00:00,250\"")]
+    [InlineData("04.06.2025T23:00:00Z;05.06.2025T00:00:00Z")]
+    [InlineData("23:00 04/06/2025;00:00 05/06/2025")]
+    [InlineData("04-06-25 23:00;05-06-25 00:00")]
+    [InlineData("06-04-25 23:00;06-05-25 00:00")]
+    [InlineData("25-06-04 23:00;25-06-05 00:00")]
+    [InlineData("25/06/30 23:00;25/07/01 00:00")]
     [InlineData("1735862400;1735866000000;1735869600000000;1735873200000000000")]
     public void A_column_of_times_is_found_and_read(string times)
     {
@@ -55,6 +66,14 @@ public class TimeFormsTests : TimedFiles
 
         Assert.Equal(Following(1, 2), Pairs(source));
         Assert.Equal(Following(1, 2), Pairs(unclear));
+    }
+
+    [Fact]
+    public void Days_of_a_spreadsheet_are_found_in_a_file_with_the_newest_row_first()
+    {
+        var source = Source(["45800.5,2", "45800.25,1", "45800,0"], "date,level") with { Ahead = 6 * s_hour };
+
+        Assert.Equal(Following(0, 1), Pairs(source));
     }
 
     [Theory]
