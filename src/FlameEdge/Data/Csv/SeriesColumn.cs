@@ -11,10 +11,10 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
     /// <summary>Pairs of rows that <see cref="Between"/> needs at most.</summary>
     public const int PairsLookedAt = 2000;
 
-    private const int RowsLookedAt = 256, ValuesShown = 3;
+    // Enough for several turns of some hundred tags.
+    private const int RowsLookedAt = 2048;
 
-    // Series take turns if a value is four times nearer to the last one of its own series than to the row before it.
-    private const int FewestTurns = 10, Nearer = 4;
+    private const int ValuesShown = 3;
 
     /// <summary>The column with few values that differs in nearly all of some pairs of rows; null if there is none.</summary>
     public static SeriesColumn? Between(TimedRows rows, IReadOnlyList<(int First, int Second)> pairs)
@@ -31,17 +31,22 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         return found.FirstOrDefault();
     }
 
-    /// <summary>The column of texts whose series take turns at the start of some rows; null if there is none.</summary>
+    /// <summary>The column whose series take turns at the start of some rows; null if there is none.</summary>
+    /// <param name="rows">The file.</param>
+    /// <param name="series">Some of its rows, in the file's order.</param>
     public static SeriesColumn? TakingTurns(TimedRows rows, int[] series)
     {
-        int[] columns = [.. Unused(rows).Where(column => rows.Table.Numbers(rows.Table.Columns[column]) is not { IsNumeric: true })];
-        var start = rows.Table.CellsOf(columns.Length == 0 ? [] : series.Take(RowsLookedAt)).ToList();
+        var names = rows.Table.Columns;
+        int[] columns =
+            [.. Unused(rows).Where(at => SeriesTurns.IsId(names[at]) || rows.Table.Numbers(names[at]) is not { IsNumeric: true })];
+        var start = rows.Table.CellsOf(columns.Length == 0 ? [] : series.Take(RowsLookedAt)).OrderBy(row => rows.Times[row.Row]).ToList();
         var found =
             from column in columns
             let values = start.Select(row => row.Cells[column]).Distinct(StringComparer.Ordinal).ToList()
-            where !values.TrueForAll(CsvLayout.IsNumber)
-                && TakeTurns(rows, start.Select(row => (row.Row, values.IndexOf(row.Cells[column]))), static _ => true)
-            select new SeriesColumn(rows.Table.Columns[column], values);
+            where values.Where(static value => value.Length > 0).Take(ValuesShown).Any(value => SeriesTurns.MayName(names[column], value))
+            let codes = values.Index().ToDictionary(static value => value.Item, static value => value.Index, StringComparer.Ordinal)
+            where SeriesTurns.AreIn(rows, [.. start.Select(row => (row.Row, codes[row.Cells[column]]))], static _ => true)
+            select new SeriesColumn(names[column], values);
         return found.FirstOrDefault();
     }
 
@@ -58,7 +63,8 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         var followEachOther = Changes(sorted) > (4L * Changes(series)) + 4;
         return (shared > 1 && shared * 10L > series.Count(Matches))
             || followEachOther
-            || (!CsvLayout.IsNumber(text) && TakeTurns(rows, sorted.Select(row => (row, column.Code(row))), code => matching[code]));
+            || (SeriesTurns.MayName(column.Name, text)
+                && SeriesTurns.AreIn(rows, Array.ConvertAll(sorted, row => (row, column.Code(row))), code => matching[code]));
 
         bool Matches(int row) => matching[column.Code(row)];
 
@@ -85,31 +91,5 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
     {
         HashSet<string> used = [string.Empty, .. rows.Used.Select(rows.Table.NameLike)];
         return Enumerable.Range(0, rows.Table.Columns.Count).Where(column => !used.Contains(rows.Table.Columns[column]));
-    }
-
-    private static bool TakeTurns(TimedRows rows, IEnumerable<(int Row, int Series)> order, Func<int, bool> counts)
-    {
-        var latest = new Dictionary<int, double>();
-        var (count, turns, toOwn, toOther) = (0, 0, 0.0, 0.0);
-        (int Series, double Value) previous = (-1, double.NaN);
-        foreach (var (row, series) in order)
-        {
-            if (rows.Labels is not [var label, ..] || double.IsNaN(label[row]))
-            {
-                continue;
-            }
-
-            count += counts(series) ? 1 : 0;
-            if (series != previous.Series && counts(series) && latest.TryGetValue(series, out var own))
-            {
-                turns++;
-                toOwn += Math.Abs(label[row] - own);
-                toOther += Math.Abs(label[row] - previous.Value);
-            }
-
-            previous = (series, latest[series] = label[row]);
-        }
-
-        return turns >= FewestTurns && turns * 4L > count && toOwn * Nearer < toOther;
     }
 }

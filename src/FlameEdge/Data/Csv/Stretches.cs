@@ -103,11 +103,18 @@ internal sealed class Stretches
         return steps;
     }
 
+    /// <summary>True if most of some sorted steps, at least one, are near the usual one.</summary>
+    public static bool AreSteady(List<double> steps)
+    {
+        var usual = steps[steps.Count / 2];
+        return steps.Count(step => Math.Abs(step - usual) <= SteadyDeviation * usual) >= SteadyShare * steps.Count;
+    }
+
     private void MeasureRate(int[] forward)
     {
         var steps = SortedSteps(_rows.Times, [forward]);
         _step = steps[steps.Count / 2];
-        _isSteady = steps.Count(step => Math.Abs(step - _step) <= SteadyDeviation * _step) >= SteadyShare * steps.Count;
+        _isSteady = AreSteady(steps);
     }
 
     private void Add(int[] run)

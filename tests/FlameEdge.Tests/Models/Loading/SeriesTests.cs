@@ -61,6 +61,45 @@ public class SeriesTests : TimedFiles
         Assert.Equal(expected, Pairs(Loader.Load(Dataset(source) with { Part = s_west })));
     }
 
+    [Theory]
+    [InlineData("probe_id", "", 2, 1, 1000)]
+    [InlineData("probe", "p", 2, 1, 0)]
+    [InlineData("deviceId", "", 3, 1, 0)]
+    [InlineData("probe", "p", 2, 3, 1000)]
+    [InlineData("probe", "p", 280, 1, 1000)]
+    public void Series_that_a_logger_writes_seconds_apart_get_a_warning(string column, string prefix, int count, int every, int apart)
+    {
+        var rows =
+            from step in Enumerable.Range(0, 40)
+            from probe in Enumerable.Range(0, step % every == 0 ? count : 1)
+            select $"{At((10 * step) + ((probe + 0.5) / 60))},{prefix}{probe},{(step * 7 % 11) + (probe * apart)}";
+
+        Assert.Contains($"Column '{column}' tells the series apart", Warnings(Source(rows, $"at,{column},level")));
+    }
+
+    [Fact]
+    public void A_condition_on_a_number_chooses_one_of_two_series_with_like_values()
+    {
+        // The clock drifts, so the row of the other probe is the nearest to the wanted time.
+        var rows = Enumerable.Range(0, 60).Select(row => $"{At((row / 2 * 10.5) + (row % 2 * 0.5))},{row % 2},{(row / 2) + (row % 2 * 2)}");
+        var first = new RowsSpec { Where = new Dictionary<string, string> { ["node"] = "0" } };
+        var source = Source(rows, "at,node,level") with { Ahead = null, Lags = [Step], Rows = first };
+
+        Assert.Equal(Following(Enumerable.Range(0, 29)), Pairs(source));
+    }
+
+    [Fact]
+    public void The_time_of_day_and_the_shift_of_one_series_get_no_warning()
+    {
+        var rows =
+            from day in Enumerable.Range(0, 20)
+            from step in Enumerable.Range(0, 36)
+            let time = At((day * 1440) + (step * 10))
+            select $"{time},{time[^8..]},{step / 6},{(step < 18 ? "early" : "late")},{step * 7 % 11}";
+
+        Assert.DoesNotContain("series", Warnings(Source(rows, "at,clock,hour,shift,level") with { Time = ["at"] }));
+    }
+
     [Fact]
     public void A_condition_on_one_series_keeps_the_older_values_of_other_rows()
     {

@@ -1,0 +1,80 @@
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Recognises series whose rows take turns in one file, although their times differ.</summary>
+internal static class SeriesTurns
+{
+    private const int FewestTurns = 10;
+
+    // A value is four times nearer to the last one of its own series than to the row before it.
+    private const int Nearer = 4;
+
+    // A logger writes its sensors within a tenth of its period.
+    private const int Sooner = 10;
+
+    private static readonly string[] s_ids = ["id", "sensor", "device", "meter", "channel", "node", "station", "machine", "address"];
+    private static readonly string[] s_idEnds = ["_id", " id", ".id", "-id"];
+
+    /// <summary>True for a column such as <c>sensor</c> or <c>deviceId</c>, whose numbers are names.</summary>
+    public static bool IsId(string column) => s_ids.Contains(column, StringComparer.OrdinalIgnoreCase)
+        || column is [.., >= 'a' and <= 'z', 'I', 'd' or 'D']
+        || Array.Exists(s_idEnds, end => column.EndsWith(end, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>True if a cell may name a series. Measured values and times of day recur too, but name none.</summary>
+    public static bool MayName(string column, string cell) => IsId(column) || !(CsvLayout.IsNumber(cell) || TimeStamps.IsTime(cell));
+
+    /// <summary>True if the values or the times of some rows show several series.</summary>
+    /// <param name="rows">The file.</param>
+    /// <param name="order">Some of its rows in the order of their times, each with the number of its supposed series.</param>
+    /// <param name="counts">The series to look at.</param>
+    public static bool AreIn(TimedRows rows, (int Row, int Series)[] order, Func<int, bool> counts) =>
+        HaveOwnLevels(rows, order, counts) || AreWrittenTogether(rows.Times, order, counts);
+
+    private static bool HaveOwnLevels(TimedRows rows, (int Row, int Series)[] order, Func<int, bool> counts)
+    {
+        var latest = new Dictionary<int, double>();
+        var (count, turns, toOwn, toOther) = (0, 0, 0.0, 0.0);
+        (int Series, double Value) previous = (-1, double.NaN);
+        foreach (var (row, series) in order)
+        {
+            if (rows.Labels is not [var label, ..] || double.IsNaN(label[row]))
+            {
+                continue;
+            }
+
+            count += counts(series) ? 1 : 0;
+            if (series != previous.Series && counts(series) && latest.TryGetValue(series, out var own))
+            {
+                turns++;
+                toOwn += Math.Abs(label[row] - own);
+                toOther += Math.Abs(label[row] - previous.Value);
+            }
+
+            previous = (series, latest[series] = label[row]);
+        }
+
+        return turns >= FewestTurns && turns * 4L > count && toOwn * Nearer < toOther;
+    }
+
+    // Each series has a steady rate. Rows of different series follow each other closely, and a long pause ends most periods.
+    private static bool AreWrittenTogether(double[] times, (int Row, int Series)[] order, Func<int, bool> counts)
+    {
+        var own = order.Where(at => counts(at.Series))
+            .GroupBy(static at => at.Series, static at => at.Row, static (_, rows) => rows.ToArray()).ToList();
+        var steps = Stretches.SortedSteps(times, own);
+        if (steps.Count < FewestTurns || !Stretches.AreSteady(steps))
+        {
+            return false;
+        }
+
+        var (period, close, pauses) = (steps[steps.Count / 2], 0, 0);
+        foreach (var (before, after) in order.Zip(order.Skip(1)))
+        {
+            var step = times[after.Row] - times[before.Row];
+            var isTurn = before.Series != after.Series && (counts(before.Series) || counts(after.Series));
+            close += isTurn && step * Sooner < period ? 1 : 0;
+            pauses += step * 2 > period ? 1 : 0;
+        }
+
+        return close >= FewestTurns && pauses * 2L >= own.Max(static rows => rows.Length);
+    }
+}
