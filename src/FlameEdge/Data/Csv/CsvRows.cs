@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;

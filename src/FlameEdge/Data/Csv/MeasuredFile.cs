@@ -1,5 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;

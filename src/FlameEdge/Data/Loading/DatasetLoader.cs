@@ -1,5 +1,6 @@
 using System.Numerics.Tensors;
 using FlameEdge.Data;
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Data.Loading;
 using FlameEdge.Data.Vibration;
 using FlameEdge.Diagnostics;
@@ -194,9 +195,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             : OpenReleased(source, partColumn);
 
     // The parts of a file share its order. The key names the table, because the file may have changed since it was read.
-    private Data.Csv.TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn) => _cache.Get(
+    private TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn) => _cache.Get(
         $"order {table.Reading} {partColumn} {SourceKey.Of(source with { Paths = [] })}",
-        () => Data.Csv.TimedFile.Of(source, table, partColumn),
+        () => TimedFile.Of(source, table, partColumn),
         static file => file.Bytes);
 
     private RowTable OpenReleased(SourceSpec source, string? partColumn) => Checked(source).Format switch

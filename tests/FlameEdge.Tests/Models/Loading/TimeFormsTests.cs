@@ -1,5 +1,5 @@
 using CsCheck;
-using FlameEdge.Data.Csv;
+using FlameEdge.Data.Csv.Times;
 
 namespace FlameEdge.Tests.Models.Loading;
 

@@ -1,7 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>A column that tells several series in one file apart, such as <c>tag</c> beside time and value.</summary>
 /// <param name="Name">The column.</param>

@@ -2,7 +2,7 @@ using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>When the rows of a file were measured, in seconds from a moment that all of them share.</summary>
 /// <param name="Seconds">The time of each row, NaN where it has none.</param>

@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Finds the column with time stamps if a job names none.</summary>
 internal static class TimeColumn

@@ -1,4 +1,4 @@
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>The rows of one file with their times and their measured values.</summary>
 /// <param name="Table">The file.</param>

@@ -1,4 +1,4 @@
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Times that are written as one number. Most cells of the column decide on the form, so a wrong one spoils no other.</summary>
 internal static class TimeNumbers

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Rewrites forms of time that .NET does not read: a range, a zone's name, <c>24:00</c>, and dates without separators.</summary>
 internal static partial class TimeTexts

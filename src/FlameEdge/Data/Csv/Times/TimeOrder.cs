@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Puts the series of a file in the order of their times, and finds the rows that 'ahead' and 'lags' cannot use.</summary>
 /// <param name="rows">The file.</param>

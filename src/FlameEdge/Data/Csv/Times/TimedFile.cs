@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>A file as 'ahead' and 'lags' need it.</summary>
 /// <param name="Ordered">The rows with each series in the order of its times, and without twins; null if the file is so already.</param>

@@ -1,4 +1,4 @@
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>A set of times that grows by sorted lists, and finds the neighbours of a time.</summary>
 /// <remarks>Each list is less than half as long as the one before it, so there are few lists and few merges.</remarks>

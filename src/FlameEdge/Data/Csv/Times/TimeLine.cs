@@ -1,7 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>The rows of one file in time: finds the row that was measured so much earlier or later than another one.</summary>
 /// <param name="Path">The file.</param>

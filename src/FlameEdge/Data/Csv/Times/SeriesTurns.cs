@@ -1,4 +1,4 @@
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Recognises series whose rows take turns in one file, although their times differ.</summary>
 internal static class SeriesTurns

@@ -1,4 +1,4 @@
-namespace FlameEdge.Data.Csv;
+namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Cuts one series into stretches in which time goes forward. 'ahead' and 'lags' never reach into another stretch.</summary>
 /// <remarks>
