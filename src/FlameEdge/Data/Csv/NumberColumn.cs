@@ -60,7 +60,7 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     public string Unit => unit;
 
     /// <summary>True where nearly all cells that hold something are numbers.</summary>
-    public bool IsNumeric => Numbers > 0 && Odd.Count * 10L <= Numbers + Odd.Count;
+    public bool IsNumeric => IsYesNo || (Numbers > 0 && Odd.Count * 10L <= Numbers + Odd.Count);
 
     /// <summary>Appends the current record's cell.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -9,6 +9,9 @@ internal sealed class YesNoCells
     private readonly BitArray _words = new(0);
     private readonly BitArray _yes = new(0);
 
+    // Home Assistant writes this for a device without a connection. It is no third state, however often it occurs.
+    private int _unavailable;
+
     /// <summary>How many.</summary>
     public int Count { get; private set; }
 
@@ -22,6 +25,7 @@ internal sealed class YesNoCells
         if (!isYes && !Is(cell, "no") && !Is(cell, "false") && !Is(cell, "off"))
         {
             Others.Add(cell, line);
+            _unavailable += Is(cell, "unavailable") ? 1 : 0;
             return;
         }
 
@@ -39,7 +43,8 @@ internal sealed class YesNoCells
     /// <param name="numberCount">How many of these are not missing.</param>
     public NumberValues? Among(NumberValues numbers, int numberCount)
     {
-        if (Count == 0 || Others.Count * 10L > (long)Count + numberCount + Others.Count)
+        var others = Others.Count - _unavailable;
+        if (Count == 0 || others * 10L > (long)Count + numberCount + others)
         {
             return null;
         }

@@ -41,6 +41,15 @@ public class YesNoTests : TemporaryFiles
     }
 
     [Fact]
+    public void A_switch_that_is_often_unavailable_stays_a_feature()
+    {
+        var dataset = Fan("on", "unavailable", "off", "unavailable") with { Standardize = new() { Kind = "local" } };
+
+        Assert.Equal([1, 0, -1, 0], _loader.Load(dataset).Features.ToArray().Where((_, at) => at % 2 == 1));
+        Assert.Contains("holds \"unavailable\"; 2 of 4", Assert.Single(_loader.Survey(dataset).Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_column_with_a_third_state_stays_text() => Assert.Equal("text", _loader.Survey(Fan("on", "off", "auto")).LeftOut["fan"]);
 
     [Fact]
