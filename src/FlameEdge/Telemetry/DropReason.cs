@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry;
 internal sealed record DropReason(string Name, DropKind Kind, string Explanation)
 {
     public static DropReason Malformed { get; } =
-        new("malformed", DropKind.Message, "the message or the named field cannot be read; compare it with 'fields' and 'format'");
+        new("malformed", DropKind.Message, "the message is unreadable, or the field has no number; check the probe, 'fields' and 'format'");
 
     public static DropReason NoValues { get; } =
         new("no values", DropKind.Message, "the message had no value of any field; check the probe");
