@@ -102,7 +102,7 @@ internal sealed class ExchangingMonitor
         var name = isFaulty ? "bearing" : "healthy";
         var (from, to) = ($"{shownAt:O}", $"{_time.GetUtcNow():O}");
         var answer = _question is { } asked && asked.Time == shownAt ? $$"""{"id":"{{asked.Id}}","class":"{{name}}"}""" : $$"""{"from":"{{from}}","to":"{{to}}","class":"{{name}}"}""";
-        if (_run.Monitor.Answer(Device, answer) is { } why)
+        if (_run.Monitor.Requests.Answer(Device, answer) is { } why)
         {
             throw new InvalidOperationException(why);
         }

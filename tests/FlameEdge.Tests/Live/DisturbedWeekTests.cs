@@ -125,7 +125,7 @@ public sealed class DisturbedWeekTests
 
             if (plan.Faults.Contains((Fault.PausedSilence, minute + 40)))
             {
-                Assert.Null(agent.Monitor.Command("a", "pause 100m"));
+                Assert.Null(agent.Monitor.Requests.Command("a", "pause 100m"));
             }
 
             await (outage is null || outage.Break == Break.Reconnect || minute == outage.To ? agent.TurnAsync() : Task.CompletedTask);

@@ -36,7 +36,7 @@ public sealed class FiveWeeksTests
             {
                 if (machine == Stopped && minute == Day(23, 6))
                 {
-                    Assert.Null(played.Monitor.Command(names[machine], "pause 8h"));
+                    Assert.Null(played.Monitor.Requests.Command(names[machine], "pause 8h"));
                 }
 
                 if (machine == Stopped && minute >= Day(23, 6) && minute < Day(23, 13))
@@ -108,11 +108,11 @@ public sealed class FiveWeeksTests
     // A person looks, and answers that the new sensor is all right.
     private static void AcceptNewSensor(PlayedMonitor played, string name, double usualLevel, Random random)
     {
-        Assert.Null(played.Monitor.Answer(name, "usual"));
-        Assert.True(played.Monitor.Answers.TryTake(out var answer));
+        Assert.Null(played.Monitor.Requests.Answer(name, "usual"));
+        Assert.True(played.Monitor.Requests.Answers.TryTake(out var answer));
         var windows = Enumerable.Range(0, 30)
             .Select(_ => new[] { (float)((usualLevel * 3) + 0.8 + Noise(random, 0.05)), (float)(0.3 + Noise(random, 0.01)) });
-        played.Monitor.Judge(answer, [.. windows], isFitDue: false);
+        played.Monitor.Requests.Judge(answer, [.. windows], isFitDue: false);
     }
 
     // Day and hour as a minute, from the first Monday's midnight.

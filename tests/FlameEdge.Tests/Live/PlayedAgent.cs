@@ -116,7 +116,7 @@ internal sealed class PlayedAgent
     {
         var monitor = new DatasetMonitor(MonitorTerms.Of(_settings, _dataset), Time);
         monitor.Restore(memories);
-        monitor.Use(Model?.Invoke());
+        monitor.Model.Use(Model?.Invoke());
         var host = new MonitorHost
         {
             Agent = new("line-3"),

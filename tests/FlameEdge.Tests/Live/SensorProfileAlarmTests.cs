@@ -72,7 +72,7 @@ public sealed class SensorProfileAlarmTests
 
         await agent.PlayAsync(TimeSpan.FromHours(4), TimeSpan.FromMinutes(10));
 
-        Assert.Empty(agent.Monitor.Levels());
+        Assert.Empty(agent.Monitor.Overview.Levels());
     }
 
     [Fact]

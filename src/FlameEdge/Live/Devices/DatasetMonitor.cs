@@ -1,10 +1,6 @@
 using FlameEdge.Diagnostics;
-using FlameEdge.Live.Classifying;
-using FlameEdge.Live.Detecting;
 using FlameEdge.Live.History;
-using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
-using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Devices;
 
@@ -17,8 +13,6 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly long start;
     private readonly DevicePosts posts;
     private readonly WatchedDevices devices;
-    private readonly DeviceCommands commands;
-    private readonly AnswerReader answers;
     private readonly DeviceTurns turns;
     private readonly BlindSpots blind;
     private long windows;
@@ -34,11 +28,12 @@ internal sealed class DatasetMonitor : IWindowObserver
         posts = new(terms, time.GetUtcNow()) { Announcement = announcement };
         Recent = new(terms.Values.Count);
         devices = new(terms, posts, Recent);
-        commands = new(devices, posts);
-        answers = new(devices, terms);
         questions = new(terms, devices);
         blind = new(terms, devices, posts);
-        turns = new(devices, posts, questions, answers.Given, blind);
+        Model = new(gate, model, devices, posts, () => Now);
+        Requests = new(gate, terms, model, devices, posts, questions, () => (Now, time.GetUtcNow()), () => Hurry());
+        Overview = new(gate, devices, blind);
+        turns = new(devices, posts, questions, Requests.Answers, blind);
         Lessons = new(gate, devices, () => Now);
         Compared = new(gate, model, devices, () => (Now, time.GetUtcNow()));
     }
@@ -47,7 +42,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     public MonitorTerms Terms => terms;
 
     /// <inheritdoc/>
-    public long AnsweredAt { get; private set; }
+    public long AnsweredAt => Requests.AnsweredAt;
 
     /// <inheritdoc/>
     public bool KnowsAny
@@ -67,6 +62,15 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <summary>Every window of the last hours.</summary>
     public RecentWindows Recent { get; }
 
+    /// <summary>The model that it uses.</summary>
+    public ModelSlot Model { get; }
+
+    /// <summary>People's answers and commands.</summary>
+    public PeoplesRequests Requests { get; }
+
+    /// <summary>What its devices show at present.</summary>
+    public DeviceOverview Overview { get; }
+
     /// <summary>Compares what devices have shown with what a model expects.</summary>
     public ComparedHistory Compared { get; }
 
@@ -76,103 +80,10 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <summary>Lines for the log.</summary>
     public RequestQueue<string> Lines => blind.Lines;
 
-    /// <inheritdoc cref="BlindSpots.Summary"/>
-    public string? Blind
-    {
-        get
-        {
-            lock (gate)
-            {
-                return blind.Summary;
-            }
-        }
-    }
-
-    /// <summary>Who waits for a device's history.</summary>
-    public RequestQueue<HistoryRequest> HistoryRequests => commands.HistoryRequests;
-
-    /// <summary>Answers that are to be kept.</summary>
-    public RequestQueue<GivenAnswer> Answers => answers.Given;
-
-    // A dataset without classes may have a model that knows some.
-    private IReadOnlyList<string> Classes => terms.Classes.Count > 0 ? terms.Classes : model.Classes;
-
-    /// <summary>The classes that answers can name.</summary>
-    public IReadOnlyList<string> AnswerClasses
-    {
-        get
-        {
-            lock (gate)
-            {
-                return Classes;
-            }
-        }
-    }
-
     private TimeSpan Now => time.GetElapsedTime(start);
 
     /// <summary>Windows of its devices since it began.</summary>
     public long Windows => Interlocked.Read(ref windows);
-
-    /// <summary>How many devices are in which condition, and how many have which kind of alarm.</summary>
-    public (IReadOnlyDictionary<string, int> Devices, IReadOnlyDictionary<string, int> Alarms) Count()
-    {
-        lock (gate)
-        {
-            return (
-                devices.All.CountBy(static device => device.Condition).ToDictionary(StringComparer.Ordinal),
-                devices.All.Select(static device => device.Alarm?.Kind).OfType<string>().CountBy(static kind => kind).ToDictionary(StringComparer.Ordinal));
-        }
-    }
-
-    /// <summary>Classifies windows by this model from now on; null for none. The one before is closed.</summary>
-    public void Use(IWindowClassifier? classifier)
-    {
-        lock (gate)
-        {
-            model.Use(classifier);
-            if (classifier is not null && posts.Learn(ModelOutputs.Of(classifier)))
-            {
-                posts.AnnounceAgain(devices.All);
-            }
-
-            foreach (var device in devices.All)
-            {
-                device.Use(model.Numbers, Now);
-                device.NameLast(model);
-            }
-        }
-    }
-
-    /// <summary>True where the model is new, or rows may have been held aside since it was judged.</summary>
-    public bool HasUnjudgedModel
-    {
-        get
-        {
-            lock (gate)
-            {
-                return model.IsUnjudged;
-            }
-        }
-    }
-
-    /// <summary>Compares the model with rows that it never learned: they show how sure it must be.</summary>
-    public void JudgeModel(IReadOnlyList<LabelledRow> heldAside)
-    {
-        lock (gate)
-        {
-            model.Judge(heldAside);
-        }
-    }
-
-    /// <summary>Asks people from now on, where an earlier run stopped.</summary>
-    public void BeginToAsk(QuestionMemory known)
-    {
-        lock (gate)
-        {
-            questions.Begin(known);
-        }
-    }
 
     /// <summary>Goes on with what an earlier run knew.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories)
@@ -266,66 +177,11 @@ internal sealed class DatasetMonitor : IWindowObserver
                     Recent.Add(sender.Level, row, Now);
                 }
 
-                questions.Offer(sender, window, named, Classes, utc);
+                questions.Offer(sender, window, named, model.AnswerClasses(terms), utc);
             }
         }
 
         Hurry();
-    }
-
-    /// <summary>All devices, as topics' levels.</summary>
-    public IReadOnlyList<string> Levels()
-    {
-        lock (gate)
-        {
-            return [.. devices.All.Select(static device => device.Level)];
-        }
-    }
-
-    /// <summary>What is usual for a device, value by value; nothing while that is not known.</summary>
-    public IReadOnlyList<UsualRange> UsualOf(string level)
-    {
-        lock (gate)
-        {
-            return devices.At(level)?.Usual ?? [];
-        }
-    }
-
-    /// <summary>Learns from an answer that is kept.</summary>
-    /// <param name="answer">The answer.</param>
-    /// <param name="windows">What the device showed at that time.</param>
-    /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
-    /// <param name="rows">How many rows were kept for the answer.</param>
-    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0)
-    {
-        lock (gate)
-        {
-            (AnsweredAt, model.IsUnjudged) = (time.GetUtcNow().Ticks, true);
-            if (devices.At(answer.Level) is { } device)
-            {
-                devices.Mark(device, answer.From, answer.To, isUnusual: answer.IsUsual == false);
-                device.Judge(answer, windows, isFitDue);
-                device.Answer = new(answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual"), rows, time.GetUtcNow());
-                devices.Note(device);
-            }
-        }
-    }
-
-    /// <summary>Takes what people say a device shows; why not, or null.</summary>
-    public string? Answer(string level, string text)
-    {
-        lock (gate)
-        {
-            if (answers.Take(level, text, Classes, time.GetUtcNow()) is { } why)
-            {
-                return why;
-            }
-
-            questions.NoteAnswer();
-        }
-
-        Hurry();
-        return null;
     }
 
     /// <summary>Announces all devices again: who was told may have forgotten.</summary>
@@ -346,21 +202,6 @@ internal sealed class DatasetMonitor : IWindowObserver
         {
             turns.Excuse(Now);
         }
-    }
-
-    /// <summary>Does what people want of a device, or of all; why not, or null.</summary>
-    public string? Command(string level, string text)
-    {
-        lock (gate)
-        {
-            if (commands.Do(level, text, Now) is { } why)
-            {
-                return why;
-            }
-        }
-
-        Hurry();
-        return null;
     }
 
     /// <summary>What is to be kept, and then what is to be posted, as of now.</summary>

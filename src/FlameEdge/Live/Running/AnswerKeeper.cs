@@ -22,7 +22,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, 
     public async Task KeepAsync(CancellationToken cancellationToken)
     {
         var began = host.Time.GetTimestamp();
-        while (host.Time.GetElapsedTime(began) < LongestTurn && monitor.Answers.TryTake(out var answer))
+        while (host.Time.GetElapsedTime(began) < LongestTurn && monitor.Requests.Answers.TryTake(out var answer))
         {
             string? why;
             try
@@ -65,7 +65,8 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, 
         // Only what was unusual becomes a mode of its own: one mode for a whole day would hold everything.
         var meant = answer.Windows.Select(static row => row.Time).ToHashSet();
         var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
-        monitor.Judge(answer, await ComparedAsync(answer, judged, cancellationToken), isMarked, answer.Class is null ? shown.Count : kept);
+        var compared = await ComparedAsync(answer, judged, cancellationToken);
+        monitor.Requests.Judge(answer, compared, isMarked, answer.Class is null ? shown.Count : kept);
         usual.Take(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass));
         return null;
     }

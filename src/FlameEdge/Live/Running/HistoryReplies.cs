@@ -18,7 +18,7 @@ internal sealed class HistoryReplies(DatasetMonitor monitor, LiveHistory history
     /// <summary>Sends what is due.</summary>
     public async Task SendAsync(CancellationToken cancellationToken)
     {
-        if (waiting.Count == 0 && monitor.HistoryRequests.TryTake(out var request))
+        if (waiting.Count == 0 && monitor.Requests.HistoryRequests.TryTake(out var request))
         {
             await ReadAsync(request, cancellationToken);
         }
@@ -28,7 +28,7 @@ internal sealed class HistoryReplies(DatasetMonitor monitor, LiveHistory history
             await host.TryPostAsync(message.Topic, message.Payload, cancellationToken);
         }
 
-        if (waiting.Count > 0 || monitor.HistoryRequests.HasMore)
+        if (waiting.Count > 0 || monitor.Requests.HistoryRequests.HasMore)
         {
             monitor.Hurry();
         }
@@ -42,7 +42,8 @@ internal sealed class HistoryReplies(DatasetMonitor monitor, LiveHistory history
             var stored = await history.ReadAsync(request.Level, now - request.Length, now, cancellationToken);
             var rows = monitor.Recent.With(stored, request.Level, now - request.Length, now);
             var states = await shown.ReadAsync(request.Level, now - request.Length, now, cancellationToken);
-            foreach (var part in HistoryParts.Of(request.Mark, monitor.Terms.Values, monitor.UsualOf(request.Level), rows, states, monitor.AnswerClasses))
+            var usual = monitor.Overview.UsualOf(request.Level);
+            foreach (var part in HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, rows, states, monitor.Requests.AnswerClasses))
             {
                 waiting.Enqueue((topic, part));
             }

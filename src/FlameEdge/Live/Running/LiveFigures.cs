@@ -19,13 +19,13 @@ public sealed record LiveFigures(IReadOnlyDictionary<string, int> Devices, IRead
             return null;
         }
 
-        var counts = monitors.Select(static monitor => monitor.Count()).ToList();
+        var counts = monitors.Select(static monitor => monitor.Overview.Count()).ToList();
         return new(
             Sum(counts.SelectMany(static count => count.Devices)),
             Sum(counts.SelectMany(static count => count.Alarms)),
             monitors.ToDictionary(static monitor => monitor.Terms.Dataset, static monitor => monitor.Windows, StringComparer.Ordinal))
         {
-            Blind = monitors.Select(static monitor => (monitor.Terms.Dataset, Text: monitor.Blind))
+            Blind = monitors.Select(static monitor => (monitor.Terms.Dataset, Text: monitor.Overview.Blind))
                 .Where(static one => one.Text is not null)
                 .ToDictionary(static one => one.Dataset, static one => one.Text!, StringComparer.Ordinal), // not null: those are left out
         };

@@ -127,7 +127,7 @@ public sealed class LiveMonitors : IAsyncDisposable
         using var held = await gate.EnterAsync(CancellationToken.None);
         foreach (var monitor in monitors)
         {
-            if (monitor.Monitor.Answers.HasMore)
+            if (monitor.Monitor.Requests.Answers.HasMore)
             {
                 await Deadline.TryAsync(LongestLastTurn, host.Time, monitor.TurnAsync, CancellationToken.None);
             }

@@ -107,7 +107,7 @@ internal sealed class MonitorModel
             opened.ScaleBy(windows);
         }
 
-        monitor.Use(opened);
+        monitor.Model.Use(opened);
         told = opened is INumberModel
             ? told with { Classes = null, Alarms = null, Refused = null }
             : told with { Classes = opened.Classes, Alarms = [.. opened.Classes.Intersect(monitor.Terms.AlarmClasses)], Refused = null };
@@ -133,7 +133,7 @@ internal sealed class MonitorModel
     private async Task<string?> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)
     {
         var (now, count) = (host.Time.GetUtcNow(), 0);
-        foreach (var level in monitor.Levels())
+        foreach (var level in monitor.Overview.Levels())
         {
             var rows = await history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
             await Task.Run(() => trial.Take(rows, now - JobModelWatch.Trial), cancellationToken);
@@ -151,7 +151,7 @@ internal sealed class MonitorModel
     private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
     {
         var (now, windows) = (host.Time.GetUtcNow(), new List<float[]>());
-        foreach (var level in monitor.Levels())
+        foreach (var level in monitor.Overview.Levels())
         {
             windows.AddRange((await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values));
             if (windows.Count >= MostWindows)

@@ -92,7 +92,7 @@ internal sealed class MonitorRun
     /// <exception cref="StateException">The state cannot be written.</exception>
     public Task EndAsync(CancellationToken cancellationToken)
     {
-        monitor.Use(null);
+        monitor.Model.Use(null);
         return KeepAsync(monitor.TakeDue(isEnding: true), cancellationToken);
     }
 
@@ -130,13 +130,13 @@ internal sealed class MonitorRun
     {
         if (!hasBegunToAsk)
         {
-            monitor.BeginToAsk(await questions.LoadAsync(cancellationToken));
+            monitor.Requests.BeginToAsk(await questions.LoadAsync(cancellationToken));
             hasBegunToAsk = true;
         }
 
-        if (monitor.HasUnjudgedModel)
+        if (monitor.Model.IsUnjudged)
         {
-            monitor.JudgeModel(await labelled.HeldAsideAsync(cancellationToken));
+            monitor.Model.Judge(await labelled.HeldAsideAsync(cancellationToken));
         }
     }
 

@@ -90,10 +90,10 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
 
         if (topic.Kind == LiveKind.Answer)
         {
-            return monitor.Answer(topic.Device, message.IsLate ? _late.Answer(text) : text);
+            return monitor.Requests.Answer(topic.Device, message.IsLate ? _late.Answer(text) : text);
         }
 
         var (command, why) = message.IsLate ? _late.Command(text) : (text, null);
-        return command is null ? why : monitor.Command(topic.Device, command);
+        return command is null ? why : monitor.Requests.Command(topic.Device, command);
     }
 }

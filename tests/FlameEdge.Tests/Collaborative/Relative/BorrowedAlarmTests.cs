@@ -148,7 +148,7 @@ public sealed class BorrowedAlarmTests
 
     private async Task AnswerAsync(string answer)
     {
-        Assert.Null(_played.Monitor.Answer(TestSite.Device, answer));
+        Assert.Null(_played.Monitor.Requests.Answer(TestSite.Device, answer));
         await _played.PlayAsync(Quick, Quick);
         _site.Rows.Learn(await new PeoplesRows(_played.State, "plant", _played.Monitor.Terms.Form).AllAsync(CancellationToken.None));
         _site.Work();

@@ -18,7 +18,7 @@ public sealed class AnswerTests
     {
         var played = await HoursAsync(3);
 
-        Assert.Null(played.Monitor.Answer("press-1", text));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", text));
         await played.PlayAsync(Minute, Minute);
 
         var rows = await RowsOf(played).LearnedAsync(CancellationToken.None);
@@ -31,15 +31,15 @@ public sealed class AnswerTests
     {
         var played = await HoursAsync(1);
 
-        Assert.Null(played.Monitor.Answer("press-1", "\"bearing\""));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", "\"bearing\""));
         await played.PlayAsync(Minute, Minute);
         Assert.Equal([(60f, "bearing")], (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class)));
 
-        Assert.Null(played.Monitor.Answer("press-1", """{"from":"2026-03-02T00:59:00Z","class":"healthy"}"""));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-02T00:59:00Z","class":"healthy"}"""));
         await played.PlayAsync(Minute, Minute);
         Assert.Equal([(59f, "healthy"), (60f, "healthy")], (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class)));
 
-        Assert.Null(played.Monitor.Answer("press-1", """{"from":"2026-03-02T00:00:00Z","class":"usual"}"""));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-02T00:00:00Z","class":"usual"}"""));
         await played.PlayAsync(Minute, Minute);
         Assert.Empty(await RowsOf(played).LearnedAsync(CancellationToken.None));
     }
@@ -49,7 +49,8 @@ public sealed class AnswerTests
     {
         var played = await HoursAsync(1);
 
-        Assert.Null(played.Monitor.Answer("press-1", """{"from":"2026-02-02T00:00:00Z","to":"2026-02-03T00:00:00Z","class":"healthy"}"""));
+        Assert.Null(played.Monitor.Requests.Answer(
+            "press-1", """{"from":"2026-02-02T00:00:00Z","to":"2026-02-03T00:00:00Z","class":"healthy"}"""));
         await played.PlayAsync(Minute, Minute);
 
         Assert.Contains("nothing is known of the device at that time", Assert.Single(played.Refused), StringComparison.Ordinal);
@@ -71,7 +72,7 @@ public sealed class AnswerTests
     {
         var played = await HoursAsync(1);
 
-        Assert.Contains(why, played.Monitor.Answer(device, text), StringComparison.Ordinal);
+        Assert.Contains(why, played.Monitor.Requests.Answer(device, text), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -85,11 +86,11 @@ public sealed class AnswerTests
         await played.PlayAsync(5 * Minute, Minute, ("press-1", Worn));
         Assert.Contains("unusual", played.Board.Retained[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
 
-        Assert.Null(played.Monitor.Answer("press-1", "usual"));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", "usual"));
         await played.PlayAsync(30 * Minute, Minute, ("press-1", Worn));
         Assert.DoesNotContain(("press-1", LiveKind.Alarm), played.Board.Retained.Keys);
 
-        Assert.Null(played.Monitor.Answer("press-1", """{"from":"2026-03-04T00:00:00Z","class":"unusual"}"""));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-04T00:00:00Z","class":"unusual"}"""));
         await played.PlayAsync(5 * Minute, Minute, ("press-1", Worn));
         Assert.Contains("unusual", played.Board.Retained[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
     }
@@ -107,7 +108,7 @@ public sealed class AnswerTests
 
         if (answer is not null)
         {
-            Assert.Null(played.Monitor.Answer("press-1", answer));
+            Assert.Null(played.Monitor.Requests.Answer("press-1", answer));
         }
 
         await played.PlayAsync(TimeSpan.FromHours(2), Minute, ("press-1", () => [2, 0.1f]));

@@ -57,7 +57,7 @@ public sealed class LabelledWindowTests
     [InlineData(120, true)]
     public async Task An_answer_to_an_alarm_labels_its_cause_and_not_the_healthy_time_after_it(int secondsLater, bool hasId)
     {
-        _played.Monitor.Use(new ByLevel());
+        _played.Monitor.Model.Use(new ByLevel());
         await PlayAsync(60, Healthy);
         await PlayAsync(120, Worn);
         var alarm = JsonSerializer.Deserialize(_played.Board.Retained[("press-1", LiveKind.Alarm)], LiveJson.Default.LiveAlarm)!;
@@ -91,14 +91,14 @@ public sealed class LabelledWindowTests
     [Fact]
     public async Task A_fault_with_an_alarm_for_its_class_does_not_become_usual()
     {
-        _played.Monitor.Use(new ByLevel());
+        _played.Monitor.Model.Use(new ByLevel());
         await PlayAsync(190, Healthy);
         await PlayAsync(40 * 60, Worn);
 
         var history = new LiveHistory(_played.State, "presses", _played.Monitor.Terms.Values);
         var stored = await history.ReadAsync("press-1", DateTimeOffset.UnixEpoch, _played.Time.GetUtcNow(), CancellationToken.None);
         Assert.All(stored, static row => Assert.Equal(row.Values[0] >= Worn, row.IsUnusual));
-        Assert.InRange(_played.Monitor.UsualOf("press-1")[0].High, Healthy, Healthy + 0.2);
+        Assert.InRange(_played.Monitor.Overview.UsualOf("press-1")[0].High, Healthy, Healthy + 0.2);
     }
 
     [Fact]
@@ -106,16 +106,16 @@ public sealed class LabelledWindowTests
     {
         var minute = TimeSpan.FromMinutes(1);
         await _played.PlayAsync(25 * minute, minute, ("press-1", () => Window(Healthy)));
-        Assert.Empty(_played.Monitor.UsualOf("press-1"));
+        Assert.Empty(_played.Monitor.Overview.UsualOf("press-1"));
 
         await _played.PlayAsync(15 * minute, minute, ("press-1", () => Window(Healthy)));
-        Assert.NotEmpty(_played.Monitor.UsualOf("press-1"));
+        Assert.NotEmpty(_played.Monitor.Overview.UsualOf("press-1"));
     }
 
     [Fact]
     public async Task A_question_waits_until_the_alarm_is_over()
     {
-        _played.Monitor.Use(new ByLevel { Confidence = 0.6 });
+        _played.Monitor.Model.Use(new ByLevel { Confidence = 0.6 });
         await PlayAsync(10 * 60, Healthy);
         var question = _played.Board.Retained[("press-1", LiveKind.Question)];
 
@@ -133,7 +133,7 @@ public sealed class LabelledWindowTests
 
     private async Task AnswerAsync(string text)
     {
-        Assert.Null(_played.Monitor.Answer("press-1", text));
+        Assert.Null(_played.Monitor.Requests.Answer("press-1", text));
         await _played.PlayAsync(Step, Step);
         Assert.Empty(_played.Refused);
     }

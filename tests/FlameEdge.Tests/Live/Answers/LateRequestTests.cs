@@ -24,7 +24,7 @@ public sealed class LateRequestTests
         var late = new LateRequests(stopped: null, played.Time.GetUtcNow());
         await played.PlayAsync(Minute, Minute, ("press-1", () => [99, 0]));
 
-        Assert.Null(played.Monitor.Answer("press-1", late.Answer(text)));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", late.Answer(text)));
         await played.PlayAsync(Minute, Minute);
 
         Assert.Equal(labelled, (await RowsAsync(played)).Select(static row => row.Values[0]));
@@ -55,7 +55,7 @@ public sealed class LateRequestTests
         var played = Played(declared);
         await played.PlayAsync(Minute, Minute, ("press-1", () => [1, 0]));
 
-        Assert.Null(played.Monitor.Answer("press-1", answered));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", answered));
         await played.PlayAsync(Minute, Minute);
 
         Assert.Equal(declared, Assert.Single(await RowsAsync(played)).Class);
@@ -70,7 +70,7 @@ public sealed class LateRequestTests
         await played.PlayAsync(Minute, Minute, ("press-1", () => [1, 0]));
         disk.RefusesCommits = true;
 
-        Assert.Null(played.Monitor.Answer("press-1", "worn"));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", "worn"));
         await played.PlayAsync(Minute, Minute);
 
         var refusal = Assert.Single(played.Board.Sent);

@@ -39,9 +39,9 @@ public sealed class BlindDeviceTests
         Assert.False(_agent.Shown("a")!.Silent);
 
         await _agent.SecondsAsync(100, () => _agent.Report(Celsius, 0));
-        Assert.NotNull(_agent.Monitor.Blind);
+        Assert.NotNull(_agent.Monitor.Overview.Blind);
         await _agent.SecondsAsync(61, () => _agent.Measure(4));
-        Assert.Equal((null, null), (_agent.Alarm("a"), _agent.Monitor.Blind));
+        Assert.Equal((null, null), (_agent.Alarm("a"), _agent.Monitor.Overview.Blind));
     }
 
     [Fact]
@@ -151,12 +151,12 @@ public sealed class BlindDeviceTests
 
         await _agent.TurnAsync();
         Assert.Equal((true, false), (_agent.Monitor.Knows("d255"), _agent.Monitor.Knows("d256")));
-        Assert.StartsWith("more than 256 devices send", _agent.Monitor.Blind, StringComparison.Ordinal);
+        Assert.StartsWith("more than 256 devices send", _agent.Monitor.Overview.Blind, StringComparison.Ordinal);
         Assert.Contains("has no place for 'd256'", Assert.Single(_agent.Log), StringComparison.Ordinal);
 
-        _agent.Monitor.Command("d7", "forget");
+        _agent.Monitor.Requests.Command("d7", "forget");
         await _agent.TurnAsync();
         _agent.Measure(4, device: "d256");
-        Assert.Equal((false, true, null), (_agent.Monitor.Knows("d7"), _agent.Monitor.Knows("d256"), _agent.Monitor.Blind));
+        Assert.Equal((false, true, null), (_agent.Monitor.Knows("d7"), _agent.Monitor.Knows("d256"), _agent.Monitor.Overview.Blind));
     }
 }

@@ -54,10 +54,10 @@ public sealed class DatasetMonitorTests
     {
         var played = new PlayedMonitor(Quick);
         played.Play(Seconds(30), ("a", Usual), ("b", Usual), ("c", Usual));
-        played.Monitor.Command("b", "pause 8h");
+        played.Monitor.Requests.Command("b", "pause 8h");
         played.Play(Seconds(22), ("c", Usual));
 
-        var (devices, alarms) = played.Monitor.Count();
+        var (devices, alarms) = played.Monitor.Overview.Count();
 
         Assert.Equal([("normal", 1), ("paused", 1), ("silent", 1)], devices.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => (one.Key, one.Value)));
         Assert.Equal([("silent", 1)], alarms.Select(one => (one.Key, one.Value)));
@@ -104,7 +104,7 @@ public sealed class DatasetMonitorTests
         var played = new PlayedMonitor(Quick);
         played.Play(Seconds(5), ("press-1", Usual));
 
-        Assert.Null(played.Monitor.Command("press-1", "pause 2m"));
+        Assert.Null(played.Monitor.Requests.Command("press-1", "pause 2m"));
         played.Play(Seconds(119));
         Assert.Equal((false, false, ""), Shown(played, "press-1"));
         Assert.NotNull(played.State("press-1")!.Paused);
@@ -119,7 +119,7 @@ public sealed class DatasetMonitorTests
         var played = new PlayedMonitor(Quick);
         played.Play(Seconds(5), ("press-1", Usual));
 
-        Assert.Null(played.Monitor.Command("press-1", "test"));
+        Assert.Null(played.Monitor.Requests.Command("press-1", "test"));
         played.Play(Seconds(2), ("press-1", Usual));
         Assert.Equal("test", played.Alarm("press-1")?.Kind);
         played.Play(Seconds(30), ("press-1", Usual));
@@ -133,7 +133,7 @@ public sealed class DatasetMonitorTests
         played.Play(Seconds(30), ("press-1", Usual), ("press-2", Usual));
         Assert.Contains("press-1", played.Memories.Keys);
 
-        Assert.Null(played.Monitor.Command("press-1", "forget"));
+        Assert.Null(played.Monitor.Requests.Command("press-1", "forget"));
         played.Play(Seconds(3), ("press-2", Usual));
 
         Assert.Null(played.State("press-1"));
@@ -161,7 +161,7 @@ public sealed class DatasetMonitorTests
         played.Play(Seconds(5), ("a", Usual), ("b", Usual), ("c", Usual));
         Assert.NotNull(played.State("all"));
 
-        Assert.Null(played.Monitor.Command("all", "forget"));
+        Assert.Null(played.Monitor.Requests.Command("all", "forget"));
         played.Play(Seconds(2));
 
         Assert.All(new[] { "a", "b", "c", "all" }, device => Assert.Null(played.State(device)));
@@ -183,7 +183,7 @@ public sealed class DatasetMonitorTests
         var played = new PlayedMonitor(Quick);
         played.Play(Seconds(2), ("press-1", Usual), ("other", Usual));
 
-        Assert.Contains(why, played.Monitor.Command(device, text), StringComparison.Ordinal);
+        Assert.Contains(why, played.Monitor.Requests.Command(device, text), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -238,17 +238,17 @@ public sealed class DatasetMonitorTests
         Assert.StartsWith("press-1: unusual for 30 s: x std is 0.5, usually 0.1", alarm!.Text, StringComparison.Ordinal);
         Assert.True(played.State("press-1")!.Unusual > 1);
 
-        Assert.Null(played.Monitor.Answer("press-1", "usual"));
-        Assert.True(played.Monitor.Answers.TryTake(out var answer));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", "usual"));
+        Assert.True(played.Monitor.Requests.Answers.TryTake(out var answer));
         Assert.Equal(("press-1", alarm.Time - TimeSpan.FromSeconds(30)), (answer.Level, answer.From));
-        played.Monitor.Judge(answer, [.. Enumerable.Repeat<float[]>([1, 0.5f], 30)], isFitDue: false);
+        played.Monitor.Requests.Judge(answer, [.. Enumerable.Repeat<float[]>([1, 0.5f], 30)], isFitDue: false);
         played.Play(Seconds(65), ("press-1", [1, 0.5f]));
         Assert.Null(played.Alarm("press-1"));
 
         // A neighbour that knows the cause is named, and raises no alarm for a class.
         played.Play(TimeSpan.FromMinutes(3), ("press-1", Noise(random)));
         Assert.Null(played.Alarm("press-1"));
-        played.Monitor.Use(new LearnerClassifier(new TaughtLearner()));
+        played.Monitor.Model.Use(new LearnerClassifier(new TaughtLearner()));
         played.Play(Seconds(35), ("press-1", [1, 0.9f]));
         Assert.Equal("unusual", played.Alarm("press-1")?.Kind);
         Assert.EndsWith("; press-2 knows this: bearing, 0.9", played.Alarm("press-1")!.Text, StringComparison.Ordinal);
@@ -259,7 +259,7 @@ public sealed class DatasetMonitorTests
     {
         var settings = new MonitorSettings { Dataset = "presses", SilentAfter = "20s", Alarm = new() { Classes = ["bearing", "loose"] } };
         var played = new PlayedMonitor(settings);
-        played.Monitor.Use(new ByMean());
+        played.Monitor.Model.Use(new ByMean());
         played.Play(Seconds(60), ("press-1", [0.1f, 0]));
         Assert.Equal(("healthy", 0.9, false), (played.State("press-1")!.Class, played.State("press-1")!.Confidence, played.State("press-1")!.Alarm));
 
@@ -271,7 +271,7 @@ public sealed class DatasetMonitorTests
         Assert.Equal("press-1: loose for 30 s", played.Alarm("press-1")!.Text);
 
         var after = new PlayedMonitor(settings, time: played.Time, memories: played.Memories.Values);
-        after.Monitor.Use(new ByMean());
+        after.Monitor.Model.Use(new ByMean());
         after.Play(Seconds(5), ("press-1", [1.9f, 0]));
         Assert.Equal("press-1: loose for 30 s", after.Alarm("press-1")!.Text);
         after.Play(Seconds(65), ("press-1", [0.4f, 0]));
@@ -289,18 +289,18 @@ public sealed class DatasetMonitorTests
     {
         var settings = new MonitorSettings { Dataset = "presses", SilentAfter = "never", Alarm = new() { Classes = ["bearing"] } };
         var played = new PlayedMonitor(settings);
-        played.Monitor.Use(new ByMean());
+        played.Monitor.Model.Use(new ByMean());
         played.Play(Seconds(40), ("press-1", [0.9f, 0]));
         Assert.NotNull(played.Alarm("press-1"));
 
-        Assert.Null(played.Monitor.Answer("press-1", answer));
-        Assert.True(played.Monitor.Answers.TryTake(out var given));
-        played.Monitor.Judge(given, given.Windows.Select(static row => row.Values).ToList(), isFitDue: false);
+        Assert.Null(played.Monitor.Requests.Answer("press-1", answer));
+        Assert.True(played.Monitor.Requests.Answers.TryTake(out var given));
+        played.Monitor.Requests.Judge(given, given.Windows.Select(static row => row.Values).ToList(), isFitDue: false);
         played.Play(Seconds(120), ("press-1", [0.9f, 0]));
         Assert.Null(played.Alarm("press-1"));
 
         var after = new PlayedMonitor(settings, time: played.Time, memories: played.Memories.Values);
-        after.Monitor.Use(new ByMean());
+        after.Monitor.Model.Use(new ByMean());
         after.Play(Seconds(120), ("press-1", [0.9f, 0]));
         Assert.Null(after.Alarm("press-1"));
         after.Play(Seconds(70), ("press-1", [0.1f, 0]));
@@ -312,26 +312,30 @@ public sealed class DatasetMonitorTests
     public void A_model_is_as_sure_as_rows_that_it_never_learned_allow()
     {
         var played = new PlayedMonitor(Quick);
-        played.Monitor.Use(new Questions.ByConfidence());
+        played.Monitor.Model.Use(new Questions.ByConfidence());
         played.Play(Seconds(2), ("press-1", [0.7f, 0]));
         Assert.Equal("healthy", played.State("press-1")!.Class);
 
-        Assert.True(played.Monitor.HasUnjudgedModel);
-        played.Monitor.JudgeModel([.. Enumerable.Repeat(new LabelledRow([0.6f, 0], "bearing"), 5), .. Enumerable.Repeat(new LabelledRow([0.9f, 0], "healthy"), 5)]);
+        Assert.True(played.Monitor.Model.IsUnjudged);
+        played.Monitor.Model.Judge(
+        [
+            .. Enumerable.Repeat(new LabelledRow([0.6f, 0], "bearing"), 5),
+            .. Enumerable.Repeat(new LabelledRow([0.9f, 0], "healthy"), 5),
+        ]);
 
         played.Play(Seconds(2), ("press-1", [0.7f, 0]));
         Assert.Equal((null, 0.7), (played.State("press-1")!.Class, played.State("press-1")!.Confidence));
         played.Play(Seconds(2), ("press-1", [0.8f, 0]));
         Assert.Equal("healthy", played.State("press-1")!.Class);
-        Assert.False(played.Monitor.HasUnjudgedModel);
+        Assert.False(played.Monitor.Model.IsUnjudged);
     }
 
     [Fact]
     public void A_model_that_answers_with_no_number_names_no_class()
     {
         var played = new PlayedMonitor(Quick);
-        played.Monitor.BeginToAsk(new());
-        played.Monitor.Use(new Questions.ByConfidence());
+        played.Monitor.Requests.BeginToAsk(new());
+        played.Monitor.Model.Use(new Questions.ByConfidence());
 
         played.Play(Seconds(2), ("press-1", [float.NaN, 0]));
 

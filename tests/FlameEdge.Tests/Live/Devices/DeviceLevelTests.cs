@@ -32,10 +32,10 @@ public sealed class DeviceLevelTests
         Assert.Equal((usual, Twins[1]), (Assert.Single(_agent.Raised).Level, _agent.Shown(longer)!.Device));
         Assert.Empty(_agent.Ended);
 
-        _agent.Monitor.Command(usual, "forget");
+        _agent.Monitor.Requests.Command(usual, "forget");
         await _agent.TurnAsync();
         await _agent.StartAsync();
-        Assert.Equal([longer], _agent.Monitor.Levels());
+        Assert.Equal([longer], _agent.Monitor.Overview.Levels());
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class DeviceLevelTests
 
         played.Turn();
 
-        Assert.Equal(Twins, played.Monitor.Levels().Select(level => played.State(level)!.Device));
+        Assert.Equal(Twins, played.Monitor.Overview.Levels().Select(level => played.State(level)!.Device));
         Assert.Equal(Twins[1], Assert.Single(played.Memories).Value.Name);
     }
 
@@ -69,7 +69,7 @@ public sealed class DeviceLevelTests
 
         _agent.Measure(4, device: taken);
 
-        Assert.Equal(2, _agent.Monitor.Levels().Distinct().Count(SafeName.IsSafe));
+        Assert.Equal(2, _agent.Monitor.Overview.Levels().Distinct().Count(SafeName.IsSafe));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class DeviceLevelTests
         await _agent.StartAsync();
         await _agent.SecondsAsync(30, () => _agent.Measure(4, device: Decomposed));
 
-        Assert.Equal([DeviceName.LevelOf(Decomposed)], _agent.Monitor.Levels());
+        Assert.Equal([DeviceName.LevelOf(Decomposed)], _agent.Monitor.Overview.Levels());
         Assert.Empty(_agent.Raised);
     }
 
@@ -90,7 +90,7 @@ public sealed class DeviceLevelTests
     {
         await _agent.StartWithAsync(Stored(Composed, silentSeconds: 9000), Stored(Decomposed));
 
-        Assert.Equal([DeviceName.LevelOf(Decomposed)], _agent.Monitor.Levels());
+        Assert.Equal([DeviceName.LevelOf(Decomposed)], _agent.Monitor.Overview.Levels());
         Assert.Single(await _agent.State.ListAsync("live", CancellationToken.None));
     }
 

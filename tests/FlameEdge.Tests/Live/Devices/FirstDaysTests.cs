@@ -20,7 +20,7 @@ public sealed class FirstDaysTests
         await _agent.PlayAsync(Day + (2 * Hour), step, () => _agent.Measure(Around(-18, 0.5)));
 
         // The range is half a degree to each side, a day's highest score just above 1, and the first limit 2.1 times that.
-        Assert.InRange(_agent.Monitor.UsualOf("a")[0].AlarmAbove!.Value, -17.3, -16.5);
+        Assert.InRange(_agent.Monitor.Overview.UsualOf("a")[0].AlarmAbove!.Value, -17.3, -16.5);
         Assert.Empty(_agent.Raised);
         await _agent.PlayAsync(2 * Hour, step, () => _agent.Measure(-15));
         Assert.Equal("unusual", _agent.Alarm("a")?.Kind);

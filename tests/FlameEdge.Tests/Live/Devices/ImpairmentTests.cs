@@ -60,7 +60,7 @@ public sealed class ImpairmentTests
         Assert.NotNull(played.Alarm("all"));
         Assert.Null(played.Memories["all"].Alarm);
 
-        Assert.Null(played.Monitor.Command("all", "pause 1h"));
+        Assert.Null(played.Monitor.Requests.Command("all", "pause 1h"));
         played.Play(Moment);
         Assert.Null(played.Alarm("all"));
         Assert.False(played.State("all")?.Alarm);

@@ -92,7 +92,7 @@ public sealed class RestartTests
     {
         var before = new PlayedMonitor();
         before.Play(TimeSpan.FromSeconds(1), ("a", [1, 0]));
-        before.Monitor.Command("a", "pause 100s");
+        before.Monitor.Requests.Command("a", "pause 100s");
         before.Time.Advance(TimeSpan.FromSeconds(20));
         var memory = before.Monitor.TakeDue(isEnding: true).Memories.Single().Memory!;
 
@@ -128,12 +128,12 @@ public sealed class RestartTests
     {
         var settings = new MonitorSettings { Dataset = "presses", Model = "rooms.onnx", Alarm = new() { Classes = ["warm"] } };
         var before = new PlayedMonitor(settings);
-        before.Monitor.Use(new Thermostat());
+        before.Monitor.Model.Use(new Thermostat());
         before.Play(Minute, ("a", [20, 0]));
 
         var after = new PlayedMonitor(settings, time: before.Time, memories: before.Memories.Values);
         after.Play(TimeSpan.FromSeconds(1), ("a", [20, 0]));
-        after.Monitor.Use(new Thermostat());
+        after.Monitor.Model.Use(new Thermostat());
         after.Play(2 * Minute);
 
         Assert.Equal(before.Alarm("a")!.Time, after.Alarm("a")?.Time);
@@ -194,6 +194,6 @@ public sealed class RestartTests
 
         await agent.PlayAsync(20 * Minute, Minute, () => agent.Measure(4));
         Assert.Null(agent.Alarm("a"));
-        Assert.Equal([(3, 5), (50, 70)], agent.Monitor.UsualOf("a").Select(static range => (range.Low, range.High)));
+        Assert.Equal([(3, 5), (50, 70)], agent.Monitor.Overview.UsualOf("a").Select(static range => (range.Low, range.High)));
     }
 }

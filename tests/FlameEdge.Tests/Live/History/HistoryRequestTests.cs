@@ -19,7 +19,7 @@ public sealed class HistoryRequestTests
         var minute = 0;
         await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [++minute, float.NaN]), ("press-2", () => [0, 0]));
 
-        Assert.Null(played.Monitor.Command("press-1", "history 2h a1"));
+        Assert.Null(played.Monitor.Requests.Command("press-1", "history 2h a1"));
         await played.PlayAsync(Minute, Minute);
 
         Assert.All(played.Board.Sent, static message => Assert.Equal(("press-1", LiveKind.History), (message.Level, message.Kind)));
@@ -59,7 +59,7 @@ public sealed class HistoryRequestTests
         var played = new Devices.PlayedMonitor();
         played.Monitor.Hear("press-1");
 
-        var told = Enumerable.Range(0, 20).Select(mark => played.Monitor.Command("press-1", $"history 8h {mark}")).ToList();
+        var told = Enumerable.Range(0, 20).Select(mark => played.Monitor.Requests.Command("press-1", $"history 8h {mark}")).ToList();
 
         Assert.All(told.Take(16), Assert.Null);
         Assert.All(told.Skip(16), static why => Assert.Contains("ask again", why, StringComparison.Ordinal));

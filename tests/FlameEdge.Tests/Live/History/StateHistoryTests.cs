@@ -18,12 +18,12 @@ public sealed class StateHistoryTests
     {
         var played = new PlayedRun(new() { Dataset = "presses", SilentAfter = "1h" }, state: _state);
         await played.PlayAsync(3 * Minute, Minute, ("press-1", static () => [1, 0]));
-        played.Monitor.Command("press-1", "pause 10m");
+        played.Monitor.Requests.Command("press-1", "pause 10m");
         await played.PlayAsync(20 * Minute, Minute, ("press-1", static () => [1, 0]));
         await played.PlayAsync(TimeSpan.FromHours(2), Minute);
         await played.RestartAsync();
 
-        played.Monitor.Command("press-1", "history 8h a1");
+        played.Monitor.Requests.Command("press-1", "history 8h a1");
         await played.PlayAsync(Minute, Minute);
 
         var states = played.Board.Sent.SelectMany(static message => JsonNode.Parse(message.Text)!["states"]?.AsArray() ?? []).ToList();

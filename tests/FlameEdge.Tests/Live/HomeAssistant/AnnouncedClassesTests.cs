@@ -16,11 +16,11 @@ public sealed class AnnouncedClassesTests
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), (level, _, outputs) => Encoding.UTF8.GetBytes($"{level}: {string.Join(", ", outputs.Classes)}"));
         monitor.Hear("press-1");
 
-        monitor.Use(new Named("healthy", "bearing"));
+        monitor.Model.Use(new Named("healthy", "bearing"));
         Assert.Equal(["press-1: healthy, bearing"], Announced(monitor));
-        monitor.Use(new Named("healthy", "bearing"));
+        monitor.Model.Use(new Named("healthy", "bearing"));
         Assert.Empty(Announced(monitor));
-        monitor.Use(new Named("healthy", "bearing", "belt"));
+        monitor.Model.Use(new Named("healthy", "bearing", "belt"));
         Assert.Equal(["press-1: healthy, bearing, belt"], Announced(monitor));
     }
 

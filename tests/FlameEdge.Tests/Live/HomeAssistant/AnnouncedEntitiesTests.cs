@@ -77,7 +77,7 @@ public sealed class AnnouncedEntitiesTests
         monitor.Hear("oven-1");
         monitor.TakeDue();
 
-        Assert.Null(monitor.Command("oven-1", "forget"));
+        Assert.Null(monitor.Requests.Command("oven-1", "forget"));
 
         Assert.Equal([LiveKind.Discovery, LiveKind.State], monitor.TakeDue().Posts.Take(2).Select(static post => post.Kind));
     }

@@ -19,7 +19,7 @@ public sealed class MonitoredNumbersTests
     public void The_state_has_what_was_measured_and_what_was_expected_with_its_unit()
     {
         var played = new PlayedMonitor();
-        played.Monitor.Use(new FactorModel(10));
+        played.Monitor.Model.Use(new FactorModel(10));
         played.Play(TimeSpan.FromSeconds(1), ("press-1", [3.4f, 0.31f]));
 
         var state = played.State("press-1")!;
@@ -31,7 +31,7 @@ public sealed class MonitoredNumbersTests
     public void Measured_values_cause_no_message_of_their_own()
     {
         var played = new PlayedMonitor();
-        played.Monitor.Use(new FactorModel(10));
+        played.Monitor.Model.Use(new FactorModel(10));
         played.Play(TimeSpan.FromSeconds(1), ("press-1", [3, 0.3f]));
         var posts = played.Posts;
 
@@ -49,7 +49,7 @@ public sealed class MonitoredNumbersTests
     public void A_silent_device_shows_no_values()
     {
         var played = new PlayedMonitor(new MonitorSettings { Dataset = "presses", SilentAfter = "10s" });
-        played.Monitor.Use(new FactorModel(10));
+        played.Monitor.Model.Use(new FactorModel(10));
         played.Play(TimeSpan.FromSeconds(2), ("press-1", [3, 0.3f]));
         played.Play(TimeSpan.FromSeconds(20));
         Assert.Null(played.State("press-1")!.Numbers);
@@ -59,13 +59,13 @@ public sealed class MonitoredNumbersTests
     public void A_model_that_was_replaced_or_closed_is_asked_nothing()
     {
         var played = new PlayedMonitor();
-        played.Monitor.Use(new FactorModel(10));
+        played.Monitor.Model.Use(new FactorModel(10));
         played.Play(TimeSpan.FromSeconds(1), ("press-1", [3, 0.3f]));
-        played.Monitor.Use(new FactorModel(20));
+        played.Monitor.Model.Use(new FactorModel(20));
         played.Play(TimeSpan.FromSeconds(60), ("press-1", [3, 0.3f]));
         Assert.Equal(6, played.State("press-1")!.Numbers!["power"].Expected);
 
-        played.Monitor.Use(null);
+        played.Monitor.Model.Use(null);
         played.Play(TimeSpan.FromSeconds(60), ("press-1", [3, 0.3f]));
         Assert.Null(played.State("press-1")!.Numbers);
     }
@@ -74,7 +74,7 @@ public sealed class MonitoredNumbersTests
     public async Task A_model_that_needs_older_values_tells_nothing_until_they_are_there()
     {
         var run = new PlayedRun();
-        run.Monitor.Use(new FactorModel(2, lag: Hour));
+        run.Monitor.Model.Use(new FactorModel(2, lag: Hour));
         await run.PlayAsync(50 * Minute, Minute, ("press-1", Rising));
         Assert.Equal((49, null), Power(run)); // The minute's message comes before its window.
 
@@ -86,7 +86,7 @@ public sealed class MonitoredNumbersTests
     public async Task What_was_forecast_is_expected_when_its_time_has_come()
     {
         var run = new PlayedRun();
-        run.Monitor.Use(new FactorModel(10, ahead: Hour));
+        run.Monitor.Model.Use(new FactorModel(10, ahead: Hour));
         await run.PlayAsync(50 * Minute, Minute, ("press-1", () => [7, 0.5f]));
         Assert.Equal(new LiveNumber { Unit = "kW", Value = 7, Forecast = 5 }, State(run).Numbers!["power"]);
 
@@ -100,7 +100,7 @@ public sealed class MonitoredNumbersTests
         var run = new PlayedRun();
         await run.PlayAsync(3 * Hour, Minute, ("press-1", Rising));
         await run.RestartAsync();
-        run.Monitor.Use(new FactorModel(2, lag: Hour));
+        run.Monitor.Model.Use(new FactorModel(2, lag: Hour));
         await run.PlayAsync(2 * Minute, Minute, ("press-1", Rising));
 
         var (value, expected) = Power(run);
@@ -112,14 +112,14 @@ public sealed class MonitoredNumbersTests
     public async Task A_value_that_does_not_fit_the_others_raises_an_alarm_though_each_alone_is_usual()
     {
         var run = new PlayedRun();
-        run.Monitor.Use(new FactorModel(10));
+        run.Monitor.Model.Use(new FactorModel(10));
         await run.PlayAsync(TimeSpan.FromDays(3), Minute, ("press-1", Loaded));
         Assert.False(State(run).Alarm);
 
         // Through a restart: what is usual is known, and the model comes a little later.
         await run.RestartAsync();
         await run.PlayAsync(2 * Minute, Minute, ("press-1", Loaded));
-        run.Monitor.Use(new FactorModel(10));
+        run.Monitor.Model.Use(new FactorModel(10));
         await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [12, 4]));
 
         var alarm = JsonSerializer.Deserialize(run.Board.Retained[("press-1", LiveKind.Alarm)], LiveJson.Default.LiveAlarm)!;
@@ -129,7 +129,7 @@ public sealed class MonitoredNumbersTests
 
         // People are asked nothing, and their answer holds.
         Assert.DoesNotContain(run.Board.Retained.Keys, static key => key.Kind == LiveKind.Question);
-        Assert.Null(run.Monitor.Answer("press-1", "usual"));
+        Assert.Null(run.Monitor.Requests.Answer("press-1", "usual"));
         await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [12, 4]));
         Assert.False(State(run).Alarm);
         await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [40, 1.2f]));
@@ -143,10 +143,10 @@ public sealed class MonitoredNumbersTests
         await run.PlayAsync(TimeSpan.FromHours(30), Minute, ("press-1", Loaded));
         Assert.NotNull(State(run).Unusual);
 
-        run.Monitor.Use(new FactorModel(10));
+        run.Monitor.Model.Use(new FactorModel(10));
         await run.PlayAsync(TimeSpan.FromHours(23), Minute, ("press-1", Loaded));
         Assert.Null(State(run).Unusual);
-        run.Monitor.Use(new FactorModel(10.1f));
+        run.Monitor.Model.Use(new FactorModel(10.1f));
         await run.PlayAsync(2 * Hour, Minute, ("press-1", Loaded));
         Assert.NotNull(State(run).Unusual);
     }

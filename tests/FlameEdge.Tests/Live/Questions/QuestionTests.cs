@@ -35,7 +35,7 @@ public sealed class QuestionTests
     public async Task A_class_that_only_a_neighbour_knows_is_the_guess()
     {
         var played = await BegunAsync();
-        played.Monitor.Use(new LearnerClassifier(new TaughtLearner()));
+        played.Monitor.Model.Use(new LearnerClassifier(new TaughtLearner()));
 
         var question = await AskedAsync(played);
 
@@ -59,7 +59,7 @@ public sealed class QuestionTests
         };
 
         await AskedAsync(played);
-        Assert.Null(played.Monitor.Answer("press-1", """{"id":"w1","class":"bearing"}"""));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", """{"id":"w1","class":"bearing"}"""));
         await played.PlayAsync(Step, Step);
 
         Assert.Equal(["w1 0", " 1"], seen);
@@ -76,8 +76,9 @@ public sealed class QuestionTests
         await played.RestartAsync();
         await played.PlayAsync(Step, Step);
         Assert.Contains("\"id\":\"w1\"", played.Board.Retained[("press-1", LiveKind.Question)], StringComparison.Ordinal);
-        Assert.Contains("no question 'w2' is open", played.Monitor.Answer("press-1", """{"id":"w2","class":"bearing"}"""), StringComparison.Ordinal);
-        Assert.Null(played.Monitor.Answer("press-1", "bearing"));
+        var why = played.Monitor.Requests.Answer("press-1", """{"id":"w2","class":"bearing"}""");
+        Assert.Contains("no question 'w2' is open", why, StringComparison.Ordinal);
+        Assert.Null(played.Monitor.Requests.Answer("press-1", "bearing"));
         await played.PlayAsync(Step, Step);
 
         var row = Assert.Single(await RowsOf(played).LearnedAsync(CancellationToken.None));
@@ -93,12 +94,12 @@ public sealed class QuestionTests
         await AskedAsync(played);
 
         state.StopAt = state.Commits + 1;
-        Assert.Null(played.Monitor.Answer("press-1", "bearing"));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", "bearing"));
         await played.PlayAsync(Step, Step);
         Assert.Contains("answer again", Assert.Single(played.Refused), StringComparison.Ordinal);
         Assert.Contains(("press-1", LiveKind.Question), played.Board.Retained.Keys);
 
-        Assert.Null(played.Monitor.Answer("press-1", "bearing"));
+        Assert.Null(played.Monitor.Requests.Answer("press-1", "bearing"));
         await played.PlayAsync(Step, Step);
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
         Assert.Single(await RowsOf(played).LearnedAsync(CancellationToken.None));
@@ -110,13 +111,13 @@ public sealed class QuestionTests
         var played = await BegunAsync();
         await AskedAsync(played);
 
-        Assert.Null(played.Monitor.Command("press-1", "pause 10m"));
+        Assert.Null(played.Monitor.Requests.Command("press-1", "pause 10m"));
         await played.PlayAsync(5 * Minute, Minute, ("press-1", () => [0.3f, 0]));
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
         await played.PlayAsync(6 * Minute, Minute);
         Assert.Contains("\"id\":\"w1\"", played.Board.Retained[("press-1", LiveKind.Question)], StringComparison.Ordinal);
 
-        Assert.Null(played.Monitor.Command("press-1", "forget"));
+        Assert.Null(played.Monitor.Requests.Command("press-1", "forget"));
         await played.PlayAsync(Step, Step);
         Assert.Empty(played.Board.Retained);
     }
@@ -135,7 +136,7 @@ public sealed class QuestionTests
     private static async Task<PlayedRun> BegunAsync(TelemetryLabel? label = null, IStateStore? state = null)
     {
         var played = new PlayedRun(dataset: new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["healthy", "bearing"], Label = label ?? new() }, state: state);
-        played.Monitor.Use(new ByConfidence());
+        played.Monitor.Model.Use(new ByConfidence());
         var random = new Random(1);
         await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [0.96f + (float)(random.NextDouble() * 0.02), 0]));
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);

@@ -34,8 +34,8 @@ public sealed class QuestionsOfWeeksTests
     private static int[] Play(int days, bool isAnswered, Func<int, int, float> window)
     {
         var played = new PlayedMonitor(new MonitorSettings { Dataset = "presses", SilentAfter = "never" });
-        played.Monitor.Use(new ByConfidence());
-        played.Monitor.BeginToAsk(new());
+        played.Monitor.Model.Use(new ByConfidence());
+        played.Monitor.Requests.BeginToAsk(new());
         var (random, asked, open) = (new Random(1), new int[days], new Dictionary<string, string>());
         for (var minute = 0; minute < days * 24 * 60; minute += 5)
         {
@@ -59,9 +59,9 @@ public sealed class QuestionsOfWeeksTests
                 open[device] = text.Id;
                 if (isAnswered)
                 {
-                    Assert.Null(played.Monitor.Answer(device, $$"""{"id":"{{text.Id}}","class":"healthy"}"""));
-                    Assert.True(played.Monitor.Answers.TryTake(out var answer));
-                    played.Monitor.Judge(answer, [], isFitDue: false);
+                    Assert.Null(played.Monitor.Requests.Answer(device, $$"""{"id":"{{text.Id}}","class":"healthy"}"""));
+                    Assert.True(played.Monitor.Requests.Answers.TryTake(out var answer));
+                    played.Monitor.Requests.Judge(answer, [], isFitDue: false);
                 }
             }
         }

@@ -1,0 +1,53 @@
+using FlameEdge.Live.Classifying;
+using FlameEdge.Telemetry.Collecting;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Changes and judges the model of a monitor while windows arrive. Thread-safe.</summary>
+/// <param name="gate">Guards the model and the devices.</param>
+/// <param name="model">The model.</param>
+/// <param name="devices">The devices.</param>
+/// <param name="posts">Announces them again when the model has other outputs.</param>
+/// <param name="clock">The monitor's clock.</param>
+internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devices, DevicePosts posts, Func<TimeSpan> clock)
+{
+    /// <summary>True if the model is new, or rows may have been held aside since it was judged.</summary>
+    public bool IsUnjudged
+    {
+        get
+        {
+            lock (gate)
+            {
+                return model.IsUnjudged;
+            }
+        }
+    }
+
+    /// <summary>Classifies windows by this model from now on; null for none. The one before is closed.</summary>
+    public void Use(IWindowClassifier? classifier)
+    {
+        lock (gate)
+        {
+            model.Use(classifier);
+            if (classifier is not null && posts.Learn(ModelOutputs.Of(classifier)))
+            {
+                posts.AnnounceAgain(devices.All);
+            }
+
+            foreach (var device in devices.All)
+            {
+                device.Use(model.Numbers, clock());
+                device.NameLast(model);
+            }
+        }
+    }
+
+    /// <summary>Compares the model with rows that it never learned: they show how sure it must be.</summary>
+    public void Judge(IReadOnlyList<LabelledRow> heldAside)
+    {
+        lock (gate)
+        {
+            model.Judge(heldAside);
+        }
+    }
+}

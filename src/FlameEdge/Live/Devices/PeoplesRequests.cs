@@ -1,0 +1,112 @@
+using FlameEdge.Live.History;
+using FlameEdge.Live.Questions;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Applies people's answers and commands to the devices of a monitor. Thread-safe.</summary>
+/// <param name="gate">Guards the model and the devices.</param>
+/// <param name="terms">What is watched.</param>
+/// <param name="model">The model.</param>
+/// <param name="devices">The devices.</param>
+/// <param name="posts">Their messages.</param>
+/// <param name="questions">Asks people.</param>
+/// <param name="clock">Now, on the clock of the devices and as a date.</param>
+/// <param name="hurry">Asks for the monitor's next turn.</param>
+internal sealed class PeoplesRequests(
+    Lock gate,
+    MonitorTerms terms,
+    ModelInUse model,
+    WatchedDevices devices,
+    DevicePosts posts,
+    Questioner questions,
+    Func<(TimeSpan Now, DateTimeOffset Utc)> clock,
+    Action hurry)
+{
+    private readonly DeviceCommands _commands = new(devices, posts);
+    private readonly AnswerReader _answers = new(devices, terms);
+
+    /// <inheritdoc cref="IWindowObserver.AnsweredAt"/>
+    public long AnsweredAt { get; private set; }
+
+    /// <summary>Who waits for a device's history.</summary>
+    public RequestQueue<HistoryRequest> HistoryRequests => _commands.HistoryRequests;
+
+    /// <summary>Answers that are to be kept.</summary>
+    public RequestQueue<GivenAnswer> Answers => _answers.Given;
+
+    /// <summary>The classes that answers can name.</summary>
+    public IReadOnlyList<string> AnswerClasses
+    {
+        get
+        {
+            lock (gate)
+            {
+                return model.AnswerClasses(terms);
+            }
+        }
+    }
+
+    /// <summary>Asks people from now on, where an earlier run stopped.</summary>
+    public void BeginToAsk(QuestionMemory known)
+    {
+        lock (gate)
+        {
+            questions.Begin(known);
+        }
+    }
+
+    /// <summary>Learns from an answer that is kept.</summary>
+    /// <param name="answer">The answer.</param>
+    /// <param name="windows">What the device showed at that time.</param>
+    /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
+    /// <param name="rows">How many rows were kept for the answer.</param>
+    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0)
+    {
+        lock (gate)
+        {
+            var utc = clock().Utc;
+            AnsweredAt = utc.Ticks;
+            model.IsUnjudged = true;
+            if (devices.At(answer.Level) is { } device)
+            {
+                devices.Mark(device, answer.From, answer.To, isUnusual: answer.IsUsual == false);
+                device.Judge(answer, windows, isFitDue);
+                device.Answer = new(answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual"), rows, utc);
+                devices.Note(device);
+            }
+        }
+    }
+
+    /// <summary>Takes what people say a device shows; why not, or null.</summary>
+    public string? Answer(string level, string text)
+    {
+        lock (gate)
+        {
+            if (_answers.Take(level, text, model.AnswerClasses(terms), clock().Utc) is { } why)
+            {
+                return why;
+            }
+
+            questions.NoteAnswer();
+        }
+
+        hurry();
+        return null;
+    }
+
+    /// <summary>Does what people want of a device, or of all; why not, or null.</summary>
+    public string? Command(string level, string text)
+    {
+        lock (gate)
+        {
+            if (_commands.Do(level, text, clock().Now) is { } why)
+            {
+                return why;
+            }
+        }
+
+        hurry();
+        return null;
+    }
+}
