@@ -35,6 +35,13 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
     /// <summary>Takes the last window of an earlier run. On a slow sensor it may be the only one of an alarm.</summary>
     public void Restore(HistoryRow row) => _recent.Enqueue(row);
 
+    /// <summary>When the window came that was the newest at a time; that time itself if the window is not known.</summary>
+    /// <remarks>In whole milliseconds, as the history stores it.</remarks>
+    public DateTimeOffset WindowTimeAt(DateTimeOffset time) =>
+        _recent.LastOrDefault(row => row.Time <= time) is { } window
+            ? DateTimeOffset.FromUnixTimeMilliseconds(window.Time.ToUnixTimeMilliseconds())
+            : time;
+
     /// <summary>Closes the question if the answer is about its time.</summary>
     public void Close(GivenAnswer answer) =>
         Question = Question is { Text.Time: var asked } && asked >= answer.From && asked <= answer.To ? null : Question;

@@ -42,7 +42,11 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         _blindness = silence.Cause;
         _judged = memory.IsJudged ? Present?.Time : null;
         Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc);
+        BeginPeriod(memory.AlarmFrom);
     }
+
+    /// <summary>Lets the period begin at the first window of the cause; null changes nothing.</summary>
+    public void BeginPeriod(DateTimeOffset? from) => Period = Period is null ? null : Period with { From = from ?? Period.From };
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
     public void Test(TimeSpan now) => _testUntil = now + terms.RaiseAfter;

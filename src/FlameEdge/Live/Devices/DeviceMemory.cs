@@ -54,6 +54,9 @@ internal sealed record DeviceMemory
     /// <summary>The alarm that stands at the broker; null for none.</summary>
     public LiveAlarm? Alarm { get; init; }
 
+    /// <summary>When the first window of its cause came; null for an alarm that people cannot judge, and in older states.</summary>
+    public DateTimeOffset? AlarmFrom { get; init; }
+
     /// <summary>The class that raised it; null for another reason.</summary>
     public string? AlarmClass { get; init; }
 

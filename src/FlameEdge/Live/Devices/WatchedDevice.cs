@@ -271,7 +271,7 @@ internal sealed class WatchedDevice
         }
         else
         {
-            alarm.Update(now, seen, utc);
+            UpdateAlarm(now, seen, utc);
         }
 
         var isOther = ticked != Essence;
@@ -320,6 +320,7 @@ internal sealed class WatchedDevice
             Unusual = last with { Time = targets.NewestTime },
             Classes = classes.Save(seen),
             Alarm = Alarm,
+            AlarmFrom = HasBehaviourAlarm ? alarm.Period?.From : null,
             AlarmClass = alarm.Class,
             CorrectedClass = classes.Corrected,
             Question = Question,
@@ -328,6 +329,17 @@ internal sealed class WatchedDevice
             Paused = utc + (pausedUntil - now),
             PausedSeconds = (pausedUntil - now)?.TotalSeconds,
         };
+    }
+
+    // The window that showed the cause raiseAfter ago came before that time. On a slow sensor it is the only one.
+    private void UpdateAlarm(TimeSpan now, TimeSpan seen, DateTimeOffset utc)
+    {
+        var before = alarm.Period;
+        alarm.Update(now, seen, utc);
+        if (alarm.Period is { } period && period != before)
+        {
+            alarm.BeginPeriod(targets.WindowTimeAt(period.From));
+        }
     }
 
     // A change of these is stored at once.
