@@ -1,4 +1,5 @@
 using System.Text.Json;
+using FlameEdge.Live.Running;
 using FlameEdge.State;
 using FlameEdge.Telemetry.Collecting;
 
@@ -18,11 +19,17 @@ internal static class StateLoss
     public static string? Lost(IReadOnlyCollection<string>? collections, IReadOnlyList<StateChange> restored)
     {
         var answers = restored.Where(IsAnswers).ToList();
-        var words = collections?.Select(WordsOf).OfType<string>().Distinct().ToList()
+        var devices = restored.Where(static document => document.Collection == MonitorStore.Copies).ToList();
+        var words = collections?.Select(name => WordsOf(name, hasCopies: devices.Count > 0)).OfType<string>().Distinct().ToList()
             ?? [answers.Count == 0 ? $"{Unknown}, and people's answers" : Unknown];
         if (!answers.TrueForAll(IsWhole))
         {
             words.Add("people's answers whose file is damaged too");
+        }
+
+        if (!devices.TrueForAll(IsWhole))
+        {
+            words.Add("the devices whose file is damaged too, with what is usual for them");
         }
 
         return words.Count == 0 ? null : string.Join("; ", words);
@@ -88,10 +95,12 @@ internal static class StateLoss
         }
     }
 
-    private static string? WordsOf(string collection) => collection switch
+    private static string? WordsOf(string collection, bool hasCopies) => collection switch
     {
         "telemetry" => "the collected rows",
-        "live" => "what is usual for each device (also from the answers usual and unusual), alarms and pauses",
+        "live" when hasCopies => "up to a day of what devices have learned without answers, and open questions",
+        "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
+        MonitorStore.Copies => "the devices that had no file yet",
         "live_history" or "live_states" => "the history of devices",
         "live_questions" => "the record of questions",
         "live_models" => "the models of jobs, which the controller sends again",

@@ -83,6 +83,21 @@ public sealed class LostStateTests : IDisposable
         Assert.EndsWith("Lost: people's answers whose file is damaged too.", Assert.Single(_log.Warnings), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(null, "Lost: the devices with their alarms and pauses")]
+    [InlineData("{}", "Lost: up to a day of what devices have learned without answers, and open questions.")]
+    [InlineData("{", "; the devices whose file is damaged too")]
+    public async Task Devices_are_named_as_lost_only_without_a_whole_file(string? file, string lost)
+    {
+        await CommitAsync(Put("live", "ovens.a", "{}"));
+        await CommitAsync(file is null ? [] : [Put("live_devices", "ovens.a", file) with { IsManifest = true }]);
+
+        Damage();
+        await CommitAsync();
+
+        Assert.Contains(lost, Assert.Single(_log.Warnings), StringComparison.Ordinal);
+    }
+
     private static StateChange Put(string collection, string key, string json) => new(collection, key, Encoding.UTF8.GetBytes(json));
 
     private LiteDbStateStore Open() => LiteDbStateStore.Open(_folder.Path, _log.CreateLogger("state"));

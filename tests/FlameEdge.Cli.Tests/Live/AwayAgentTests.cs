@@ -51,12 +51,21 @@ public sealed class AwayAgentTests : IDisposable
         await File.WriteAllTextAsync(_folder["state/agent/state.db"], new string('x', 20_000), Stop);
         await using (Join())
         {
-            await Eventually.HoldsAsync(() =>
-                _log.ToString().Contains("does not know: ovens/oven-1, ovens/oven-2", StringComparison.Ordinal));
-            Assert.Equal(string.Empty, await ListAsync());
+            await person.Live.PostAsync(Commands, "test"u8.ToArray(), Stop);
+            await UntilListedAsync("oven-1: test alarm");
             await Eventually.HoldsAsync(async () => await DoctorAsync() is var said
                 && said.Contains("BAD  state of bakery: its database was found damaged", StringComparison.Ordinal)
                 && said.Contains("burnt 1", StringComparison.Ordinal));
+        }
+
+        // Without the devices' own files, only their list is left.
+        await File.WriteAllTextAsync(_folder["state/agent/state.db"], new string('x', 20_000), Stop);
+        Directory.Delete(_folder["state/agent/manifests/live_devices"], recursive: true);
+        await using (Join())
+        {
+            await Eventually.HoldsAsync(() =>
+                _log.ToString().Contains("does not know: ovens/oven-1, ovens/oven-2", StringComparison.Ordinal));
+            Assert.Equal(string.Empty, await ListAsync());
         }
     }
 

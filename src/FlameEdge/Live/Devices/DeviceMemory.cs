@@ -42,6 +42,10 @@ internal sealed record DeviceMemory
     /// <summary>What is usual for it.</summary>
     public UsualMemory? Usual { get; init; }
 
+    /// <summary>Counts the answers, and the times that it has learned anew because of one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Lessons { get; init; }
+
     /// <summary>The time until that is learned anew, in seconds.</summary>
     public double? FitSeconds { get; init; }
 

@@ -23,7 +23,10 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
     {
         lock (gate)
         {
-            devices.At(level)?.Learn(rows, clock());
+            if (devices.At(level) is { } device && device.Learn(rows, clock()))
+            {
+                devices.Note(device);
+            }
         }
     }
 

@@ -26,6 +26,8 @@ internal sealed class WatchedDevice
     private TimeSpan? pausedUntil;
     private DateTimeOffset since;
     private string? shownClass;
+    private int lessons;
+    private bool isFitForAnswer;
     private (bool IsSilent, ulong BlindFields, LiveAlarm? Alarm, bool IsPaused, string? Corrected) ticked;
 
     /// <param name="name">Its own name; empty for the only one of a dataset.</param>
@@ -55,6 +57,7 @@ internal sealed class WatchedDevice
 
         pending = new(usual, classes, now);
         fits = new(memory?.FitSeconds, now);
+        lessons = memory?.Lessons ?? 0;
         minute = new(level);
         since = memory?.Since ?? utc;
         pausedUntil = now + memory?.PauseLeft(utc);
@@ -181,11 +184,15 @@ internal sealed class WatchedDevice
     /// <summary>Looks back at what it has shown; the same windows with what <see cref="Use"/> compares.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) => numbers.Recall(rows, now, utc);
 
-    /// <summary>Learns what is usual from windows without an alarm, the oldest first.</summary>
-    public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
+    /// <summary>Learns what is usual from windows without an alarm, the oldest first. True if an answer has asked for it.</summary>
+    public bool Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
     {
         usual.Learn(rows, clock.Age(now));
         fits.NoteFit(now, rows.Count, usual.UntilSettling(clock.Age(now)));
+        var wasForAnswer = isFitForAnswer;
+        isFitForAnswer = false;
+        lessons += wasForAnswer ? 1 : 0;
+        return wasForAnswer;
     }
 
     /// <summary>How long the cause of its alarm for a class or for unusual behaviour has lasted.</summary>
@@ -221,8 +228,10 @@ internal sealed class WatchedDevice
         alarm.Judge(answer);
         targets.Close(answer);
         usual.Judge(windows, answer.IsUsual);
+        lessons++;
         if (isFitDue)
         {
+            isFitForAnswer = true;
             fits.Hurry();
         }
     }
@@ -316,6 +325,7 @@ internal sealed class WatchedDevice
             Sight = sight,
             Silence = habit,
             Usual = learned,
+            Lessons = lessons,
             FitSeconds = fits.SecondsLeft(now),
             Unusual = last with { Time = targets.NewestTime },
             Classes = classes.Save(seen),

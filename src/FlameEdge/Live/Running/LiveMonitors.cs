@@ -208,6 +208,7 @@ public sealed class LiveMonitors : IAsyncDisposable
 
             var cleared = devices.Select(memory => memory with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null });
             await store.SaveAsync(devices.Key, [.. cleared.Select(memory => (memory.Level, (DeviceMemory?)memory))], cancellationToken);
+            await store.CopyAsync(int.MaxValue, cancellationToken);
         }
     }
 

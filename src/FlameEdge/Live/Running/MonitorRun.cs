@@ -12,6 +12,9 @@ namespace FlameEdge.Live.Running;
 /// <summary>A monitor at work: what it finds is kept on disk, then told. Turns are taken one after the other.</summary>
 internal sealed class MonitorRun
 {
+    // Each is a file of its own, and the next alarms must not wait for hundreds.
+    private const int MostCopiesOfTurn = 16;
+
     private readonly DatasetMonitor monitor;
     private readonly MonitorHost host;
     private readonly MonitorStore store;
@@ -81,19 +84,36 @@ internal sealed class MonitorRun
         }
         catch (StateException exception)
         {
-            host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot store its state: {exception.Message}");
+            Report(exception);
         }
 
         await PostAsync(posts[false], cancellationToken);
+        await CopyAsync(MostCopiesOfTurn, cancellationToken);
         await replies.SendAsync(cancellationToken);
     }
 
     /// <summary>Keeps what is known; what was posted of devices stays.</summary>
     /// <exception cref="StateException">The state cannot be written.</exception>
-    public Task EndAsync(CancellationToken cancellationToken)
+    public async Task EndAsync(CancellationToken cancellationToken)
     {
         monitor.Model.Use(null);
-        return KeepAsync(monitor.TakeDue(isEnding: true), cancellationToken);
+        await KeepAsync(monitor.TakeDue(isEnding: true), cancellationToken);
+        await CopyAsync(int.MaxValue, cancellationToken);
+    }
+
+    private void Report(StateException error) =>
+        host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot store its state: {error.Message}");
+
+    private async Task CopyAsync(int most, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await store.CopyAsync(most, cancellationToken);
+        }
+        catch (StateException exception)
+        {
+            Report(exception);
+        }
     }
 
     // Every start posts the states of known devices anew, so they need not wait for the disk. Where a device has other messages, those come first.

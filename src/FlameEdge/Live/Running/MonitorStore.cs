@@ -4,25 +4,82 @@ using FlameEdge.State;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>What an agent remembers of the devices it watches, on disk.</summary>
+/// <summary>What an agent remembers of the devices it watches, on disk. Not thread-safe.</summary>
+/// <remarks>Each device also has a copy, which is a file beside the database. It takes the place of a memory that is lost.</remarks>
 internal sealed class MonitorStore(IStateStore state)
 {
+    /// <summary>Where the state keeps the copies.</summary>
+    public const string Copies = "live_devices";
+
     private const string Collection = "live";
 
-    /// <summary>Everything that is known.</summary>
-    public async Task<IReadOnlyList<DeviceMemory>> LoadAsync(CancellationToken cancellationToken) =>
-        [.. (await state.ListAsync(Collection, cancellationToken)).Select(entry => Read(entry.Value)).OfType<DeviceMemory>()];
+    // Memories that were stored after their copy was last compared.
+    private readonly Dictionary<string, DeviceMemory> _uncopied = new(StringComparer.Ordinal);
 
-    /// <summary>Keeps what has changed; null forgets a device.</summary>
-    public async Task SaveAsync(string dataset, IReadOnlyList<(string Level, DeviceMemory? Memory)> memories, CancellationToken cancellationToken)
+    /// <summary>Everything that is known.</summary>
+    public async Task<IReadOnlyList<DeviceMemory>> LoadAsync(CancellationToken cancellationToken)
     {
-        if (memories.Count > 0)
+        var entries = (await state.ListAsync(Collection, cancellationToken)).Concat(await state.ListAsync(Copies, cancellationToken));
+        return
+        [
+            .. entries.GroupBy(static entry => entry.Key, static entry => Read(entry.Value), StringComparer.Ordinal)
+                .SelectMany(static device => device.OfType<DeviceMemory>().Take(1)),
+        ];
+    }
+
+    /// <summary>Keeps what has changed; null forgets a device. <see cref="CopyAsync"/> writes the copies.</summary>
+    public async Task SaveAsync(
+        string dataset, IReadOnlyList<(string Level, DeviceMemory? Memory)> memories, CancellationToken cancellationToken)
+    {
+        var changes = new List<StateChange>();
+        foreach (var (level, memory) in memories)
         {
-            await state.CommitAsync(
-                [.. memories.Select(entry => new StateChange(Collection, $"{dataset}.{entry.Level}", entry.Memory is null ? default(ReadOnlyMemory<byte>?) : JsonSerializer.SerializeToUtf8Bytes(entry.Memory, DeviceJson.Default.DeviceMemory)))],
-                cancellationToken);
+            var key = $"{dataset}.{level}";
+            if (memory is null)
+            {
+                _uncopied.Remove(key);
+                changes.AddRange(new StateChange(Collection, key, null), new StateChange(Copies, key, null, IsManifest: true));
+            }
+            else
+            {
+                _uncopied[key] = memory;
+                changes.Add(new(Collection, key, Write(memory)));
+            }
+        }
+
+        if (changes.Count > 0)
+        {
+            await state.CommitAsync(changes, cancellationToken);
         }
     }
+
+    /// <summary>Writes copies that are outdated.</summary>
+    /// <param name="most">Further ones wait for the next call.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task CopyAsync(int most, CancellationToken cancellationToken)
+    {
+        var changes = new List<StateChange>();
+        foreach (var (key, memory) in _uncopied.ToList().TakeWhile(_ => changes.Count < most))
+        {
+            var json = await state.ReadAsync(Copies, key, cancellationToken);
+            if (json is null || Read(json) is not { } copy || DeviceCopies.IsOutdated(copy, memory))
+            {
+                changes.Add(new(Copies, key, Write(DeviceCopies.Of(memory)), IsManifest: true));
+            }
+            else
+            {
+                _uncopied.Remove(key);
+            }
+        }
+
+        if (changes.Count > 0)
+        {
+            await state.CommitAsync(changes, cancellationToken);
+            changes.ForEach(change => _uncopied.Remove(change.Key));
+        }
+    }
+
+    private static byte[] Write(DeviceMemory memory) => JsonSerializer.SerializeToUtf8Bytes(memory, DeviceJson.Default.DeviceMemory);
 
     // What is damaged is learned anew.
     private static DeviceMemory? Read(byte[] json)

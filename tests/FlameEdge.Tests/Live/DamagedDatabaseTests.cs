@@ -1,0 +1,117 @@
+using FlameEdge.State;
+using FlameEdge.Tests.Live.Devices;
+
+namespace FlameEdge.Tests.Live;
+
+/// <summary>Devices, their alarms and pauses, and what people have called usual survive the loss of the database.</summary>
+public sealed class DamagedDatabaseTests
+{
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+    private readonly PlayedAgent _agent = PlayedRoom.Of("1h", new() { RaiseAfter = "5m", ClearAfter = "5m" });
+    private int _count;
+
+    [Theory]
+    [InlineData(new[] { "usual" }, null)]
+    [InlineData(new[] { "usual", """{"from":"2026-03-04T00:00:00Z","class":"unusual"}""" }, "unusual")]
+    [InlineData(new string[0], "unusual")]
+    public async Task Behaviour_stays_what_people_have_called_it(string[] answers, string? kind)
+    {
+        await SendAsync(48 * Hour, 4);
+        await SendAsync(20 * Minute, 12);
+        foreach (var answer in answers)
+        {
+            Assert.Null(_agent.Monitor.Requests.Answer("a", answer));
+            await SendAsync(20 * Minute, 12);
+        }
+
+        await SendAsync(Hour, 4);
+        await LoseDatabaseAsync();
+        await SendAsync(Hour, 4);
+        Assert.Null(_agent.Alarm("a"));
+        await SendAsync(Hour, 12);
+
+        Assert.Equal(kind, _agent.Alarm("a")?.Kind);
+    }
+
+    [Fact]
+    public async Task A_device_that_never_sends_again_gets_an_alarm_and_keeps_it()
+    {
+        await SendAsync(Minute, 4);
+
+        await LoseDatabaseAsync();
+        await _agent.PlayAsync(59 * Minute, Minute);
+        Assert.Empty(_agent.Raised);
+        await _agent.PlayAsync(2 * Minute, Minute);
+        await LoseDatabaseAsync();
+        await _agent.PlayAsync(10 * Minute, Minute);
+
+        Assert.Equal("silent", Assert.Single(_agent.Raised).Alarm.Kind);
+        Assert.Empty(_agent.Ended);
+    }
+
+    [Fact]
+    public async Task An_alarm_for_unusual_behaviour_goes_on_until_the_device_is_as_usual()
+    {
+        await SendAsync(48 * Hour, 4);
+        await SendAsync(20 * Minute, 12);
+
+        await LoseDatabaseAsync();
+        await SendAsync(2 * Hour, 12);
+        Assert.Equal("unusual", Assert.Single(_agent.Raised).Alarm.Kind);
+        Assert.Empty(_agent.Ended);
+        await SendAsync(20 * Minute, 4);
+
+        Assert.Null(_agent.Alarm("a"));
+    }
+
+    [Fact]
+    public async Task Each_of_many_devices_keeps_its_last_pause_and_a_forgotten_one_stays_away()
+    {
+        for (var number = 0; number < 40; number++)
+        {
+            _agent.Measure(4, device: $"d{number}");
+        }
+
+        foreach (var (level, command) in new[] { ("all", "pause 1h"), ("all", "pause 8h"), ("d7", "forget") })
+        {
+            Assert.Null(_agent.Monitor.Requests.Command(level, command));
+            await _agent.SecondsAsync(3);
+        }
+
+        await LoseDatabaseAsync();
+        await _agent.PlayAsync(7 * Hour, Hour);
+
+        Assert.Equal([KeyValuePair.Create("paused", 39)], _agent.Monitor.Overview.Count().Devices);
+    }
+
+    [Fact]
+    public async Task The_file_of_a_device_that_sends_as_usual_is_written_once_a_day()
+    {
+        await SendAsync(36 * Hour, 4);
+        var versions = new HashSet<string>(StringComparer.Ordinal);
+
+        for (var hour = 0; hour < 48; hour++)
+        {
+            await SendAsync(Hour, 4);
+            versions.Add(Convert.ToHexString(Assert.Single(await _agent.State.ListAsync("live_devices", CancellationToken.None)).Value));
+        }
+
+        Assert.Equal(3, versions.Count);
+    }
+
+    private Task SendAsync(TimeSpan length, float celsius) =>
+        _agent.PlayAsync(length, Minute, () => _agent.Measure(celsius + (_count++ % 7 * 0.05f)));
+
+    // These collections have no files.
+    private async Task LoseDatabaseAsync()
+    {
+        foreach (var name in new[] { "live", "live_history", "live_states", "live_questions" })
+        {
+            var rows = await _agent.State.ListAsync(name, CancellationToken.None);
+            await _agent.State.CommitAsync([.. rows.Select(row => new StateChange(name, row.Key, null))], CancellationToken.None);
+        }
+
+        await _agent.StartAsync();
+    }
+}
