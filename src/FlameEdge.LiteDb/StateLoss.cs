@@ -20,7 +20,7 @@ internal static class StateLoss
     {
         var answers = restored.Where(IsAnswers).ToList();
         var devices = restored.Where(static document => document.Collection == MonitorStore.Copies).ToList();
-        var words = collections?.Select(name => WordsOf(name, hasCopies: devices.Count > 0)).OfType<string>().Distinct().ToList()
+        var words = collections?.Select(name => WordsOf(name, hasCopies: devices.Count > 0)).Distinct().ToList()
             ?? [answers.Count == 0 ? $"{Unknown}, and people's answers" : Unknown];
         if (!answers.TrueForAll(IsWhole))
         {
@@ -95,7 +95,7 @@ internal static class StateLoss
         }
     }
 
-    private static string? WordsOf(string collection, bool hasCopies) => collection switch
+    private static string WordsOf(string collection, bool hasCopies) => collection switch
     {
         "telemetry" => "the collected rows",
         "live" when hasCopies => "up to a day of what devices have learned without answers, and open questions",
@@ -104,7 +104,6 @@ internal static class StateLoss
         "live_history" or "live_states" => "the history of devices",
         "live_questions" => "the record of questions",
         "live_models" => "the models of jobs, which the controller sends again",
-        "live_requests" => null,
         "budget" => "the count of today's bytes",
         PeoplesRows.Collection => "people's answers",
         _ => $"the records '{collection}'",

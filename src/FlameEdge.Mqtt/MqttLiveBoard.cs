@@ -11,13 +11,27 @@ using MQTTnet;
 namespace FlameEdge.Mqtt;
 
 /// <summary>Messages about live data over a session's control connection, which keeps answers for an agent that is away.</summary>
-internal sealed class MqttLiveBoard(MqttSession session) : ILiveBoard
+internal sealed class MqttLiveBoard : ILiveBoard
 {
     private const int Capacity = 4096;
     private static readonly LiveKind[] Requests = [LiveKind.Answer, LiveKind.Command];
     private readonly Lock gate = new();
     private readonly List<Reader> readers = [];
-    private readonly HeldRequests held = new(session.Logger);
+    private readonly MqttSession session;
+    private readonly HeldRequests held;
+    private readonly StoredRequests? stored;
+
+    /// <summary>Begins with the requests that the agent's last run has left.</summary>
+    public MqttLiveBoard(MqttSession session)
+    {
+        this.session = session;
+        held = new(session.Logger);
+        stored = session.Options.RequestFolder is { } folder ? new(folder, session.Logger) : null;
+        foreach (var request in stored?.Load(session.Agent) ?? [])
+        {
+            held.Add(request);
+        }
+    }
 
     /// <inheritdoc/>
     public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
@@ -73,41 +87,24 @@ internal sealed class MqttLiveBoard(MqttSession session) : ILiveBoard
     /// <summary>Gives a message to those who watch its kind. A request for this agent waits until there is such a reader.</summary>
     public void Take(LiveTopic topic, MqttApplicationMessage message)
     {
+        var isRequest = !message.Retain && IsRequest(topic.Agent, topic.Kind);
+
         // Copied: the client reuses its buffer.
         LiveMessage Copy() => new(topic, message.Payload.ToArray()) { IsRetained = message.Retain };
 
         lock (gate)
         {
-            LiveMessage? taken = null;
-            foreach (var reader in readers.Where(reader => reader.Wants(topic)))
+            // The connection acknowledges a message after this call, so a request is at the broker or on disk.
+            var taken = isRequest ? stored?.Add(Copy()) : null;
+            var wanting = readers.FindAll(reader => reader.Wants(topic));
+            foreach (var reader in wanting)
             {
                 reader.Messages.Writer.TryWrite(taken ??= Copy());
             }
 
-            if (taken is null && !message.Retain && IsRequest(topic.Agent, topic.Kind))
+            if (isRequest && wanting.Count == 0)
             {
-                held.Add(Copy());
-            }
-        }
-    }
-
-    /// <summary>Removes and returns the answers and commands that no monitor has read.</summary>
-    public IReadOnlyList<LiveMessage> TakeUnread()
-    {
-        lock (gate)
-        {
-            return held.Take(Requests);
-        }
-    }
-
-    /// <summary>Puts the unread requests of an earlier run before those that wait. Call it before monitors listen.</summary>
-    public void PutBack(IEnumerable<LiveMessage> unread)
-    {
-        lock (gate)
-        {
-            foreach (var request in unread.Concat(held.Take(Requests)))
-            {
-                held.Add(request);
+                held.Add(taken ?? Copy());
             }
         }
     }

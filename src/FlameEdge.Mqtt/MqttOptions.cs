@@ -83,6 +83,9 @@ public sealed class MqttOptions
     /// <summary>True for an agent of a fleet: the broker posts the state <c>lost</c> if its connection breaks.</summary>
     public bool PostsState { get; set; }
 
+    /// <summary>Where answers and commands for this agent are stored until they have taken effect; null for nowhere.</summary>
+    internal string? RequestFolder { get; set; }
+
     /// <summary>True for a short visit: nothing of this client stays at the broker.</summary>
     public bool IsVisit { get; set; }
 

@@ -156,8 +156,6 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     internal MqttBulletin Board { get; }
 
-    internal MqttLiveBoard LiveBoard => live;
-
     internal ShortConnections Short { get; }
 
     /// <summary>This agent among its peers; made when first asked for.</summary>

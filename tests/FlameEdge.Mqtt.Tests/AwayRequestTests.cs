@@ -39,6 +39,73 @@ public sealed class AwayRequestTests
         Assert.Equal([("pause 1h", true), ("usual", true)], late);
     }
 
+    [Theory]
+    [InlineData("5")]
+    [InlineData("3.1.1")]
+    public async Task A_request_comes_again_at_each_start_until_it_is_confirmed(string protocol)
+    {
+        await using var broker = await Mosquitto.StartAsync();
+        using var folder = new TemporaryFolder();
+        await using var person = await MqttSession.ConnectAsync(OptionsOf(broker), new("person"), cancellationToken: Stop);
+        await using (var first = await JoinAsync(broker, protocol, folder.Path))
+        {
+            await first.Control.SubscribeAsync([first.Live.TextOf(Commands)], Stop);
+        }
+
+        await person.Live.PostAsync(Commands, "pause 1h"u8.ToArray(), Stop);
+        await person.Live.PostAsync(Commands, "resume"u8.ToArray(), Stop);
+        await using (var second = await JoinAsync(broker, protocol, folder.Path))
+        {
+            // No monitor listens. A kill could come now.
+            await Eventually.HoldsAsync(() => Directory.GetFiles(folder.Path).Length == 2);
+        }
+
+        // Another broker cannot send them again.
+        await using var other = await Mosquitto.StartAsync();
+        foreach (var expected in new[] { "pause 1h", "resume" })
+        {
+            await using var next = await JoinAsync(other, protocol, folder.Path);
+            using var limit = new CancellationTokenSource(Eventually.Limit);
+            var request = await next.Live.WatchAsync(Agent, [LiveKind.Command], limit.Token).FirstAsync(limit.Token);
+            Assert.Equal((Commands, expected, true), (request.Topic, Encoding.UTF8.GetString(request.Payload.Span), request.IsLate));
+            request.Confirm?.Invoke();
+        }
+
+        Assert.Empty(Directory.GetFiles(folder.Path));
+    }
+
+    [Fact]
+    public void At_most_a_thousand_are_stored_in_their_order_and_a_cut_file_costs_only_its_own()
+    {
+        using var log = new TestLog();
+        using var folder = new TemporaryFolder();
+        var stored = new StoredRequests(folder.Path, log.CreateLogger("stored"));
+        for (var number = 1; number <= 1100; number++)
+        {
+            stored.Add(new(Commands with { Kind = LiveKind.Answer }, BitConverter.GetBytes(number)));
+        }
+
+        File.WriteAllText(folder["1"], """{"dataset":"ov""");
+        var loaded = new StoredRequests(folder.Path, log.CreateLogger("stored")).Load(Agent);
+
+        Assert.Equal(Enumerable.Range(2, 999), loaded.Select(static request => BitConverter.ToInt32(request.Payload.Span)));
+        Assert.Equal(LiveKind.Answer, loaded[0].Topic.Kind);
+        Assert.Contains("cannot be read", Assert.Single(log.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_request_that_cannot_be_stored_is_passed_on_and_the_log_reports_it_once()
+    {
+        using var log = new TestLog();
+        using var folder = new TemporaryFolder();
+        var stored = new StoredRequests(folder["missing"], log.CreateLogger("stored"));
+
+        Assert.Equal(Commands, stored.Add(new(Commands, "test"u8.ToArray())).Topic);
+        stored.Add(new(Commands, "test"u8.ToArray()));
+
+        Assert.Contains("cannot be stored", Assert.Single(log.Warnings), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void At_most_a_thousand_wait_and_the_log_reports_the_others_once()
     {
@@ -98,9 +165,10 @@ public sealed class AwayRequestTests
 
     private static MqttOptions OptionsOf(Mosquitto broker) => new() { Broker = new($"mqtt://127.0.0.1:{broker.Port}") };
 
-    private static Task<MqttSession> JoinAsync(Mosquitto broker, string protocol)
+    private static Task<MqttSession> JoinAsync(Mosquitto broker, string protocol, string? folder = null)
     {
         var options = OptionsOf(broker);
+        options.RequestFolder = folder;
         options.Protocol = protocol;
         options.PostsState = true;
         return MqttSession.ConnectAsync(options, Agent, cancellationToken: Stop);

@@ -12,8 +12,8 @@ internal sealed partial class HeldRequests(ILogger logger)
     /// <summary>As many as mosquitto keeps for a client by default.</summary>
     public const int Most = 1000;
 
-    // Monitors read no more of a request.
-    private const int LongestBytes = 1024;
+    /// <summary>Monitors read no more of a request.</summary>
+    public const int LongestBytes = 1024;
 
     private readonly List<LiveMessage> _held = [];
     private bool _hasWarned;

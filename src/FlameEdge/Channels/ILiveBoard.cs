@@ -111,4 +111,7 @@ public sealed record LiveMessage(LiveTopic Topic, ReadOnlyMemory<byte> Payload)
 
     /// <summary>True for an answer or a command that was sent before the agent's monitors listened.</summary>
     internal bool IsLate { get; init; }
+
+    /// <summary>Call it when this request and all before it have taken effect on disk. Else the next start gets them again.</summary>
+    internal Action? Confirm { get; init; }
 }

@@ -46,6 +46,7 @@ public sealed class AwayAgentTests : IDisposable
         await using (Join())
         {
             await UntilListedAsync("oven-2: test alarm");
+            await Eventually.HoldsAsync(() => Directory.GetFiles(_folder["state/agent/requests"]).Length == 0);
         }
 
         await File.WriteAllTextAsync(_folder["state/agent/state.db"], new string('x', 20_000), Stop);

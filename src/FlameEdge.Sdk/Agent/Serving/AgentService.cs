@@ -54,9 +54,9 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         {
             // It serves from here on, though its broker may be away for days: a start that is waited for would be given up.
             notifier.Ready();
-            await using var unread = new UnreadRequests(state, LogTelemetry);
-            await using var session = await ConnectAsync(parts.MqttOf(present), new AgentId(settings.Name), stoppingToken);
-            await unread.RestoreAsync(session, stoppingToken);
+            var mqtt = parts.MqttOf(present);
+            mqtt.RequestFolder = Path.Combine(folder, "requests");
+            await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
             await using var datasets = new AgentDatasets(session, state, settings.DataFolder, time, LogTelemetry, lastActive);
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);

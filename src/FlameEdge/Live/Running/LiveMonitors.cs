@@ -125,6 +125,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         using var held = await gate.EnterAsync(CancellationToken.None);
+        var confirm = requests.Confirm;
         foreach (var monitor in monitors)
         {
             if (monitor.Monitor.Requests.Answers.HasMore)
@@ -135,6 +136,7 @@ public sealed class LiveMonitors : IAsyncDisposable
             await monitor.EndAsync(CancellationToken.None);
         }
 
+        ConfirmIfStored(confirm);
         if (board.HasNews && turned.Task.IsCompleted && !board.HasLeftovers)
         {
             await retained.SaveAsync(CancellationToken.None);
@@ -175,6 +177,7 @@ public sealed class LiveMonitors : IAsyncDisposable
             hurried = hurry.Next;
             using (await gate.EnterAsync(cancellationToken))
             {
+                var confirm = requests.Confirm;
                 foreach (var monitor in monitors)
                 {
                     if (!IsListening(monitor) || host.Time.GetElapsedTime(turnedAt) > LongestStall)
@@ -185,11 +188,21 @@ public sealed class LiveMonitors : IAsyncDisposable
                     await monitor.TurnAsync(cancellationToken);
                 }
 
+                ConfirmIfStored(confirm);
                 await retained.TidyAsync(isUrgent: monitors.Length == 0, cancellationToken);
             }
 
             turned.TrySetResult();
             turnedAt = host.Time.GetTimestamp();
+        }
+    }
+
+    // A turn stores the effect of all earlier requests, unless it has left answers for the next one.
+    private void ConfirmIfStored(Action? confirm)
+    {
+        if (!Array.Exists(monitors, static run => run.Monitor.Requests.Answers.HasMore))
+        {
+            confirm?.Invoke();
         }
     }
 

@@ -16,9 +16,13 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
     private static readonly LiveKind[] Kinds = [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant];
     private readonly LateRequests _late = new(host.LastActive, host.Time.GetUtcNow());
     private readonly TaskCompletionSource _listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile Action? _confirm;
 
     /// <summary>Completes when the subscription is on its way, so that what is posted comes after it.</summary>
     public Task Listening => _listening.Task;
+
+    /// <summary>Confirms all requests that were passed on or refused so far. Call it when the monitors have stored their effects.</summary>
+    public Action? Confirm => _confirm;
 
     /// <summary>Listens until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -34,6 +38,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
                 while (await next)
                 {
                     await TakeAsync(messages.Current, cancellationToken);
+                    _confirm = messages.Current.Confirm ?? _confirm;
                     next = messages.MoveNextAsync();
                 }
             }

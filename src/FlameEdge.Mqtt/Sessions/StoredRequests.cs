@@ -1,0 +1,135 @@
+using System.Globalization;
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.State;
+using FlameEdge.Topology;
+using Microsoft.Extensions.Logging;
+
+namespace FlameEdge.Mqtt.Sessions;
+
+/// <summary>Answers and commands for this agent that have not taken effect yet, each in a numbered file. Thread-safe.</summary>
+/// <remarks>
+/// The broker does not send again what was acknowledged. To acknowledge later would hold up all other messages, because MQTT
+/// acknowledges in order. The files are not flushed, because the connection waits for them: they survive a kill, but not a power cut.
+/// </remarks>
+/// <param name="folder">Holds nothing else.</param>
+/// <param name="logger">Gets a line when files begin to fail.</param>
+internal sealed partial class StoredRequests(string folder, ILogger logger)
+{
+    private readonly Lock _gate = new();
+    private readonly Queue<long> _numbers = new();
+    private long _last;
+    private bool _hasWarned;
+
+    /// <summary>What earlier runs have left, the oldest first. Call it once, before <see cref="Add"/>.</summary>
+    public IReadOnlyList<LiveMessage> Load(AgentId agent)
+    {
+        var requests = new List<LiveMessage>();
+        lock (_gate)
+        {
+            foreach (var number in FindNumbers())
+            {
+                _last = number;
+                if (Read(number) is { } stored)
+                {
+                    _numbers.Enqueue(number);
+                    requests.Add(Numbered(new(new(agent, stored.Dataset, stored.Device, stored.Kind), stored.Payload), number));
+                }
+            }
+        }
+
+        return requests;
+    }
+
+    /// <summary>Stores a request if there is room, and returns it with its <see cref="LiveMessage.Confirm"/>.</summary>
+    public LiveMessage Add(LiveMessage request)
+    {
+        lock (_gate)
+        {
+            _last++;
+            if (_numbers.Count < HeldRequests.Most)
+            {
+                Write(request, _last);
+            }
+
+            return Numbered(request, _last);
+        }
+    }
+
+    private LiveMessage Numbered(LiveMessage request, long number) => request with { Confirm = () => RemoveUpTo(number) };
+
+    private string PathOf(long number) => Path.Combine(folder, number.ToString(CultureInfo.InvariantCulture));
+
+    private List<long> FindNumbers()
+    {
+        try
+        {
+            Directory.CreateDirectory(folder);
+            return [.. Directory.EnumerateFiles(folder).Select(NumberOf).OfType<long>().Order()];
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            LogUnread(folder, error.Message);
+            return [];
+        }
+
+        static long? NumberOf(string path) =>
+            long.TryParse(Path.GetFileName(path), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    }
+
+    private StoredRequest? Read(long number)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(File.ReadAllBytes(PathOf(number)), StoredRequestJson.Default.StoredRequest);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
+        {
+            LogUnread(PathOf(number), error.Message);
+            DurableFile.TryDelete(PathOf(number));
+            return null;
+        }
+    }
+
+    private void Write(LiveMessage request, long number)
+    {
+        var payload = request.Payload[..Math.Min(request.Payload.Length, HeldRequests.LongestBytes)].ToArray();
+        var stored = new StoredRequest(request.Topic.Dataset, request.Topic.Device, request.Topic.Kind == LiveKind.Answer, payload);
+        try
+        {
+            File.WriteAllBytes(PathOf(number), JsonSerializer.SerializeToUtf8Bytes(stored, StoredRequestJson.Default.StoredRequest));
+            _numbers.Enqueue(number);
+            _hasWarned = false;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            DurableFile.TryDelete(PathOf(number));
+            if (!_hasWarned)
+            {
+                _hasWarned = true;
+                LogUnwritten(folder, error.Message);
+            }
+        }
+    }
+
+    private void RemoveUpTo(long number)
+    {
+        lock (_gate)
+        {
+            while (_numbers.TryPeek(out var oldest) && oldest <= number)
+            {
+                DurableFile.TryDelete(PathOf(_numbers.Dequeue()));
+            }
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Path} cannot be read ({Cause}). Check that the last answers and commands before this start have taken effect.")]
+    private partial void LogUnread(string path, string cause);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Answers and commands cannot be stored in {Folder} ({Cause}), so a restart may lose some. Free space there.")]
+    private partial void LogUnwritten(string folder, string cause);
+}
