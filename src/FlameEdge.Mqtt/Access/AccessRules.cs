@@ -29,7 +29,7 @@ public static class AccessRules
         IEnumerable<UserAccess> users =
         [
             .. request.Agents.Select(agent => OfAgent(request, agent)),
-            .. request.Controllers.Select(controller => OfController(request.Prefix, controller.Value)),
+            .. request.Controllers.Select(controller => OfController(request.Prefix, request.Discovery, controller.Value)),
             .. request.Operators.Select(user => OfOperator(request.Prefix, user.Value)),
             .. request.People.Select(user => OfPerson(request.Prefix, request.Discovery, user.Value)),
         ];
@@ -65,7 +65,7 @@ public static class AccessRules
             ]);
     }
 
-    private static UserAccess OfController(string prefix, string name) => new(
+    private static UserAccess OfController(string prefix, string discovery, string name) => new(
         name,
         [
             .. Own(prefix, name),
@@ -79,9 +79,18 @@ public static class AccessRules
 
             // And what a forgotten agent told of its sensors.
             $"{prefix}/live/#",
-            "homeassistant/device/#",
+            .. Announcements(discovery),
         ],
-        [.. Watching(prefix), $"{prefix}/live/#", "homeassistant/device/#", $"{prefix}/data/+/spec/default/+/+/controller", $"{prefix}/data/+/spec/default/+/+/controller_0"]);
+        [
+            .. Watching(prefix),
+            $"{prefix}/live/#",
+            .. Announcements(discovery),
+            $"{prefix}/data/+/spec/default/+/+/controller",
+            $"{prefix}/data/+/spec/default/+/+/controller_0",
+        ]);
+
+    private static IEnumerable<string> Announcements(string discovery) =>
+        new[] { "homeassistant/device/#", $"{discovery}/device/#" }.Distinct();
 
     private static UserAccess OfOperator(string prefix, string name) => new(
         name,

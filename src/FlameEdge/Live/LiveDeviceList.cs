@@ -11,6 +11,9 @@ public sealed record LiveDeviceList
     /// <summary>Number of devices that did not fit the message. Missing if all are listed.</summary>
     public int? More { get; init; }
 
+    /// <summary>Prefixes other than <c>homeassistant</c> under which the devices are announced. Missing for none.</summary>
+    public IReadOnlyList<string>? Discovery { get; init; }
+
     /// <summary>The listed devices whose names can be part of a topic.</summary>
     internal IEnumerable<(string Dataset, string Level)> Devices() =>
         from dataset in Datasets

@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Mqtt;
+using FlameEdge.Operating;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using static FlameEdge.Cli.Tests.Live.Devices;
@@ -71,6 +72,29 @@ public sealed class AwayAgentTests : IDisposable
     }
 
     [Fact]
+    public async Task A_retired_agent_loses_its_announcements_under_its_own_prefix_and_a_namesake_does_not()
+    {
+        const string Namesake = "found/device/bakery/mills_mill-1/config";
+        await using var broker = await Mosquitto.StartAsync();
+        await using var person = await VisitAsync(broker);
+        await using (Join())
+        {
+            await UntilListedAsync("oven-1", () => SendAsync(person, "oven-1"));
+            await Eventually.HoldsAsync(async () => (await RetainedAsync("flameedge/live/bakery/devices")).Count == 1);
+        }
+
+        await person.PublishAsync(Namesake, """{"avty_t":"other/fleet/bakery/alive"}"""u8.ToArray(), retain: true, Stop);
+        await Eventually.HoldsAsync(async () => (await RetainedAsync("found/#")).Count == 2);
+
+        // A busy broker may answer after the reading has ended.
+        await Eventually.HoldsAsync(async () =>
+        {
+            await FormerNotices.TakeDownAsync(person, "flameedge", new("bakery"), Stop);
+            return await RetainedAsync("found/#", "flameedge/live/#") is [Namesake];
+        });
+    }
+
+    [Fact]
     public async Task A_client_sees_why_its_command_is_refused()
     {
         await using var broker = await Mosquitto.StartAsync();
@@ -124,6 +148,27 @@ public sealed class AwayAgentTests : IDisposable
 
     private static Task SendAsync(MqttSession sensor, string device) =>
         sensor.PublishAsync($"hall/{device}", Encoding.UTF8.GetBytes("""{"heat":220}"""), retain: false, Stop);
+
+    private async Task<List<string>> RetainedAsync(params string[] filters)
+    {
+        var options = new MqttOptions { Broker = new(_url), Prefix = "outside" };
+        await using var session = await MqttSession.ConnectAsync(options, new("looker"), cancellationToken: Stop);
+        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+        var topics = new List<string>();
+        try
+        {
+            await foreach (var message in session.Feed.WatchAsync(filters, bound.Token))
+            {
+                topics.Add(message.Topic);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            // That was all.
+        }
+
+        return topics;
+    }
 
     private Task<MqttSession> VisitAsync(BrokerProcess broker)
     {

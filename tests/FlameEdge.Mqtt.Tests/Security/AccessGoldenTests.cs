@@ -77,6 +77,18 @@ public class AccessGoldenTests
     public void A_topic_is_the_subject_that_the_documentation_of_NATS_gives_it(string topic, string subject) => Assert.Equal(subject, NatsAccess.Subject(topic));
 
     [Fact]
+    public void A_controller_may_clear_announcements_under_the_fleet_s_discovery_prefix()
+    {
+        var request = new AccessRequest { Agents = [], Controllers = [new("boss")], Discovery = "home/found" };
+
+        var controller = Assert.Single(AccessRules.For(request).Users);
+
+        Assert.True(controller.MayWrite("home/found/device/bakery/ovens_oven-1/config"));
+        Assert.Contains("home/found/device/#", controller.Read);
+        Assert.False(controller.MayWrite("home/found/switch/lamp/config"));
+    }
+
+    [Fact]
     public void On_NATS_rights_for_all_below_a_level_hold_for_the_level_too() =>
         Assert.Contains("[\"a\", \"a.>\", \"$MQTT.sub.>\"]", AccessWriters.All["nats"].Write(new AccessList([new UserAccess("x", ["b"], ["a/#"])])), StringComparison.Ordinal);
 

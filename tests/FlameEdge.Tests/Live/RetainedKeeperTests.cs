@@ -37,7 +37,7 @@ public sealed class RetainedKeeperTests
         Assert.Equal(
             [("", LiveKind.Devices), ("oven-2", LiveKind.State), ("oven-2", LiveKind.Discovery)],
             _broker.Retained.Keys.OrderBy(static key => key.Level, StringComparer.Ordinal).ThenBy(static key => key.Kind));
-        Assert.Equal("""{"datasets":{"ovens":["oven-2"]}}""", _broker.Retained[("", LiveKind.Devices)]);
+        Assert.Equal("""{"datasets":{"ovens":["oven-2"]},"discovery":["home/found"]}""", _broker.Retained[("", LiveKind.Devices)]);
         Assert.Equal((LiveKind.Discovery, "home/found"), (_cleared[0].Kind, _cleared[0].DiscoveryPrefix));
         Assert.Contains("does not know: ovens/oven-1.", Assert.Single(_log), StringComparison.Ordinal);
     }

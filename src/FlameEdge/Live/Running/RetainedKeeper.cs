@@ -139,10 +139,16 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
     private async Task PostListAsync(CancellationToken cancellationToken)
     {
         var count = board.Posted.Count(static topic => topic.Kind == LiveKind.State);
+        string[] prefixes = [.. board.AnnouncedPrefixes.Except([LiveTopic.DefaultDiscoveryPrefix]).Order(StringComparer.Ordinal)];
         byte[]? json = null;
         for (var listed = count; listed > 0 && json is not { Length: <= LiveTopic.LongestListBytes }; listed = listed * 3 / 4)
         {
-            var list = new LiveDeviceList { Datasets = Devices(listed), More = listed < count ? count - listed : null };
+            var list = new LiveDeviceList
+            {
+                Datasets = Devices(listed),
+                More = listed < count ? count - listed : null,
+                Discovery = prefixes.Length > 0 ? prefixes : null,
+            };
             json = JsonSerializer.SerializeToUtf8Bytes(list, LiveJson.Default.LiveDeviceList);
         }
 

@@ -23,6 +23,10 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     /// <summary>True while messages may be at the broker that are not among <see cref="Posted"/>.</summary>
     public bool HasLeftovers => _left.Count > 0;
 
+    /// <summary>The prefixes of all announcements that may be at the broker.</summary>
+    public IEnumerable<string> AnnouncedPrefixes => _posted.Concat(_left)
+        .Where(static topic => topic.Kind == LiveKind.Discovery).Select(static topic => topic.DiscoveryPrefix).Distinct();
+
     /// <summary>Notes messages that may be at the broker. Those that no monitor posts or clears are left over.</summary>
     public void Suspect(IEnumerable<LiveTopic> topics) => _left.UnionWith(topics.Where(topic => !_posted.Contains(topic)));
 
