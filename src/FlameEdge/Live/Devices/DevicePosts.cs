@@ -14,7 +14,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     private readonly PostedStates posted = new(terms.IsMetered);
     private readonly SharedAlarm shared = new(terms.Dataset);
     private readonly ImpairmentAlarm impaired = new(terms.Dataset);
-    private ModelOutputs outputs = new(terms.Classes);
+    private ModelOutputs outputs = new(terms.Classes) { IsAssumed = true };
     private DateTimeOffset sharedSince = begun;
     private bool isSharedAnnounced;
     private bool isSharedPosted;

@@ -14,10 +14,15 @@ internal sealed record ModelOutputs(IReadOnlyList<string> Classes)
     /// <summary>How much later it predicts them; null for at once.</summary>
     public TimeSpan? Ahead { get; init; }
 
+    /// <summary>True until a model is open. The classes are then those of the dataset.</summary>
+    public bool IsAssumed { get; init; }
+
     /// <summary>The outputs of a model.</summary>
     public static ModelOutputs Of(IWindowClassifier model) => model is INumberModel numbers ? new([]) { Numbers = numbers.Labels, Ahead = numbers.Ahead } : new(model.Classes);
 
     /// <summary>Whether people see the same of both.</summary>
     public bool IsSame(ModelOutputs other) =>
-        Classes.SequenceEqual(other.Classes) && Ahead == other.Ahead && Numbers.Select(static label => (label.Column, label.Unit)).SequenceEqual(other.Numbers.Select(static label => (label.Column, label.Unit)));
+        IsAssumed == other.IsAssumed && Classes.SequenceEqual(other.Classes) && Ahead == other.Ahead
+        && Numbers.Select(static label => (label.Column, label.Unit))
+            .SequenceEqual(other.Numbers.Select(static label => (label.Column, label.Unit)));
 }

@@ -7,22 +7,29 @@ namespace FlameEdge.Live.HomeAssistant;
 /// <param name="platforms">The platform of each entity of earlier runs, by its key.</param>
 internal sealed class AnnouncedEntities(Dictionary<string, string> platforms)
 {
-    // A model has a few measured values, with three entities each.
-    private const int Most = 200;
+    // A message has room for fewer than 200. So these are the entities of the present model and of the one before.
+    private const int Most = 400;
 
     private readonly Lock _gate = new();
+    private readonly OrderedDictionary<string, string> _platforms = new(platforms, StringComparer.Ordinal);
 
-    /// <summary>Notes the entities of a message.</summary>
+    /// <summary>Notes the entities of a message. If there are too many, the oldest removed ones are forgotten.</summary>
     public void Note(JsonObject components)
     {
         lock (_gate)
         {
             foreach (var (key, component) in components)
             {
-                if (platforms.Count < Most && component?["p"]?.GetValue<string>() is { } platform)
+                if (component?["p"]?.GetValue<string>() is { } platform)
                 {
-                    platforms[key] = platform;
+                    _platforms[key] = platform;
                 }
+            }
+
+            var removed = _platforms.Keys.Where(key => components[key] is JsonObject { Count: 1 });
+            foreach (var key in removed.Take(_platforms.Count - Most).ToList())
+            {
+                _platforms.Remove(key);
             }
         }
     }
@@ -41,7 +48,7 @@ internal sealed class AnnouncedEntities(Dictionary<string, string> platforms)
     {
         lock (_gate)
         {
-            return new(platforms, StringComparer.Ordinal);
+            return new(_platforms, StringComparer.Ordinal);
         }
     }
 }

@@ -52,6 +52,9 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         }
     }
 
+    // A device that is named "all" has another level, and the only device of a dataset has another name.
+    private static bool IsShared(string level, string name) => level == LiveTopic.All && name == LiveTopic.All;
+
     private string IdOf(string level)
     {
         var state = TextOf(level, LiveKind.State);
@@ -63,7 +66,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         ["dev"] = new JsonObject
         {
             ["ids"] = new JsonArray(IdOf(level)),
-            ["name"] = name == LiveTopic.All ? terms.Dataset : name,
+            ["name"] = IsShared(level, name) ? terms.Dataset : name,
             ["mf"] = "FlameEdge",
             ["mdl"] = terms.Dataset,
         },
@@ -88,7 +91,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
             ["test"] = entities.Test(),
             ["agent"] = entities.Agent(board.AliveTextOf(agent)),
         };
-        if (name == LiveTopic.All)
+        if (IsShared(level, name))
         {
             return components;
         }
@@ -102,7 +105,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         AddValues(components, id, level, outputs, areChoices);
 
         // Until the model is open, it is not known which entities it has.
-        if (terms.Model is null || outputs.Classes.Count + outputs.Numbers.Count > 0)
+        if (terms.Model is null || (!outputs.IsAssumed && outputs.Classes.Count + outputs.Numbers.Count > 0))
         {
             Entities.AddRemovals(components);
         }

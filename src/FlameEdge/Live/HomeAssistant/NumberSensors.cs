@@ -17,6 +17,8 @@ internal static class NumberSensors
     {
         foreach (var label in outputs.Numbers)
         {
+            // Two long names may have the same level.
+            var level = DeviceName.LevelsOf(label.Column).First(one => !components.ContainsKey($"{one}_value"));
             Add("value", label.Column);
             Add("expected", $"{label.Column} expected");
             if (outputs.Ahead is { } ahead)
@@ -26,7 +28,7 @@ internal static class NumberSensors
 
             void Add(string key, string name)
             {
-                var entity = $"{DeviceName.LevelOf(label.Column)}_{key}";
+                var entity = $"{level}_{key}";
                 var sensor = new JsonObject { ["p"] = "sensor", ["uniq_id"] = $"{id}_{entity}", ["name"] = name, ["stat_cla"] = "measurement" };
                 if (label.Unit is { } unit)
                 {

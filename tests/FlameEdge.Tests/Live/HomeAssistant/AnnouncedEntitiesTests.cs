@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.HomeAssistant;
 using FlameEdge.Models;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Time.Testing;
 
@@ -80,6 +81,57 @@ public sealed class AnnouncedEntitiesTests
         Assert.Null(monitor.Requests.Command("oven-1", "forget"));
 
         Assert.Equal([LiveKind.Discovery, LiveKind.State], monitor.TakeDue().Posts.Take(2).Select(static post => post.Kind));
+    }
+
+    [Fact]
+    public void A_start_removes_no_measured_value_before_the_model_is_open_though_the_dataset_has_classes()
+    {
+        var terms = Terms with { Model = "baking", Classes = ["good", "burnt"] };
+        Announce(terms, Heat);
+        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms) { Entities = _entities };
+        var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), announcement.Of);
+
+        monitor.Hear("oven-1");
+
+        var message = Assert.Single(monitor.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery).Payload;
+        Assert.Null(JsonNode.Parse(message)?["cmps"]?["heat_value"]);
+    }
+
+    [Fact]
+    public void The_entities_of_the_last_model_are_removed_however_many_came_before()
+    {
+        for (var model = 0; model < 10; model++)
+        {
+            NumberLabel[] labels = [.. Enumerable.Range(0, 40).Select(zone => new NumberLabel($"m{model}-z{zone}", null, 0, 1))];
+
+            var entities = Announce(Terms with { Model = "baking" }, new([]) { Numbers = labels });
+
+            Assert.Equal(model == 0 ? null : """{"p":"sensor"}""", entities[$"m{model - 1}-z39_value"]?.ToJsonString());
+        }
+
+        Assert.Equal(400, _entities.Copy().Count);
+    }
+
+    [Fact]
+    public void Two_measured_values_with_one_level_have_entities_of_their_own()
+    {
+        var names = Enumerable.Range(0, 2000).Select(static number => $"temperature_of_the_baking_chamber_zone_{number}")
+            .GroupBy(static name => DeviceName.LevelOf(name)).First(static same => same.Count() > 1).ToList();
+        NumberLabel[] labels = [.. names.Select(static name => new NumberLabel(name, null, 0, 1))];
+
+        var entities = Announce(Terms with { Model = "baking" }, new([]) { Numbers = labels });
+
+        Assert.All(names, name => Assert.Single(entities.AsObject(), entity => (string?)entity.Value?["name"] == name));
+    }
+
+    [Fact]
+    public void A_device_named_all_is_not_taken_for_the_dataset()
+    {
+        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), Terms);
+
+        var message = JsonNode.Parse(announcement.Of(DeviceName.LevelOf("all"), "all", new([])));
+
+        Assert.Equal(("all", "Pause"), ((string?)message?["dev"]?["name"], (string?)message?["cmps"]?["pause"]?["name"]));
     }
 
     private JsonNode Announce(MonitorTerms terms, ModelOutputs outputs, string? id = null)
