@@ -78,6 +78,18 @@ public sealed class RetainedKeeperTests
         Assert.EndsWith("\"more\":500}", _broker.Retained[("", LiveKind.Devices)], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_stop_while_leftovers_are_cleared_forgets_none_of_them()
+    {
+        var broker = new TestBoard { Posted = static (_, _) => throw new OperationCanceledException() };
+        var (board, keeper) = await StartAsync(broker);
+        board.Suspect([new(new("bakery"), "ovens", "oven-1", LiveKind.Alarm)]);
+
+        await Assert.ThrowsAsync<OperationCanceledException>(() => keeper.TidyAsync(isUrgent: true, CancellationToken.None));
+
+        Assert.True(board.HasLeftovers);
+    }
+
     private static async Task PostAsync(TrackedBoard board, string level, params LiveKind[] kinds)
     {
         foreach (var kind in kinds)
@@ -86,13 +98,13 @@ public sealed class RetainedKeeperTests
         }
     }
 
-    private async Task<(TrackedBoard Board, RetainedKeeper Keeper)> StartAsync()
+    private async Task<(TrackedBoard Board, RetainedKeeper Keeper)> StartAsync(TestBoard? broker = null)
     {
-        var board = new TrackedBoard(_broker);
+        var board = new TrackedBoard(broker ?? _broker);
         var host = new MonitorHost
         {
             Agent = new("bakery"),
-            Board = _broker,
+            Board = broker ?? _broker,
             State = _state,
             DataFolder = ".",
             Open = static (_, _, _, _) => throw new NotSupportedException(),

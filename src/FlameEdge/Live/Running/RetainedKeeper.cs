@@ -161,10 +161,12 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
 
     private async Task ClearLeftoversAsync(CancellationToken cancellationToken)
     {
-        var left = board.TakeLeftovers();
+        var left = board.Leftovers();
         foreach (var topic in left)
         {
+            // After a stop in between, the stored list must still name the others.
             await host.TryPostAsync(topic, null, cancellationToken);
+            board.NoteCleared(topic);
         }
 
         string[] names =

@@ -38,13 +38,11 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
         HasNews = true;
     }
 
-    /// <summary>Removes and returns what is left over. Announcements come first: their templates fail on an empty state.</summary>
-    public IReadOnlyList<LiveTopic> TakeLeftovers()
-    {
-        LiveTopic[] left = [.. _left.OrderBy(static topic => topic.Kind != LiveKind.Discovery)];
-        _left.Clear();
-        return left;
-    }
+    /// <summary>What is left over. Announcements come first: their templates fail on an empty state.</summary>
+    public IReadOnlyList<LiveTopic> Leftovers() => [.. _left.OrderBy(static topic => topic.Kind != LiveKind.Discovery)];
+
+    /// <summary>A message that was left over is no longer at the broker.</summary>
+    public void NoteCleared(LiveTopic topic) => _left.Remove(topic);
 
     /// <summary>The topic with the prefix of its dataset, if it is an announcement.</summary>
     public LiveTopic Place(LiveTopic topic) =>
