@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
@@ -88,7 +89,11 @@ internal sealed class CsvLayout
         return at;
     }
 
-    private bool IsHeader(int at) => _records[at].Cells.Length == Width && IsText(_records[at].Cells) && _records.Skip(at + 1).Take(RowsToNumbers).Any(record => !IsText(record.Cells));
+    // A row that starts with its time and lacks its values has no number either.
+    private bool IsHeader(int at) => _records[at].Cells.Length == Width
+        && IsText(_records[at].Cells)
+        && !TimeStamps.IsTime(_records[at].Cells[0])
+        && _records.Skip(at + 1).Take(RowsToNumbers).Any(record => !IsText(record.Cells));
 
     // Titles and lines such as "Line,7,,,": they fill few cells, or numbers stand among them and cells are left free.
     private static bool IsAboveHeader(string[] cells) =>
