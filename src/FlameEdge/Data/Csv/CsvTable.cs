@@ -16,6 +16,7 @@ internal sealed class CsvTable
 
     private static long s_readings;
 
+    private readonly HashSet<string> _asked = [];
     private readonly Dictionary<string, NumberColumn> _numbers = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TextColumn> _texts = new(StringComparer.Ordinal);
     private readonly RowLines _lines = new();
@@ -202,7 +203,8 @@ internal sealed class CsvTable
 
     private void Keep(CsvColumns columns, CsvForm form)
     {
-        HashSet<string> texts = [.. columns.Texts.Select(NameLike)], numbers = [.. columns.Numbers.Select(NameLike)];
+        HashSet<string> texts = [.. columns.Texts.Select(NameLike)];
+        _asked.UnionWith(columns.Numbers.Select(NameLike));
         for (var index = 0; index < Columns.Count; index++)
         {
             var name = Columns[index];
@@ -217,7 +219,7 @@ internal sealed class CsvTable
                 _texts.Add(name, new TextColumn(name, index, _missing, composes: !HasFormerRules));
             }
 
-            if (numbers.Contains(name) || (columns.FindNumbers && !isText))
+            if (_asked.Contains(name) || (columns.FindNumbers && !isText))
             {
                 _numbers.Add(name, new NumberColumn(name, index, form.Marks[index] ?? '.', form.Units[index], _missing));
             }
@@ -267,7 +269,7 @@ internal sealed class CsvTable
 
         foreach (var column in HasFormerRules ? [] : numbers)
         {
-            column.ReadYesNo();
+            column.ReadYesNo(_asked.Contains(column.Name));
         }
 
         if (repeated.Count > 0)

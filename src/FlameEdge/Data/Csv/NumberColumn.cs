@@ -11,7 +11,7 @@ namespace FlameEdge.Data.Csv;
 /// <param name="missing">Texts that stand for no value.</param>
 internal sealed class NumberColumn(string name, int index, char mark, string unit, MissingMarks missing)
 {
-    private readonly YesNoCells _words = new();
+    private readonly YesNoCells[] _spellings = [new(), new("yn"), new("tf")];
     private readonly bool _isPlain = unit.Length == 0 && !missing.HasValues;
     private NumberValues _values = new();
     private DecimalMarks _marks;
@@ -89,12 +89,17 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     }
 
     /// <summary>Makes numbers of yes and no, if the column holds little else. Call it after the last row.</summary>
-    public void ReadYesNo()
+    /// <param name="isAsked">True if a job or a model names the column as one of numbers.</param>
+    public void ReadYesNo(bool isAsked)
     {
-        if (_words.Among(_values, Numbers) is { } values)
+        foreach (var words in _spellings)
         {
-            (_values, Odd, IsYesNo) = (values, _words.Others, true);
-            Numbers += _words.Count;
+            if (words.Among(_values, Numbers, isAsked) is { } values)
+            {
+                (_values, Odd, IsYesNo) = (values, words.Others, true);
+                Numbers += words.Count;
+                return;
+            }
         }
     }
 
@@ -153,7 +158,11 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
             }
 
             Odd.Add(cell, records.Line);
-            _words.Add(cell, _values.Count, records.Line);
+            foreach (var words in _spellings)
+            {
+                words.Add(cell, _values.Count, records.Line);
+            }
+
             _values.Add(double.NaN);
         }
     }

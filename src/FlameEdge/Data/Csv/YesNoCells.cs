@@ -3,7 +3,8 @@ using System.Collections;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>The cells of a column that hold yes or no, true or false, on or off. They count once the whole column is known.</summary>
-internal sealed class YesNoCells
+/// <param name="letters">The letters for yes and for no, such as <c>yn</c>, to look for these and not for words.</param>
+internal sealed class YesNoCells(string? letters = null)
 {
     // Two bits a row: whether it has such a word, and whether that is a yes.
     private readonly BitArray _words = new(0);
@@ -11,6 +12,9 @@ internal sealed class YesNoCells
 
     // Home Assistant writes this for a device without a connection. It is no third state, however often it occurs.
     private int _unavailable;
+
+    private int _yesCount;
+    private bool _hasOtherLetter;
 
     /// <summary>How many.</summary>
     public int Count { get; private set; }
@@ -21,9 +25,9 @@ internal sealed class YesNoCells
     /// <summary>Takes a cell that is no number.</summary>
     public void Add(ReadOnlySpan<char> cell, int row, int line)
     {
-        var isYes = Is(cell, "yes") || Is(cell, "true") || Is(cell, "on");
-        if (!isYes && !Is(cell, "no") && !Is(cell, "false") && !Is(cell, "off"))
+        if (Meaning(cell) is not { } isYes)
         {
+            _hasOtherLetter |= cell is [var only] && char.IsLetter(only);
             Others.Add(cell, line);
             _unavailable += Is(cell, "unavailable") ? 1 : 0;
             return;
@@ -35,14 +39,23 @@ internal sealed class YesNoCells
         }
 
         (_words[row], _yes[row]) = (true, isYes);
+        _yesCount += isYes ? 1 : 0;
         Count++;
     }
 
     /// <summary>The column's numbers with 1 and 0 for the words; null if it is no column of yes and no.</summary>
     /// <param name="numbers">What the column holds without the words.</param>
     /// <param name="numberCount">How many of these are not missing.</param>
-    public NumberValues? Among(NumberValues numbers, int numberCount)
+    /// <param name="isAsked">True if a job or a model names the column as one of numbers.</param>
+    public NumberValues? Among(NumberValues numbers, int numberCount, bool isAsked)
     {
+        // A letter has many meanings: f beside m, N beside S, T for a trace of rain.
+        var lacksOne = _yesCount == 0 || _yesCount == Count;
+        if (letters is not null && (_hasOtherLetter || numberCount > 0 || (lacksOne && !isAsked)))
+        {
+            return null;
+        }
+
         var others = Others.Count - _unavailable;
         if (Count == 0 || others * 10L > (long)Count + numberCount + others)
         {
@@ -70,5 +83,16 @@ internal sealed class YesNoCells
         return values;
     }
 
-    private static bool Is(ReadOnlySpan<char> cell, string word) => cell.Equals(word, StringComparison.OrdinalIgnoreCase);
+    private bool? Meaning(ReadOnlySpan<char> cell)
+    {
+        if (letters is not null)
+        {
+            return Is(cell, letters.AsSpan(0, 1)) ? true : Is(cell, letters.AsSpan(1)) ? false : null;
+        }
+
+        var isYes = Is(cell, "yes") || Is(cell, "true") || Is(cell, "on");
+        return isYes || Is(cell, "no") || Is(cell, "false") || Is(cell, "off") ? isYes : null;
+    }
+
+    private static bool Is(ReadOnlySpan<char> cell, ReadOnlySpan<char> word) => cell.Equals(word, StringComparison.OrdinalIgnoreCase);
 }

@@ -15,6 +15,8 @@ public class YesNoTests : TemporaryFiles
     [InlineData("Yes", "no", "YES")]
     [InlineData("True", "FALSE", "true")]
     [InlineData("on", " Off ", "\"ON\"")]
+    [InlineData("Y", "N", "y")]
+    [InlineData("t", "f", "\"T\"")]
     [InlineData("1", "false", "1.0")]
     public void The_words_are_ones_and_zeros(string first, string second, string third) =>
         Assert.Equal([5, 1, 6, 0, 7, 1], _loader.Load(Fan(first, second, third)).Features.ToArray());
@@ -51,6 +53,37 @@ public class YesNoTests : TemporaryFiles
 
     [Fact]
     public void A_column_with_a_third_state_stays_text() => Assert.Equal("text", _loader.Survey(Fan("on", "off", "auto")).LeftOut["fan"]);
+
+    [Theory]
+    [InlineData("f", "f", "f")]
+    [InlineData("f", "m", "m")]
+    [InlineData("N", "N", "S")]
+    [InlineData("N", "T", "T")]
+    [InlineData("N", "Y", "X")]
+    [InlineData("t", "f", "0")]
+    public void Letters_that_may_mean_something_else_stay_text(string most, string second, string last)
+    {
+        var dataset = Fan([.. Enumerable.Repeat(most, 30), second, last]) with { Standardize = new() { Kind = "local" } };
+
+        Assert.Equal(["heat"], _loader.Survey(dataset).Columns.Select(column => column.Column));
+    }
+
+    [Fact]
+    public void A_model_reads_a_file_with_one_of_the_letters()
+    {
+        var model = DataDescription.Of([_loader.Survey(Fan("t", "f"))]);
+
+        Assert.Equal([8, 0], MeasuredFile.Read(Write("new.csv", "fan,heat\nf,8\n"), model).Rows(0, 1).Numbers);
+    }
+
+    [Fact]
+    public void A_run_with_the_former_rules_leaves_letters_out()
+    {
+        var dataset = Fan("Y", "N");
+
+        Assert.True(_loader.Survey(dataset).DependsOnRules);
+        Assert.Equal(["heat"], _loader.Survey(dataset with { HasFormerRules = true }).Columns.Select(column => column.Column));
+    }
 
     [Fact]
     public void Among_measured_values_off_is_a_missing_value()
