@@ -69,7 +69,11 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
             for (var at = 0; at < count && cells.MoveNext(); at++)
             {
                 float[] own = values[(at * width)..((at + 1) * width)];
-                if (_older.Lacking(rows, at) is { } lacking)
+                if (file.IsOfOtherSeries(first + at))
+                {
+                    Array.Fill(own, float.NaN); // The file's warnings count these rows.
+                }
+                else if (_older.Lacking(rows, at) is { } lacking)
                 {
                     // Such rows are not learned from either.
                     Array.Fill(own, float.NaN);

@@ -160,6 +160,7 @@ internal sealed class CsvRows : RowTable
         Time = _source.NeedsTime ? _source.Time : null,
         Hold = _source.NeedsTime ? _source.Hold?.TotalSeconds : null,
         Series = _times.SelectMany(static line => line.Series).Distinct().ToArray() is { Length: > 0 } series ? series : null,
+        Chosen = Chosen() is { Length: > 0 } chosen ? chosen : null,
         DependsOnRules = Array.Exists(_tables, static table => table.DependsOnRules)
             || Array.Exists(_times, static line => line.DependsOnRules)
             || !NamedClasses.SequenceEqual(_source.ClassNames, StringComparer.Ordinal),
@@ -169,6 +170,12 @@ internal sealed class CsvRows : RowTable
         Missing = _source.Csv.Missing.Count > 0 ? _source.Csv.Missing : null,
         Scale = _source.Scale,
     };
+
+    private ChosenSeries[] Chosen() =>
+    [
+        .. _times.SelectMany(static line => line.Chosen).Distinct()
+            .Select(column => new ChosenSeries(column, ComposedText.Of(_source.Rows.Where[column].Trim()))),
+    ];
 
     private ExactMoments MomentsOf(int[] rows, int label)
     {

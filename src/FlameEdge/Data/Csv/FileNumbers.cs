@@ -11,7 +11,8 @@ internal static class FileNumbers
     /// <param name="table">The file.</param>
     /// <param name="description">What the model gives; it has measured labels.</param>
     /// <param name="times">The file in time; null where it does not say.</param>
-    public static MeasuredLabels? Of(CsvTable table, DataDescription description, TimeLine? times)
+    /// <param name="others">Its rows that are not scored.</param>
+    public static MeasuredLabels? Of(CsvTable table, DataDescription description, TimeLine? times, OtherSeries others)
     {
         NumberLabel[] labels = [.. description.Measured!.Select(static label => label.Scaled)]; // The caller has looked.
         NumberValues[] columns = [.. labels.Select(label => table.Numbers(label.Column)).OfType<NumberColumn>().Where(static column => column.IsNumeric).Select(static column => column.Values)];
@@ -27,7 +28,7 @@ internal static class FileNumbers
         {
             var (row, column) = (at / labels.Length, columns[at % labels.Length]);
             var place = times?.Twins.ContainsKey(row) == true ? -1 : later is null ? row : later[row]; // A repeated row is scored once.
-            values[at] = place < 0 ? double.NaN : column[place];
+            values[at] = place < 0 || others.Contains(row) ? double.NaN : column[place];
             if (last.Length > 0)
             {
                 last[at] = column[row];

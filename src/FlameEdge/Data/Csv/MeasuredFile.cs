@@ -18,6 +18,7 @@ public sealed class MeasuredFile
     private readonly JsonRows? _json;
     private readonly DataDescription _description;
     private readonly MeasuredColumns _columns;
+    private readonly OtherSeries _others;
     private readonly FileLabels? _labels;
     private readonly Dictionary<string, (string Column, int[] Places)> _older;
     private readonly List<string> _timeNotes = [];
@@ -25,9 +26,10 @@ public sealed class MeasuredFile
     private MeasuredFile(CsvTable table, CsvForm form, JsonRows? json, DataDescription description)
     {
         (_table, _form, _json, _description, _columns) = (table, form, json, description, MeasuredColumns.Of(description));
-        var times = TimesOf(table, description, _timeNotes);
+        _others = new(description, table);
+        var times = TimesOf(table, description, _others, _timeNotes);
         _older = description.Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input)).ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
-        Measured = description.Measured is null ? null : FileNumbers.Of(table, description, times);
+        Measured = description.Measured is null ? null : FileNumbers.Of(table, description, times, _others);
         _labels = description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), description) : null;
         if (_columns.Numbers.Select(Numbers).FirstOrDefault(column => column is { IsSettled: false }) is { } either)
         {
@@ -57,6 +59,7 @@ public sealed class MeasuredFile
     public IReadOnlyList<string> Warnings => Count == 0 ? [$"{Name}: there are no rows below the column names."] :
     [
         .. _table.Notes.Select(note => note.Whole),
+        .. _others.Warnings(),
         .. _timeNotes,
         .. _columns.Numbers.Where(column => Numbers(column) is null).Concat(_columns.Texts.Where(column => Texts(column) is null))
             .Select(column => $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."),
@@ -90,7 +93,7 @@ public sealed class MeasuredFile
         string[] Own(List<string> names) => [.. names.Select(name => CsvTable.NameLike(form.Names, name))];
     }
 
-    /// <summary>Some of the rows.</summary>
+    /// <summary>Some of the rows. In those of a series that the model is not for, all values are missing.</summary>
     public MeasuredRows Rows(int first, int count)
     {
         var width = _columns.Numbers.Count;
@@ -101,7 +104,7 @@ public sealed class MeasuredFile
             var places = _older.GetValueOrDefault(name).Places;
             for (var row = 0; row < count; row++)
             {
-                var place = places is null ? first + row : places[first + row];
+                var place = _others.Contains(first + row) ? -1 : places is null ? first + row : places[first + row];
                 numbers[(row * width) + at] = (float)(place < 0 ? double.NaN : values?[place] ?? double.NaN);
             }
         }
@@ -122,6 +125,9 @@ public sealed class MeasuredFile
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
     public IEnumerable<IReadOnlyList<string>> Cells() => _json?.Cells ?? ReadCells();
 
+    /// <summary>True for a row of a series that the model is not for.</summary>
+    internal bool IsOfOtherSeries(int row) => _others.Contains(row);
+
     private IEnumerable<IReadOnlyList<string>> ReadCells()
     {
         using var reader = new CellReader(DataFolder.Everywhere, _table.Path, _form);
@@ -131,7 +137,7 @@ public sealed class MeasuredFile
         }
     }
 
-    private static TimeLine? TimesOf(CsvTable table, DataDescription description, List<string> notes)
+    private static TimeLine? TimesOf(CsvTable table, DataDescription description, OtherSeries others, List<string> notes)
     {
         if (description.Time is not { } columns || !columns.All(table.Has))
         {
@@ -140,7 +146,7 @@ public sealed class MeasuredFile
 
         try
         {
-            var times = TimedFile.Of(description, columns, table);
+            var times = TimedFile.Of(description, columns, table, others);
             notes.AddRange(times.Notes.Select(static note => note.Whole));
             return times;
         }
@@ -188,7 +194,7 @@ public sealed class MeasuredFile
         var known = _description.Features.Where(feature => feature.Column == name).SelectMany(static feature => feature.Values ?? [])
             .ToLookup(ComposedText.Of, StringComparer.Ordinal);
         string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : known[text].LastOrDefault(text))];
-        return [.. Enumerable.Range(first, count).Select(row => distinct[column.Code(row)])];
+        return [.. Enumerable.Range(first, count).Select(row => _others.Contains(row) ? string.Empty : distinct[column.Code(row)])];
     }
 
     private int[] PlacesOf(DescribedFeature feature, TimeLine? times) => times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))

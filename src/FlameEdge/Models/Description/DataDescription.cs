@@ -39,6 +39,10 @@ public sealed record DataDescription
     /// <summary>The columns that say which series a row belongs to. Older values come from the same series. Null for one series.</summary>
     public IReadOnlyList<string>? Series { get; init; }
 
+    /// <summary>What a row must hold to be of the series that the model is for; null if it is for all rows.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<ChosenSeries>? Chosen { get; init; }
+
     /// <summary>Texts that mean "missing" in addition to the usual ones; null for none.</summary>
     public IReadOnlyList<string>? Missing { get; init; }
 
@@ -93,5 +97,6 @@ public sealed record DataDescription
     public int Width => Shape is { } shape ? shape.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
 
     /// <summary>The same classes, features and scale, with files read as another description reads them.</summary>
-    internal DataDescription ReadLike(DataDescription other) => this with { Rules = other.Rules, Hold = other.Hold, Series = other.Series };
+    internal DataDescription ReadLike(DataDescription other) =>
+        this with { Rules = other.Rules, Hold = other.Hold, Series = other.Series, Chosen = other.Chosen };
 }

@@ -55,6 +55,10 @@ public sealed record DataReport
     /// <summary>The columns that say which series a row belongs to. Older values come from the same series. Null for one series.</summary>
     public IReadOnlyList<string>? Series { get; init; }
 
+    /// <summary>The conditions of <c>rows.where</c> that choose one of several series; null for none.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<ChosenSeries>? Chosen { get; init; }
+
     /// <summary>Columns that can be features, in the file's order, or those that the job names, in its order.</summary>
     public IReadOnlyList<DescribedFeature> Columns { get; init; } = [];
 

@@ -24,7 +24,7 @@ internal static class DescriptionLimits
         Common(description.Label, description.Missing, description.Scale, description.Standardize, description.Features, description.Shape, description.Rows);
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
-        Series(description.Hold, description.Series);
+        Series(description.Hold, description.Series, description.Chosen);
         Figures(description.Mean, description.Deviation, description.Shape is null ? 0 : description.Width, "the image");
     }
 
@@ -39,7 +39,7 @@ internal static class DescriptionLimits
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
         Bands(report.Bands);
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
-        Series(report.Hold, report.Series);
+        Series(report.Hold, report.Series, report.Chosen);
         Moments(report.Moments, report.Shape?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
         Require(report.LeftOut.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems, "it names too many columns");
     }
@@ -98,10 +98,16 @@ internal static class DescriptionLimits
         Names(time ?? [], MostTimeColumns, "time column");
     }
 
-    private static void Series(double? hold, IReadOnlyList<string>? columns)
+    private static void Series(double? hold, IReadOnlyList<string>? columns, IReadOnlyList<ChosenSeries>? chosen)
     {
         Require(hold is null or (> 0 and <= LongestAhead), "its time to hold a value is not valid");
         Names(columns ?? [], MostSeries, "series column");
+        Require((chosen?.Count ?? 0) <= MostSeries, $"it chooses more than {MostSeries} series");
+        foreach (var one in chosen ?? [])
+        {
+            Name(one?.Value, "chosen series");
+            Require(columns?.Contains(one?.Column) == true, "it chooses a series by a column that is no series column");
+        }
     }
 
     private static void Names(IReadOnlyList<string> names, int most, string what)

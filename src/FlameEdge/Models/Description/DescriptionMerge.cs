@@ -37,6 +37,7 @@ internal static class DescriptionMerge
             Time = first.Time,
             Hold = taken.Max(static report => report.Report.Hold),
             Series = series.Length > 0 ? series : null,
+            Chosen = ChosenSeries.CommonTo([.. taken.Select(static report => report.Report)], series),
             Rules = DataRules.Current,
             ClassCount = first.Measured is null && taken.Max(report => report.Report.ClassCount) is { } count && count > classes.Names.Count ? count : null,
             Missing = taken.SelectMany(report => report.Report.Missing ?? []).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToArray() is { Length: > 0 } missing ? missing : null,

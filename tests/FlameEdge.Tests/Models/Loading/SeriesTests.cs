@@ -130,12 +130,12 @@ public class SeriesTests : TimedFiles
         var source = Source(Rows("by time"), Header);
         var model = ModelOf(isChosenByWhere ? Dataset(source with { Rows = s_onlyWest }) : Dataset(source) with { Part = s_west });
 
-        string[] rows = [$"a,{At(10)},11", $"b,{At(0)},20", $"b,{At(10)},21", $"a,{At(0)},10"];
+        string[] rows = [$"west,{At(10)},11", $"b,{At(0)},20", $"b,{At(10)},21", $"west,{At(0)},10"];
         var both = MeasuredFile.Read(FileOf(rows, "Sensor,at,level"), model);
         var one = MeasuredFile.Read(FileOf(Steps(5, 6)), model);
 
         Assert.Equal(["sensor"], model.Series);
-        Assert.Equal([10, float.NaN, 20, float.NaN], OlderLevels(both));
+        Assert.Equal([10, float.NaN, isChosenByWhere ? float.NaN : 20, float.NaN], OlderLevels(both));
         Assert.Equal([float.NaN, 5], OlderLevels(one));
     }
 

@@ -33,6 +33,9 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>The columns whose texts say which series a row belongs to.</summary>
     public IReadOnlyList<string> Series { get; init; } = [];
 
+    /// <summary>Those of them in which <c>rows.where</c> chooses one series.</summary>
+    public IReadOnlyList<string> Chosen { get; init; } = [];
+
     /// <summary>What a reader should know, a line each.</summary>
     public IReadOnlyList<DataText> Notes { get; init; } = [];
 

@@ -37,6 +37,7 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
         line = line with
         {
             Series = [.. parts.Union(chosen, StringComparer.Ordinal)],
+            Chosen = chosen,
             DependsOnRules = stamps.DependsOnRules || chosen.Count > 0 || !series.TrueForAll(rows.AreRising),
         };
         if (moved.Count + line.Twins.Count == 0)
@@ -59,14 +60,17 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     /// <param name="description">What the model has learned from.</param>
     /// <param name="time">The columns that say when a row was measured.</param>
     /// <param name="table">The file.</param>
+    /// <param name="others">Its rows that are not predicted.</param>
     /// <exception cref="DatasetException">The columns hold no times, or the file mixes several series.</exception>
-    public static TimeLine Of(DataDescription description, IReadOnlyList<string> time, CsvTable table)
+    public static TimeLine Of(DataDescription description, IReadOnlyList<string> time, CsvTable table, OtherSeries others)
     {
         var parts = description.Series ?? [];
         string[] labels = [.. (description.Measured ?? []).Select(static label => label.Column)];
         var rows = RowsOf(table, TimeStamps.Of(table, time), time, labels, parts);
         TimeSpan? hold = description.Hold is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
-        return Order(rows, time, rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>()), hold, isPredicted: true).Line;
+        var series = rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>());
+        series.RemoveAll(one => one is [var row, ..] && others.Contains(row));
+        return Order(rows, time, series, hold, isPredicted: true).Line;
     }
 
     private static TimedRows RowsOf(

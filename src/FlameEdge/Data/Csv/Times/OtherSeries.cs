@@ -1,0 +1,46 @@
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv.Times;
+
+/// <summary>The rows of a file to predict that are not of the series that the model has learned from.</summary>
+internal sealed class OtherSeries
+{
+    private readonly CsvTable _table;
+    private readonly List<(ChosenSeries Chosen, TextColumn Column, bool[] Matching)> _conditions = [];
+
+    /// <summary>Binds the model's choice to a file. A file without the column has no such rows.</summary>
+    public OtherSeries(DataDescription description, CsvTable table)
+    {
+        _table = table;
+        foreach (var chosen in description.Chosen ?? [])
+        {
+            if (table.Texts(table.NameLike(chosen.Column)) is { } column)
+            {
+                _conditions.Add((chosen, column, column.Matching(chosen.Value)));
+            }
+        }
+    }
+
+    /// <summary>True if a row is of another series.</summary>
+    public bool Contains(int row)
+    {
+        foreach (var (_, column, matching) in _conditions)
+        {
+            if (!matching[column.Code(row)])
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>One line with the number of such rows and the reason; none if there are no such rows.</summary>
+    public IEnumerable<string> Warnings()
+    {
+        var count = Enumerable.Range(0, _table.Count).Count(Contains);
+        var own = _conditions.Select(static one => $"'{FaultText.Short(one.Column.Name)}' is \"{FaultText.Short(one.Chosen.Value)}\"");
+        var reason = $"The model has learned only from rows whose {string.Join(" and ", own)}.";
+        return count == 0 ? [] : [$"{_table.Name}: {count} of {_table.Count} rows are of other series and get no prediction. {reason}"];
+    }
+}
