@@ -46,6 +46,19 @@ public class PredictedSeriesTests
         Assert.DoesNotContain("other series", error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_file_of_another_series_alone_is_predicted_with_a_warning()
+    {
+        using var bench = new Bench();
+        await LearnAsync(bench, "press", "pooled", ["a"]);
+        bench.Write("b.csv", "press,time,value\n" + string.Concat(Enumerable.Range(0, Steps).Select(step => $"b,{Cells(step, 1)}\n")));
+
+        var (all, _, error) = await PredictAsync(bench, "b.csv");
+
+        Assert.Equal(Steps, all.Count(value => value != "null"));
+        Assert.Contains("b.csv: all rows are of other series, and are predicted all the same.", error, StringComparison.Ordinal);
+    }
+
     private static string Cells(int step, int series) => $"2026-03-02 08:{step:00},{(1000 * series) + (step * 7 % 11)}";
 
     private static async Task LearnAsync(Bench bench, string column, string standardize, string[] chosen)

@@ -7,8 +7,10 @@ internal sealed class OtherSeries
 {
     private readonly CsvTable _table;
     private readonly List<(ChosenSeries Chosen, TextColumn Column, bool[] Matching)> _conditions = [];
+    private readonly bool _isOtherThroughout;
 
     /// <summary>Binds the model's choice to a file. A file without the column has no such rows.</summary>
+    /// <remarks>Neither has a file without any row of the chosen series: the user means to apply the model to another one.</remarks>
     public OtherSeries(DataDescription description, CsvTable table)
     {
         _table = table;
@@ -19,6 +21,8 @@ internal sealed class OtherSeries
                 _conditions.Add((chosen, column, column.Matching(chosen.Value)));
             }
         }
+
+        _isOtherThroughout = Enumerable.Range(0, table.Count).All(Contains);
     }
 
     /// <summary>True if a row is of another series.</summary>
@@ -28,7 +32,7 @@ internal sealed class OtherSeries
         {
             if (!matching[column.Code(row)])
             {
-                return true;
+                return !_isOtherThroughout;
             }
         }
 
@@ -41,6 +45,8 @@ internal sealed class OtherSeries
         var count = Enumerable.Range(0, _table.Count).Count(Contains);
         var own = _conditions.Select(static one => $"'{FaultText.Short(one.Column.Name)}' is \"{FaultText.Short(one.Chosen.Value)}\"");
         var reason = $"The model has learned only from rows whose {string.Join(" and ", own)}.";
-        return count == 0 ? [] : [$"{_table.Name}: {count} of {_table.Count} rows are of other series and get no prediction. {reason}"];
+        return _isOtherThroughout ? [$"{_table.Name}: all rows are of other series, and are predicted all the same. {reason}"]
+            : count == 0 ? []
+            : [$"{_table.Name}: {count} of {_table.Count} rows are of other series and get no prediction. {reason}"];
     }
 }
