@@ -98,6 +98,7 @@ internal static class StateLoss
     private static string WordsOf(string collection, bool hasCopies) => collection switch
     {
         "telemetry" => "the collected rows",
+        "telemetry_intake" => "incomplete windows, last values and Sparkplug's aliases",
         "live" when hasCopies => "up to a day of what devices have learned without answers, and open questions",
         "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
         MonitorStore.Copies => "the devices that had no file yet",

@@ -15,6 +15,9 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
     public static DropReason UnknownLabel { get; } =
         new("unknown label", DropKind.Message, "the label is not in 'classes'; correct it, or add it there");
 
+    public static DropReason UnknownAlias { get; } =
+        new("unknown alias", DropKind.Message, "the agent has missed a Sparkplug birth; send the node the command 'Node Control/Rebirth'");
+
     public static DropReason TooMany { get; } =
         new("too many", DropKind.Message, "more messages came than 'maximumRate' allows; raise it");
 
@@ -57,11 +60,14 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
     public static DropReason OtherDevice { get; } =
         new("other device", DropKind.Harmless, "the sender has never had any of the fields; a narrower 'filter' leaves it out");
 
+    public static DropReason OtherMetrics { get; } =
+        new("other metrics", DropKind.Harmless, "the Sparkplug message was a command, or had only other metrics");
+
     /// <summary>All reasons.</summary>
     public static IReadOnlyList<DropReason> All { get; } =
     [
-        Malformed, NoValues, UnknownLabel, TooMany, TooManyDevices, TooSlow, WrongTime, Late, Gap, Failed,
-        NoLabel, NoOlderValue, TooFarAhead, EmptyWindow, ClassChanged, Repeated, OtherDevice,
+        Malformed, NoValues, UnknownLabel, UnknownAlias, TooMany, TooManyDevices, TooSlow, WrongTime, Late, Gap, Failed,
+        NoLabel, NoOlderValue, TooFarAhead, EmptyWindow, ClassChanged, Repeated, OtherDevice, OtherMetrics,
     ];
 
     /// <summary>The reason of a key in the figures, such as <c>malformed temperature</c>; null for an unknown one.</summary>

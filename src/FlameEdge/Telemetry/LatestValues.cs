@@ -54,6 +54,25 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     /// <summary>Lets no value that came before now complete a sample.</summary>
     public void Clear() => Array.Clear(isNew);
 
+    /// <summary>Writes all values.</summary>
+    public void Write(BinaryWriter writer)
+    {
+        for (var field = 0; field < latest.Length; field++)
+        {
+            writer.Write(latest[field]);
+            writer.Write(isNew[field]);
+        }
+    }
+
+    /// <summary>Continues with the values that were written for the same fields.</summary>
+    public void Restore(BinaryReader reader)
+    {
+        for (var field = 0; field < latest.Length; field++)
+        {
+            (latest[field], isNew[field]) = (reader.ReadDouble(), reader.ReadBoolean());
+        }
+    }
+
     private double[][]? Sample()
     {
         Array.Clear(isNew);

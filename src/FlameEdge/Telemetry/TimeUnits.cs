@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry;
 
@@ -51,6 +52,28 @@ internal sealed class TimeUnits(TelemetrySettings settings)
 
         _last[device] = new(time.Value, count, isCounter);
         return isCounter ? Milliseconds(time.Value) : time.Value;
+    }
+
+    /// <summary>Writes the last time of each device whose time is a counter. Without it, that time would be read as seconds.</summary>
+    public void Write(BinaryWriter writer)
+    {
+        var counters = _last.Where(static one => one.Value.IsCounter && one.Key.Length <= StoredDevices.LongestName).ToList();
+        writer.Write(counters.Count);
+        foreach (var (device, last) in counters)
+        {
+            writer.Write(device);
+            writer.Write(last.Number);
+            writer.Write(last.Count);
+        }
+    }
+
+    /// <summary>Continues from what was written.</summary>
+    public void Restore(BinaryReader reader)
+    {
+        for (var left = reader.ReadCount(); left > 0; left--)
+        {
+            _last[reader.ReadString()] = new(reader.ReadDouble(), reader.ReadInt32(), IsCounter: true);
+        }
     }
 
     private static double Milliseconds(double number) => number * TelemetrySettings.DefaultTimeUnitSeconds;

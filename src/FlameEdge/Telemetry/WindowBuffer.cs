@@ -1,4 +1,6 @@
+using System.Runtime.InteropServices;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry;
 
@@ -80,6 +82,20 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     /// <remarks>Two samples of slack: sensors round their stamps.</remarks>
     public bool IsGap(double? time) =>
         fields[0].Count > 0 && time is { } found && expectedSeconds is { } expected && settings.RateHz is { } rate && Math.Abs(found - expected) > 2 / rate;
+
+    /// <summary>Writes the open window.</summary>
+    public void Write(BinaryWriter writer)
+    {
+        writer.Write(expectedSeconds ?? double.NaN);
+        Array.ForEach(fields, samples => writer.WriteNumbers(CollectionsMarshal.AsSpan(samples)));
+    }
+
+    /// <summary>Continues the window that was written with the same settings.</summary>
+    public void Restore(BinaryReader reader)
+    {
+        expectedSeconds = reader.ReadDouble() is not double.NaN and var expected ? expected : null;
+        Array.ForEach(fields, samples => samples.AddRange(reader.ReadNumbers()));
+    }
 
     private IEnumerable<double[][]> Complete() => Count < lengths.Samples ? [] : Windows();
 

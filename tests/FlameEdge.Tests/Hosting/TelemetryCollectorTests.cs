@@ -8,6 +8,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
@@ -183,6 +184,46 @@ public sealed class TelemetryCollectorTests
         await KeptAsync(state, [.. Enumerable.Range(0, 30)]);
 
         Assert.Equal(whole, await KeptAsync(state, [.. Enumerable.Range(30, 30)]));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_open_window_survives_a_stop_and_after_a_minute_a_kill(bool isKilled)
+    {
+        await using var first = await StartAsync(Settings());
+        Say("plant/a/label", "good");
+        Measure("a", 1);
+        await first.UntilAsync(static status => status.Messages == 1);
+        await (isKilled ? Task.CompletedTask : first.DisposeAsync().AsTask());
+        await Eventually.HoldsAsync(async () =>
+        {
+            time.Advance(TimeSpan.FromMinutes(1));
+            return (await state.ListAsync(PacedDocument.Collection, TestContext.Current.CancellationToken)).Count > 0;
+        });
+
+        var later = new TestFeed();
+        await using var second = new TelemetryCollector(later, state, time, told.Add);
+        await second.ApplyAsync([Settings()], TestContext.Current.CancellationToken);
+        later.Publish("plant/a/label", "good");
+        later.Publish("plant/a/x", """{"x":5}""");
+        await second.UntilAsync(static status => status.Messages == 1);
+
+        var rows = await second.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
+        Assert.Equal([3f], rows.Features.ToArray());
+    }
+
+    [Fact]
+    public async Task A_full_disk_costs_the_open_windows_and_does_not_fail_a_stop()
+    {
+        await using var disk = new FullDiskStore { RefusesCommits = true };
+        await using (var collector = await StartAsync(Settings(), disk))
+        {
+            Measure("a", 1);
+            await collector.UntilAsync(static status => status.Messages == 1);
+        }
+
+        Assert.Equal(["telemetry 'rows': its open windows are not stored: the disk is full."], told);
     }
 
     [Fact]

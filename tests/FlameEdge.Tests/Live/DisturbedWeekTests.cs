@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Tests.Live.Devices;
 
 namespace FlameEdge.Tests.Live;
@@ -37,23 +38,25 @@ public sealed class DisturbedWeekTests
     }
 
     [Theory]
-    [InlineData("20m")]
-    [InlineData(null)]
-    public async Task The_alarms_are_the_same(string? silentAfter)
+    [InlineData("20m", 1, null)]
+    [InlineData(null, 1, null)]
+    [InlineData(null, 6, null)]
+    [InlineData("20m", null, 1200)]
+    public async Task The_alarms_are_the_same(string? silentAfter, int? samples, int? seconds)
     {
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
-            await CompareAsync(seed, silentAfter);
+            await CompareAsync(seed, silentAfter, new() { Samples = samples, Seconds = seconds });
         }
     }
 
-    private static async Task CompareAsync(ulong seed, string? silentAfter)
+    private static async Task CompareAsync(ulong seed, string? silentAfter, TelemetryWindow window)
     {
         var random = new PortableRandom(seed);
         var plan = new Plan(random);
-        var calm = await PlayAsync(plan, silentAfter, [], random: null);
+        var calm = await PlayAsync(plan, silentAfter, window, [], random: null);
         var outages = OutagesOf(plan, random);
-        var disturbed = await PlayAsync(plan, silentAfter, outages, random);
+        var disturbed = await PlayAsync(plan, silentAfter, window, outages, random);
 
         Assert.Equal(plan.Faults.Select(static fault => KindOf(fault.Fault)), calm.Raised.Select(static one => one.Alarm.Kind));
         Assert.Equal(calm.Raised.Select(static one => one.Alarm.Kind), disturbed.Raised.Select(static one => one.Alarm.Kind));
@@ -95,10 +98,15 @@ public sealed class DisturbedWeekTests
         return begins.ConvertAll(begin => new Outage(begin, begin + 2 + random.Below(Period - 1), (Break)random.Below(3)));
     }
 
-    private static async Task<PlayedAgent> PlayAsync(Plan plan, string? silentAfter, List<Outage> outages, PortableRandom? random)
+    // A lost message moves all later windows of several samples, whatever the agent does. So with such windows, a gateway keeps the
+    // messages during an outage. With windows of one sample they are lost.
+    private static async Task<PlayedAgent> PlayAsync(
+        Plan plan, string? silentAfter, TelemetryWindow window, List<Outage> outages, PortableRandom? random)
     {
         var dataset = PlayedRoom.Dataset;
         dataset.TimeField = "time";
+        dataset.Window = window;
+        var kept = new List<string>();
         var alarm = new AlarmSettings { Classes = ["warm"], RaiseAfter = "22m", ClearAfter = "7m" };
         var agent = new PlayedAgent(
             dataset, new() { Dataset = "rooms", SilentAfter = silentAfter, Alarm = alarm }, static () => new PlayedRoom.Thermostat());
@@ -114,7 +122,17 @@ public sealed class DisturbedWeekTests
                 await DisturbAsync(agent, outage, minute, retained);
             }
 
-            if (due is not null && late is null && outage?.Hides(minute) != true)
+            var isHidden = outage?.Hides(minute) == true;
+            kept.AddRange(isHidden && due is not null && window.Samples != 1 ? [due] : []);
+            if (!isHidden)
+            {
+                // Before this minute's messages, so that a kill in the next one loses them.
+                await agent.SaveAsync();
+                kept.ForEach(message => agent.Send(Topic, retained = message));
+                kept.Clear();
+            }
+
+            if (due is not null && late is null && !isHidden)
             {
                 retained = due;
                 for (var copies = random?.Below(10) == 0 ? 3 : 1; copies > 0; copies--)
@@ -185,7 +203,8 @@ public sealed class DisturbedWeekTests
 
         private static string? MessageOf(int minute, Fault? fault, PortableRandom random)
         {
-            var celsius = Text(fault switch { Fault.TooWarm => 11, Fault.WarmClass => 20, _ => 4 } + random.Uniform(-0.5, 0.5));
+            // One warm sample gives a whole window the class. A window below the limit would raise the alarm "unusual" first.
+            var celsius = Text(fault switch { Fault.TooWarm => 11, Fault.WarmClass => 80, _ => 4 } + random.Uniform(-0.5, 0.5));
             var damp = Text(random.Uniform(55, 65));
             var time = 1_772_409_600_000 + (minute * 60_000L);
             return fault switch

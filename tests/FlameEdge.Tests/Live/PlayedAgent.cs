@@ -9,6 +9,7 @@ using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 
@@ -20,6 +21,7 @@ internal sealed class PlayedAgent
     private readonly TelemetrySettings _dataset;
     private readonly MonitorSettings _settings;
     private TelemetryIntake _intake;
+    private IntakeStore _store;
     private MonitorRun _run;
 
     public PlayedAgent(TelemetrySettings dataset, MonitorSettings settings, Func<IWindowClassifier>? model = null)
@@ -29,6 +31,7 @@ internal sealed class PlayedAgent
         Model = model;
         Board = new() { Check = static (topic, payload) => topic.RequirePostable(payload), Posted = Note };
         (_intake, _run) = Begin([]);
+        _store = new(State, _dataset, _intake, Time);
     }
 
     public TestClock Time { get; } = new(new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero));
@@ -96,19 +99,23 @@ internal sealed class PlayedAgent
         }
     }
 
+    /// <summary>Stores the open windows, as the agent does once a minute.</summary>
+    public Task SaveAsync() => _store.SaveAsync(0, isEnding: false, CancellationToken.None);
+
     /// <summary>Stops in order. Without this call, the next start is one after a kill.</summary>
-    public Task StopAsync()
+    public async Task StopAsync()
     {
         _intake.Tick(isEnding: true);
-        return _run.EndAsync(CancellationToken.None);
+        await _store.SaveAsync(0, isEnding: true, CancellationToken.None);
+        await _run.EndAsync(CancellationToken.None);
     }
 
     /// <summary>Starts again with what is on disk.</summary>
     public async Task StartAsync()
     {
-        var taken = _intake.Taken.ToBytes();
         (_intake, _run) = Begin(await new MonitorStore(State).LoadAsync(CancellationToken.None));
-        _intake.Taken.Restore(taken);
+        _store = new(State, _dataset, _intake, Time);
+        await _store.LoadAsync(0, CancellationToken.None);
         await TurnAsync();
     }
 

@@ -8,8 +8,8 @@ internal sealed class DevicePlaces(Func<string, TelemetryDevice> create, Action<
     /// <summary>Devices of one dataset; further ones are dropped.</summary>
     public const int Most = 256;
 
-    // Longer than the pause of a sensor that reports once a day.
-    private const double GoneAfter = 25 * 3600;
+    /// <summary>Longer than the pause of a sensor that reports once a day.</summary>
+    public const double GoneAfter = 25 * 3600;
 
     private readonly Dictionary<string, TelemetryDevice> _devices = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> _refused = new(StringComparer.Ordinal);
@@ -51,6 +51,9 @@ internal sealed class DevicePlaces(Func<string, TelemetryDevice> create, Action<
         device.HeardAt = now;
         return device;
     }
+
+    /// <summary>Gives a device from before the agent's start its place again.</summary>
+    public void Restore(TelemetryDevice device) => _devices[device.Name] = device;
 
     /// <summary>Notes a device that has no place here, or none in the monitor.</summary>
     public void Refuse(string name, double now)

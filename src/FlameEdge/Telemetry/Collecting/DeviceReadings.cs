@@ -50,7 +50,7 @@ internal sealed class DeviceReadings(
     {
         if (reading.IsNewStretch)
         {
-            CountGap(device.Windows.Clear(), reading);
+            CountGap(device, device.Windows.Clear(), reading);
         }
 
         var samples = reading.Samples;
@@ -117,9 +117,10 @@ internal sealed class DeviceReadings(
         }
         else if (reading.Behind == 0 && device.Windows.Add(reading, _complete) is { } lost)
         {
-            CountGap(lost, reading);
+            CountGap(device, lost, reading);
         }
 
+        device.IsRestored &= reading.Behind > 0;
         if (device.Backlog is { } backlog && reading.Arrival - backlog.Last.Arrival > BacklogSeconds)
         {
             DropLate(backlog.Windows.Clear(), backlog.Last);
@@ -155,8 +156,15 @@ internal sealed class DeviceReadings(
         }
     }
 
-    private void CountGap(int lost, TimedReading reading)
+    private void CountGap(TelemetryDevice device, int lost, TimedReading reading)
     {
+        // The agent was away. That is no fault of the sensor, and those readings are not among the recent ones.
+        if (device.IsRestored)
+        {
+            drops.Count(DropReason.Gap, lost);
+            return;
+        }
+
         Gaps++;
         var remedy = WindowBuffer.IsByTime(settings)
             ? "if the sensor sends only changes, set 'hold' to its longest pause"

@@ -57,7 +57,8 @@ internal sealed class SensorMessages(
     /// <param name="name">The device.</param>
     /// <param name="signs">What the message had of its fields.</param>
     /// <param name="damage">What else is wrong with the message.</param>
-    public bool TakeWithoutSample(ArrivedMessage message, string name, FieldSigns signs, MessageDamage damage)
+    /// <param name="reason">Why the message is lost, if it is.</param>
+    public bool TakeWithoutSample(ArrivedMessage message, string name, FieldSigns signs, MessageDamage damage, DropReason reason)
     {
         if (!places.Knows(name))
         {
@@ -65,7 +66,7 @@ internal sealed class SensorMessages(
             var hasFields = damage == MessageDamage.Unreadable
                 ? places.Under(name).Any()
                 : damage == MessageDamage.Time || signs != default;
-            health.Recent.Lose(DropReason.Malformed, hasFields ? 1 : 0);
+            health.Recent.Lose(reason, hasFields ? 1 : 0);
             return hasFields;
         }
 
@@ -73,7 +74,7 @@ internal sealed class SensorMessages(
         {
             device.Latest.Forget(signs.Missing);
             var isFault = damage != MessageDamage.None || signs.Missing != 0 || device.WithoutFields > MostWithoutFields;
-            health.Recent.Lose(DropReason.Malformed, isFault ? 1 : 0);
+            health.Recent.Lose(reason, isFault && reason.Kind != DropKind.Harmless ? 1 : 0);
         }
 
         return true;

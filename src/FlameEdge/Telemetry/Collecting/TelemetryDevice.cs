@@ -20,6 +20,9 @@ internal sealed class TelemetryDevice(string name)
     /// <summary>Its last messages in a row that had none of the fields.</summary>
     public long WithoutFields { get; set; }
 
+    /// <summary>True while its open window has only readings from before the agent's start.</summary>
+    public bool IsRestored { get; set; }
+
     /// <summary>Orders its readings; null if messages bring no time.</summary>
     public required ReadingOrder? Order { get; init; }
 

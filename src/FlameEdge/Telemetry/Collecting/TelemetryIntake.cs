@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Readings;
+using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -16,8 +17,6 @@ internal sealed class TelemetryIntake
     private const int LongestLabel = 200;
     private const int Phases = 3;
     private readonly TelemetrySettings _settings;
-    private readonly TimeProvider _time;
-    private readonly long _start;
     private readonly PayloadReader _reader;
     private readonly TopicRoutes _routes;
     private readonly DeviceNames _names;
@@ -31,7 +30,8 @@ internal sealed class TelemetryIntake
 
     public TelemetryIntake(TelemetrySettings settings, TimeProvider time, Action<string> report)
     {
-        (_settings, _time, _start) = (settings, time, time.GetTimestamp());
+        _settings = settings;
+        Clock = new(time);
         _reader = new(settings);
         _names = new(settings);
         _signs = new(settings);
@@ -44,6 +44,7 @@ internal sealed class TelemetryIntake
         _readings = new(settings, _reader.Fields, _rows, Drops, Health.Recent);
         _offline = new(_places);
         _messages = new(settings, _places, _readings, _offline, Drops, Health);
+        Devices = new(_places, NewDevice, _rows.Labels);
     }
 
     /// <summary>What to subscribe to.</summary>
@@ -81,6 +82,18 @@ internal sealed class TelemetryIntake
     /// <summary>Readings that a broker may repeat.</summary>
     public TakenReadings Taken { get; } = new();
 
+    /// <summary>Reads the payloads.</summary>
+    public PayloadReader Reader => _reader;
+
+    /// <summary>The clock of arrivals.</summary>
+    public ArrivalClock Clock { get; }
+
+    /// <summary>What a restart must keep of the devices.</summary>
+    public StoredDevices Devices { get; }
+
+    /// <summary>Grows whenever there may be something new to store.</summary>
+    public long Changes { get; private set; }
+
     /// <summary>Messages of sensors so far.</summary>
     public long Messages { get; private set; }
 
@@ -98,15 +111,14 @@ internal sealed class TelemetryIntake
         ? _rows.Numbers?.Waiting
         : FirstWindow.Progress(_settings, _places.All.Select(static device => device.Windows.Filled).DefaultIfEmpty().Max());
 
-    private double Now => _time.GetElapsedTime(_start).TotalSeconds;
-
     /// <inheritdoc cref="WindowRows.Latest"/>
     public IReadOnlyCollection<float[]> Latest() => _rows.Latest();
 
     /// <summary>Takes a message in, and returns the rows that it completes. An error costs only this message.</summary>
     public IReadOnlyList<TelemetryRow> Take(TopicMessage message)
     {
-        var now = Now;
+        var now = Clock.Now;
+        Changes++;
         Health.Recent.Advance(now);
         if (message.LostBefore > 0)
         {
@@ -129,10 +141,11 @@ internal sealed class TelemetryIntake
     /// <param name="isEnding">Uses all readings that wait for a missing one.</param>
     public IReadOnlyList<TelemetryRow> Tick(bool isEnding = false)
     {
-        _places.Expire(Now);
+        _places.Expire(Clock.Now);
+        Changes += IsHolding ? 1 : 0;
         try
         {
-            _messages.Release(isEnding ? double.PositiveInfinity : Now);
+            _messages.Release(isEnding ? double.PositiveInfinity : Clock.Now);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
@@ -251,14 +264,25 @@ internal sealed class TelemetryIntake
             _messages.Take(message, samples);
         }
 
-        if (!isUsed && faults.WithoutSamples.Count == 0 && faults.Offline.Count == 0)
-        {
-            faults.WithoutSamples.Add((message.Name, unreadable));
-        }
-
         foreach (var (kind, text) in faults.Warnings)
         {
             Drops.Warn(kind, text);
+        }
+
+        if (!isUsed && faults.Reason.Kind == DropKind.Harmless)
+        {
+            Drops.Count(faults.Reason);
+            foreach (var (device, signs) in faults.WithoutSamples)
+            {
+                _messages.TakeWithoutSample(message, device, signs, MessageDamage.None, faults.Reason);
+            }
+
+            return;
+        }
+
+        if (!isUsed && faults.WithoutSamples.Count == 0 && faults.Offline.Count == 0)
+        {
+            faults.WithoutSamples.Add((message.Name, unreadable));
         }
 
         if (faults.WithoutSamples.Count + faults.Offline.Count > 0 || faults.All.Any())
@@ -276,7 +300,8 @@ internal sealed class TelemetryIntake
         var isOfDataset = isUsed || faults.Offline.Count > 0;
         foreach (var (device, signs) in faults.WithoutSamples)
         {
-            isOfDataset |= _messages.TakeWithoutSample(message, device.Length > 0 ? device : message.Name, signs, damage);
+            var name = device.Length > 0 ? device : message.Name;
+            isOfDataset |= _messages.TakeWithoutSample(message, name, signs, damage, faults.Reason);
         }
 
         faults.Offline.ForEach(device => _offline.Take(device, isOffline: true, message.IsRetained));
@@ -295,7 +320,7 @@ internal sealed class TelemetryIntake
 
         foreach (var (field, count, why) in found)
         {
-            Drops.Add(DropReason.Malformed, field, $"{why}{_rows.Numbers?.Hint(field)} (on {ReceivedText.Quote(message.Topic)})", count);
+            Drops.Add(faults.Reason, field, $"{why}{_rows.Numbers?.Hint(field)} (on {ReceivedText.Quote(message.Topic)})", count);
         }
 
         Drops.Count(DropReason.NoValues, !isUsed && found.Count == 0 && faults.Offline.Count == 0 ? 1 : 0);

@@ -4,6 +4,7 @@ using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Telemetry.Collecting;
@@ -22,6 +23,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private readonly TelemetryReservoir reservoir;
     private readonly TelemetryStore store;
     private readonly TelemetryIntake intake;
+    private readonly IntakeStore intakeStore;
     private readonly PeoplesTelemetry people;
     private readonly TimeProvider time;
     private readonly TelemetryFaults faults;
@@ -38,6 +40,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         reservoir = new(settings.Reservoir, numbers is null ? settings.Classes.Count : 1);
         store = new(state, settings);
         intake = new(settings, time, tell);
+        intakeStore = new(state, settings, intake, time);
         people = new(state, settings);
         faults = new(settings.Name, tell);
         tasks = new(faults.ReadingFailed);
@@ -94,7 +97,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    /// <summary>A source that goes on with the rows an earlier run kept.</summary>
+    /// <summary>A source that goes on with the rows and the open windows of an earlier run.</summary>
     public static async Task<TelemetrySource> OpenAsync(
         TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell, CancellationToken cancellationToken)
     {
@@ -105,6 +108,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
             tell($"telemetry '{settings.Name}': {count} rows of other settings were deleted; {rest}");
         }
 
+        await source.intakeStore.LoadAsync(source.reservoir.Seen.Sum(), cancellationToken);
         return source;
     }
 
@@ -121,6 +125,14 @@ internal sealed class TelemetrySource : IAsyncDisposable
         using var held = await gate.EnterAsync(bound.Token);
         Keep(intake.Tick(isEnding: true));
         await store.SaveAsync(reservoir.Seen, intake.Taken, bound.Token);
+        try
+        {
+            await intakeStore.SaveAsync(reservoir.Seen.Sum(), isEnding: true, bound.Token);
+        }
+        catch (StateException error)
+        {
+            intake.Drops.Report($"its open windows are not stored: {error.Message.TrimEnd('.')}");
+        }
     }
 
     /// <summary>The rows as they are now.</summary>
@@ -247,6 +259,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         try
         {
             await store.SaveAsync(reservoir.Seen, intake.Taken, cancellationToken);
+            await intakeStore.SaveAsync(reservoir.Seen.Sum(), isEnding: false, cancellationToken);
             savedAt = time.GetTimestamp();
             faults.StoringWorks();
         }

@@ -9,6 +9,9 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     private const int MostNames = 16 * DevicePlaces.Most;
     private readonly ClassNames names = new(settings.Classes);
     private readonly Dictionary<string, int> present = new(StringComparer.Ordinal);
+
+    // The classes of stored open windows. They label nothing, because the class may have changed while the agent was away.
+    private readonly Dictionary<string, int> restored = new(StringComparer.Ordinal);
     private readonly int[] ruleFields = [.. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field))];
 
     /// <summary>The class that a text means; null for none, which is counted and reported.</summary>
@@ -36,22 +39,34 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     /// <summary>The class that a device shows at present; null for none.</summary>
     public int? ShownBy(string device) => present.TryGetValue(device, out var shown) ? shown : null;
 
+    /// <summary>The class under which a device's open window began, also before a restart; null for none.</summary>
+    public int? OfOpenWindow(string device) => restored.TryGetValue(device, out var stored) ? stored : ShownBy(device);
+
+    /// <summary>Notes the class of a stored open window, so that the same class does not end it. A negative number means none.</summary>
+    public void Restore(string device, int label)
+    {
+        if (label >= 0)
+        {
+            restored[device] = label;
+        }
+    }
+
     /// <summary>Sets or forgets the class that a device shows; true where it has changed.</summary>
     public bool Set(string device, int? label)
     {
-        var known = present.TryGetValue(device, out var former);
-        if (known ? former == label : label is null || present.Count == MostNames)
+        var former = OfOpenWindow(device);
+        if (!restored.Remove(device) && former == label)
         {
             return false;
         }
 
         present.Remove(device);
-        if (label is { } changed)
+        if (label is { } shown && present.Count < MostNames)
         {
-            present[device] = changed;
+            present[device] = shown;
         }
 
-        return true;
+        return ShownBy(device) != former;
     }
 
     /// <summary>The class of a window; null for none, which is counted and reported.</summary>

@@ -10,6 +10,9 @@ internal sealed class PayloadFaults
     public IEnumerable<(string Field, long Count, string Why)> All =>
         found.Select(fault => (fault.Key, fault.Value.Count, fault.Value.Why));
 
+    /// <summary>The reason under which the faults are counted.</summary>
+    public DropReason Reason { get; set; } = DropReason.Malformed;
+
     /// <summary>Counts a fault.</summary>
     /// <param name="field">The field; empty for the message itself.</param>
     /// <param name="why">Explains it: what came, and what to do.</param>

@@ -43,6 +43,12 @@ internal sealed class PayloadReader
     /// <summary>What is read, the channels first and then what only labels and rules need.</summary>
     public IReadOnlyList<string> Fields { get; }
 
+    /// <inheritdoc cref="SampleMaker.Units"/>
+    public TimeUnits Units => maker.Units;
+
+    /// <summary>The nodes and devices of Sparkplug; null in other formats.</summary>
+    public SparkplugSenders? Senders => (format as SparkplugPayload)?.Senders;
+
     /// <summary>The samples of a message on the topics that the fields share. A field that has a topic of its own is absent.</summary>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
@@ -153,6 +159,9 @@ internal sealed class PayloadReader
             else if (!isText && (json[at..].StartsWith("NaN"u8) || json[at..].StartsWith("nan"u8)))
             {
                 "\"\" "u8.CopyTo(written.AsSpan(at));
+
+                // The C library of Linux writes a sign too.
+                written[at - 1] = written[at - 1] == (byte)'-' ? (byte)' ' : written[at - 1];
                 at += 2;
             }
         }

@@ -12,7 +12,6 @@ internal sealed class SampleMaker
     private const int PatientReadings = 10;
 
     private readonly int _signCount;
-    private readonly TimeUnits _units;
     private readonly int[] _awaited;
     private readonly string? _measured;
 
@@ -28,7 +27,7 @@ internal sealed class SampleMaker
         Devices = new(settings);
         Series = new(settings, Fields);
         _signCount = Math.Min(settings.Fields.Count, TelemetryChecks.MaximumFields);
-        _units = new(settings);
+        Units = new(settings);
         _first = Math.Max(0, Array.FindIndex(Fields, static field => field is not null));
         _measured = settings.LearnsNumbers ? settings.Label.Field : null;
         _awaited = [.. fields.Select(static field => field is null ? 0 : PatientReadings)];
@@ -39,6 +38,9 @@ internal sealed class SampleMaker
 
     /// <summary>Names the devices.</summary>
     public DeviceNames Devices { get; }
+
+    /// <summary>Makes seconds of times.</summary>
+    public TimeUnits Units { get; }
 
     /// <summary>Warns where several series count as one.</summary>
     public MixedSeries Series { get; }
@@ -76,7 +78,7 @@ internal sealed class SampleMaker
         WarnOfUnreadable(topic, reading, faults);
         WarnOfAwaited(topic, reading, names, faults);
         Series.NoteTopic(device, topic, reading, faults);
-        return SamplesOf(reading, reading.Time is { } time ? _units.SecondsOf(time, device, count) : null, count);
+        return SamplesOf(reading, reading.Time is { } time ? Units.SecondsOf(time, device, count) : null, count);
     }
 
     /// <summary>The samples of a message whose lines, records or metrics each have some of the fields.</summary>
@@ -174,7 +176,7 @@ internal sealed class SampleMaker
         return joined;
     }
 
-    private double SecondsOf(Reading reading) => reading.Time is { } time ? _units.Roughly(time) : double.NaN;
+    private double SecondsOf(Reading reading) => reading.Time is { } time ? Units.Roughly(time) : double.NaN;
 
     private ulong PresentIn(Reading reading) =>
         Enumerable.Range(0, _signCount).Aggregate(0UL, (signs, field) => reading.Values[field] is null ? signs : signs | (1UL << field));

@@ -20,6 +20,12 @@ internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount)
     public double Filled => (double)_buffer.Count / _length;
 
     /// <inheritdoc/>
+    public int Unused => _unused;
+
+    /// <inheritdoc/>
+    public long Bytes => (long)_buffer.Count * fieldCount * sizeof(double);
+
+    /// <inheritdoc/>
     public int? Add(TimedReading reading, List<SampleWindow> complete)
     {
         var samples = reading.Samples;
@@ -55,6 +61,21 @@ internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount)
         _buffer.Clear();
         _unused = 0;
         return lost;
+    }
+
+    /// <inheritdoc/>
+    public void Write(BinaryWriter writer)
+    {
+        writer.Write(_newest);
+        writer.Write(_unused);
+        _buffer.Write(writer);
+    }
+
+    /// <inheritdoc/>
+    public void Restore(BinaryReader reader)
+    {
+        (_newest, _unused) = (reader.ReadDouble(), reader.ReadInt32());
+        _buffer.Restore(reader);
     }
 
     private void Collect(IEnumerable<double[][]> windows, List<SampleWindow> complete)

@@ -9,6 +9,7 @@ internal sealed class CounterRate
     private (double Seconds, double Value)? _last;
     private (double Seconds, double Value)? _beforeFall;
     private double _rate = double.NaN;
+    private bool _isArrival;
 
     /// <summary>The increase per hour since the last value. NaN for the first value, a missing one, and a fall.</summary>
     /// <param name="value">The counter; NaN if it is missing.</param>
@@ -31,6 +32,7 @@ internal sealed class CounterRate
 
         _beforeFall = value < before?.Value ? before : null;
         _last = (seconds, value);
+        _isArrival = isArrival;
         _rate = before is { } known && value >= known.Value && seconds > known.Seconds
             ? (value - known.Value) / (seconds - known.Seconds) * ReadingTimes.Hour
             : double.NaN;
@@ -61,4 +63,34 @@ internal sealed class CounterRate
             Array.Fill(samples, Of(samples[^1], reading.Seconds, isArrival));
         }
     }
+
+    /// <summary>Writes the last reading.</summary>
+    public void Write(BinaryWriter writer)
+    {
+        writer.Write(_isArrival);
+        writer.Write(_rate);
+        Write(writer, _last);
+        Write(writer, _beforeFall);
+    }
+
+    /// <summary>Continues from a stored reading.</summary>
+    /// <param name="reader">The bytes.</param>
+    /// <param name="isTimeSure">False if the clock of arrivals may have missed some time. The next rate would then be too high.</param>
+    public void Restore(BinaryReader reader, bool isTimeSure)
+    {
+        var stored = (IsArrival: reader.ReadBoolean(), reader.ReadDouble(), Read(reader), Read(reader));
+        if (isTimeSure || !stored.IsArrival)
+        {
+            (_isArrival, _rate, _last, _beforeFall) = stored;
+        }
+    }
+
+    private static void Write(BinaryWriter writer, (double Seconds, double Value)? reading)
+    {
+        writer.Write(reading?.Seconds ?? 0);
+        writer.Write(reading?.Value ?? double.NaN);
+    }
+
+    private static (double Seconds, double Value)? Read(BinaryReader reader) =>
+        (reader.ReadDouble(), reader.ReadDouble()) is (_, not double.NaN) reading ? reading : null;
 }

@@ -88,6 +88,21 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         }
     }
 
+    /// <summary>Writes the state of the device's clock, and at most so many of the readings that have passed.</summary>
+    public void Write(BinaryWriter writer, int most)
+    {
+        writer.Write(_patience);
+        writer.Write(_shift);
+        _times.Write(writer, most);
+    }
+
+    /// <summary>Continues from what was written.</summary>
+    public void Restore(BinaryReader reader)
+    {
+        (_patience, _shift) = (reader.ReadDouble(), reader.ReadDouble());
+        _times.Restore(reader);
+    }
+
     private void ReleaseEarly(double now, List<TimedReading> due)
     {
         while (_early.Count > 0 && !(FollowsShortGap(_early[0]) && _early.Count <= MostMissing && now - _early[0].Arrival < _patience))

@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry.Resuming;
+
 namespace FlameEdge.Telemetry.Readings;
 
 /// <summary>The times of one device's last readings, and the rhythm that they show. All times are seconds.</summary>
@@ -101,6 +103,34 @@ internal sealed class ReadingTimes(double? rateHz)
 
     /// <summary>Forgets all readings.</summary>
     public void Clear() => _known.Clear();
+
+    /// <summary>Writes the rhythm, and at most so many of the newest readings.</summary>
+    public void Write(BinaryWriter writer, int most)
+    {
+        writer.Write(NewestArrival);
+        writer.Write(Step);
+        writer.Write(LongestStep);
+        writer.Write(Reach);
+        writer.Write(IsSteady);
+        writer.Write(Math.Min(most, _known.Count));
+        foreach (var (seconds, hash, arrival) in _known.TakeLast(most))
+        {
+            writer.Write(seconds);
+            writer.Write(hash);
+            writer.Write(arrival);
+        }
+    }
+
+    /// <summary>Continues from what was written.</summary>
+    public void Restore(BinaryReader reader)
+    {
+        (NewestArrival, Step, LongestStep, Reach) = (reader.ReadDouble(), reader.ReadDouble(), reader.ReadDouble(), reader.ReadDouble());
+        IsSteady = reader.ReadBoolean();
+        for (var left = reader.ReadCount(); left > 0; left--)
+        {
+            _known.Add((reader.ReadDouble(), reader.ReadUInt64(), reader.ReadDouble()));
+        }
+    }
 
     // The place of the first reading that is newer.
     private int After(double seconds)

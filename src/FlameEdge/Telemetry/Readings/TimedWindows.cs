@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry.Readings;
 
@@ -29,6 +30,14 @@ internal sealed class TimedWindows : IWindowCutter
 
     /// <inheritdoc/>
     public double Filled => _readings.Count == 0 ? 0 : Math.Max(0, _readings[^1].Seconds - _start) / _length;
+
+    /// <inheritdoc/>
+    public int Unused => _unused;
+
+    /// <inheritdoc/>
+    public long Bytes =>
+        (_readings.Count * (sizeof(double) + ((long)_isCounter.Length * sizeof(int))))
+        + ((long)_samples * _isCounter.Length * sizeof(double));
 
     /// <inheritdoc/>
     public int? Add(TimedReading reading, List<SampleWindow> complete)
@@ -79,6 +88,30 @@ internal sealed class TimedWindows : IWindowCutter
         _readings.Clear();
         (_samples, _unused) = (0, 0);
         return lost;
+    }
+
+    /// <inheritdoc/>
+    public void Write(BinaryWriter writer)
+    {
+        writer.Write(_start);
+        writer.Write(_unused);
+        writer.Write(_readings.Count);
+        foreach (var (seconds, fields) in _readings)
+        {
+            writer.Write(seconds);
+            Array.ForEach(fields, samples => writer.WriteNumbers(samples));
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Restore(BinaryReader reader)
+    {
+        (_start, _unused) = (reader.ReadDouble(), reader.ReadInt32());
+        for (var left = reader.ReadCount(); left > 0; left--)
+        {
+            _readings.Add((reader.ReadDouble(), Array.ConvertAll(_isCounter, _ => reader.ReadNumbers())));
+            _samples += _readings[^1].Fields[0].Length;
+        }
     }
 
     private void Keep(int at, TimedReading reading)

@@ -43,6 +43,7 @@ public sealed class PayloadReaderTests
         var samples = Assert.Single(Read(Json("a", "b", "nan"), """{"a":NaN,"note":"NaN, \"nan","b":[1,nan],"nan":3,}""").Samples);
 
         Assert.Equal([[None, None], [1, None], [3, 3]], samples.Fields);
+        Assert.Equal([[None, -1, None]], Assert.Single(Read(Json("a"), """{"a":[-nan,-1,-NaN]}""").Samples).Fields);
     }
 
     [Fact]

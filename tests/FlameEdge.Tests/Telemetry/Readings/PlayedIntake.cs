@@ -1,8 +1,10 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry.Readings;
@@ -10,6 +12,8 @@ namespace FlameEdge.Tests.Telemetry.Readings;
 /// <summary>An intake on the test's clock and thread, with an observer that writes down what it receives.</summary>
 internal sealed class PlayedIntake : IWindowObserver
 {
+    private IntakeStore _store;
+
     /// <param name="keys">Keys of the dataset beside its name, as JSON with single quotes.</param>
     /// <param name="isWatched">False leaves the observer out.</param>
     public PlayedIntake(string keys, bool isWatched = true)
@@ -18,13 +22,16 @@ internal sealed class PlayedIntake : IWindowObserver
         Assert.Empty(reading.Refused);
         Settings = reading.Sources[0];
         Intake = new(Settings, Clock, Log.Add) { Observer = isWatched ? this : null };
+        _store = new(State, Settings, Intake, Clock);
     }
+
+    public MemoryStateStore State { get; } = new();
 
     public TestClock Clock { get; } = new();
 
-    public TelemetrySettings Settings { get; }
+    public TelemetrySettings Settings { get; private set; }
 
-    public TelemetryIntake Intake { get; }
+    public TelemetryIntake Intake { get; private set; }
 
     public List<string> Log { get; } = [];
 
@@ -65,6 +72,33 @@ internal sealed class PlayedIntake : IWindowObserver
     {
         Clock.Advance(TimeSpan.FromSeconds(seconds));
         Rows.AddRange(Intake.Tick());
+    }
+
+    /// <summary>Stores what is due, as the agent does once a minute.</summary>
+    public Task SaveAsync() => _store.SaveAsync(Rows.Count, isEnding: false, TestContext.Current.CancellationToken);
+
+    /// <summary>Stops in order. Without this call, the next start is one after a kill.</summary>
+    public Task StopAsync()
+    {
+        Rows.AddRange(Intake.Tick(isEnding: true));
+        return _store.SaveAsync(Rows.Count, isEnding: true, TestContext.Current.CancellationToken);
+    }
+
+    /// <summary>Starts a new intake with what is stored, perhaps with other keys or another clock.</summary>
+    public Task StartAsync(string? keys = null, TimeProvider? clock = null)
+    {
+        Settings = keys is null ? Settings : Assert.Single(Read(keys).Sources);
+        Intake = new(Settings, clock ?? Clock, Log.Add) { Observer = Intake.Observer };
+        _store = new(State, Settings, Intake, clock ?? Clock);
+        return _store.LoadAsync(Rows.Count, TestContext.Current.CancellationToken);
+    }
+
+    /// <summary>Stops in order, and starts so many seconds later.</summary>
+    public async Task RestartAsync(double seconds = 0, string? keys = null)
+    {
+        await StopAsync();
+        Clock.Advance(TimeSpan.FromSeconds(seconds));
+        await StartAsync(keys);
     }
 
     public void Hear(string device, FieldSigns fields)

@@ -24,6 +24,9 @@ internal sealed class SparkplugMessage
     /// <summary>When it was sent, in milliseconds since 1970; 0 for unknown.</summary>
     public ulong Time { get; private set; }
 
+    /// <summary>Its number <c>seq</c>, which a node counts from 0 to 255 for itself and its devices together; null for none.</summary>
+    public ulong? Sequence { get; private set; }
+
     public List<SparkplugMetric> Metrics { get; } = [];
 
     /// <summary>True if the metrics are packed into its body, as Eclipse Tahu can do it.</summary>
@@ -115,6 +118,7 @@ internal sealed class SparkplugMessage
         while (reader.Next())
         {
             Time = reader.Field == (1, Wire.Varint) ? reader.Bits : Time;
+            Sequence = reader.Field == (3, Wire.Varint) ? reader.Bits : Sequence;
             IsCompressed |= reader.Field == (4, Wire.Bytes) && reader.Bytes.SequenceEqual("SPBV1.0_COMPRESSED"u8);
             if (reader.Field == (2, Wire.Bytes) && !TryAddMetric(reader.Bytes, Metrics, DeepestTemplate))
             {

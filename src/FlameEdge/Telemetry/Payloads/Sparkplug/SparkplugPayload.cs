@@ -10,15 +10,18 @@ internal sealed class SparkplugPayload : IPayloadFormat
     private readonly SampleMaker _maker;
     private readonly string?[] _fields;
     private readonly string? _label;
-    private readonly SparkplugSenders _senders;
+    private bool _hasWarnedOfMissed;
 
     public SparkplugPayload(TelemetrySettings settings, SampleMaker maker)
     {
         _maker = maker;
         _fields = [.. maker.Fields.Select(static field => field is null ? null : ComposedText.Of(field))];
         _label = settings.ClassField is { } label ? ComposedText.Of(label) : null;
-        _senders = new(_fields.Append(_label).OfType<string>());
+        Senders = new(_fields.OfType<string>(), _label);
     }
+
+    /// <summary>The nodes and devices that were heard, with their births.</summary>
+    public SparkplugSenders Senders { get; }
 
     /// <inheritdoc/>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
@@ -27,6 +30,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         var parts = SparkplugTopic.Of(topic);
         if (parts is { Kind: "NCMD" or "DCMD" } || topic.StartsWith($"{SparkplugTopic.Start}STATE/", StringComparison.Ordinal))
         {
+            faults.Reason = DropReason.OtherMetrics;
             return [];
         }
 
@@ -38,7 +42,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
             case "NBIRTH" or "DBIRTH":
                 return ReadBirth(parts, payload, faults);
             case "NDATA" or "DDATA":
-                return MessageOf(payload, faults) is { } data ? ReadMetrics(_senders.Of(parts), data, isBirth: false, faults) : [];
+                return MessageOf(payload, faults) is { } data ? ReadData(parts, data, faults) : [];
             default:
                 faults.Add(string.Empty, static () => $"the topic is none of Sparkplug B; set 'filter' to {WholeFilter} with your group");
                 return [];
@@ -68,25 +72,25 @@ internal sealed class SparkplugPayload : IPayloadFormat
         + $"Set 'filter' to {WholeFilter}, so that births arrive. Then restart the node, or send it the command 'Node Control/Rebirth'. "
         + "Or switch aliases off at the node";
 
-    // The broker may send the last will of an earlier connection after the node has connected again.
     private void NoteDeath(SparkplugTopic topic, SparkplugMessage? death, PayloadFaults faults)
     {
-        var sender = _senders.Of(topic);
+        var session = Senders.SessionOf(topic);
         if (topic.Device is not null)
         {
+            session.Count(death);
             faults.Offline.Add(_maker.Devices.Of(topic.Data));
         }
-        else if (death is null || sender.Session is null || (SparkplugSender.SessionOf(death) ?? sender.Session) == sender.Session)
+        else if (session.TryEnd(death))
         {
-            faults.Offline.AddRange(_senders.OfNode(topic).Select(one => _maker.Devices.Of(one.Topic.Data)).Distinct());
+            faults.Offline.AddRange(Senders.OfNode(topic).Select(one => _maker.Devices.Of(one.Topic.Data)).Distinct());
         }
     }
 
     private List<TelemetrySamples> ReadBirth(SparkplugTopic topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         // Also a birth that cannot be read ends the aliases of the earlier one.
-        var sender = _senders.Of(topic);
-        foreach (var ended in topic.Device is null ? _senders.OfNode(topic) : [sender])
+        var sender = Senders.Of(topic);
+        foreach (var ended in topic.Device is null ? Senders.OfNode(topic) : [sender])
         {
             ended.Forget();
         }
@@ -96,11 +100,53 @@ internal sealed class SparkplugPayload : IPayloadFormat
             return [];
         }
 
+        if (topic.Device is null)
+        {
+            sender.Session.Begin(birth);
+        }
+        else
+        {
+            Senders.SessionOf(topic).Count(birth);
+        }
+
         // A node has a birth even if only its devices have metrics.
         sender.Learn(birth);
-        return topic.Device is null && birth.Metrics.TrueForAll(IsOfProtocol) && !sender.HasWanted
-            ? []
-            : ReadMetrics(sender, birth, isBirth: true, faults);
+        if (topic.Device is null && birth.Metrics.TrueForAll(IsOfProtocol) && !sender.HasWanted)
+        {
+            faults.Reason = DropReason.OtherMetrics;
+            return [];
+        }
+
+        return ReadMetrics(sender, birth, isBirth: true, faults);
+    }
+
+    // Data names neither its birth nor its session. A birth that the agent has missed shows only if the data does not fit the known one.
+    private List<TelemetrySamples> ReadData(SparkplugTopic topic, SparkplugMessage data, PayloadFaults faults)
+    {
+        var session = Senders.SessionOf(topic);
+        var sender = Senders.Of(topic);
+        session.Count(data);
+        if (session.IsInDoubt && sender.Misfit(data.Metrics) is { } alias)
+        {
+            faults.Warn(
+                $"aliases of {topic.NodeName}",
+                $"the alias {alias} of {ReceivedText.QuoteWhole(topic.Name)} does not fit its last known birth, so the agent has missed "
+                + "a newer one. It forgets all aliases of this node. Send the node the command 'Node Control/Rebirth'");
+            foreach (var ended in Senders.OfNode(topic))
+            {
+                ended.Forget();
+            }
+        }
+        else if (session.HasMissed && sender.HasAliases && !_hasWarnedOfMissed)
+        {
+            _hasWarnedOfMissed = true;
+            faults.Warn(
+                "missed messages",
+                $"the agent may have missed messages of {ReceivedText.QuoteWhole(topic.NodeName)}, and uses the aliases of the last birth "
+                + "that it has seen. If the node's metrics have changed since, send it the command 'Node Control/Rebirth'");
+        }
+
+        return ReadMetrics(sender, data, isBirth: false, faults);
     }
 
     private static bool IsOfProtocol(SparkplugMetric metric) => metric.Name?.Split('/')[0] is "bdSeq" or "Node Control" or "Properties";
@@ -121,16 +167,18 @@ internal sealed class SparkplugPayload : IPayloadFormat
         {
             if (parts.Count == 0)
             {
+                faults.Reason = DropReason.UnknownAlias;
                 faults.Add(string.Empty, () => UnknownAlias(sender, unknown));
                 return [];
             }
 
-            faults.Warn("unknown alias", UnknownAlias(sender, unknown));
+            faults.Warn("some aliases unknown", UnknownAlias(sender, unknown));
         }
 
         // Data has only the metrics that have changed. If the birth lacked the fields, that was the fault.
         if (parts.Count == 0 && !isBirth && sender.IsBorn)
         {
+            faults.Reason = sender.HasWanted ? DropReason.OtherMetrics : faults.Reason;
             faults.WithoutSamples.Add((_maker.Devices.Of(sender.Topic.Data), default));
             return [];
         }

@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry.Resuming;
+
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>What is known of one Sparkplug node or device. Of its birth, only the metrics that the dataset reads are kept.</summary>
@@ -6,14 +8,14 @@ namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> wanted)
 {
     private readonly Dictionary<ulong, string> _names = [];
-    private readonly Dictionary<string, SparkplugMetric.Types> _types = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, BornMetric> _born = new(StringComparer.Ordinal);
     private (ulong Least, ulong Most) _aliases = (ulong.MaxValue, 0);
 
     /// <summary>One of its topics.</summary>
     public SparkplugTopic Topic => topic;
 
-    /// <summary>The number <c>bdSeq</c> of a node's birth; null if it is not known.</summary>
-    public ulong? Session { get; private set; }
+    /// <summary>For a node: whether the agent has received all of its messages since its birth.</summary>
+    public SparkplugSession Session { get; } = new();
 
     /// <summary>The class that it sent last. Like every metric, it is sent only when it changes.</summary>
     public string? Label { get; set; }
@@ -22,24 +24,20 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
     public bool IsBorn { get; private set; }
 
     /// <summary>True if its birth had a metric that the dataset reads.</summary>
-    public bool HasWanted => _types.Count > 0;
+    public bool HasWanted => _born.Count > 0;
 
-    /// <summary>The number <c>bdSeq</c> of a node's birth or death; null for none.</summary>
-    public static ulong? SessionOf(SparkplugMessage message) => message.Metrics.Find(static metric => metric.Name == "bdSeq")?.Bits;
+    /// <summary>True if its birth had an alias for a metric that the dataset reads.</summary>
+    public bool HasAliases => _names.Count > 0;
 
     /// <summary>Takes the aliases and types of a birth.</summary>
     public void Learn(SparkplugMessage birth)
     {
         Forget();
         IsBorn = true;
-        Session = SessionOf(birth);
         foreach (var (name, metric) in Named(birth.Metrics))
         {
             _aliases = metric.Alias is { } any ? (Math.Min(_aliases.Least, any), Math.Max(_aliases.Most, any)) : _aliases;
-            if (name is not null && wanted.Contains(name) && _types.TryAdd(name, metric.Type) && metric.Alias is { } alias)
-            {
-                _names[alias] = name;
-            }
+            Keep(name, new(metric.Alias, metric.Type, metric.Holder));
         }
     }
 
@@ -47,7 +45,7 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
     public void Forget()
     {
         _names.Clear();
-        _types.Clear();
+        _born.Clear();
         _aliases = (ulong.MaxValue, 0);
         IsBorn = false;
         Label = null;
@@ -62,7 +60,59 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
 
     /// <summary>The type of a metric, by itself or by its birth.</summary>
     public SparkplugMetric.Types TypeOf(string name, SparkplugMetric metric) =>
-        metric.Type == SparkplugMetric.Types.Unknown ? _types.GetValueOrDefault(name) : metric.Type;
+        metric.Type == SparkplugMetric.Types.Unknown ? _born.GetValueOrDefault(name).Type : metric.Type;
+
+    /// <summary>The alias of a metric in data that cannot follow from the known birth; null if all fit.</summary>
+    public ulong? Misfit(List<SparkplugMetric> metrics) =>
+        IsBorn ? Named(metrics).FirstOrDefault(named => !Fits(named.Name, named.Metric)).Metric?.Alias : null;
+
+    /// <summary>Writes what is known of its birth.</summary>
+    public void Write(BinaryWriter writer)
+    {
+        writer.Write(IsBorn);
+        writer.Write(Label ?? string.Empty);
+        writer.Write(_aliases.Least);
+        writer.Write(_aliases.Most);
+        writer.Write(_born.Count);
+        foreach (var (name, metric) in _born)
+        {
+            writer.Write(name);
+            writer.WriteOptional(metric.Alias);
+            writer.Write((uint)metric.Type);
+            writer.Write((int)metric.Holder);
+        }
+    }
+
+    /// <summary>Continues with a birth that was written, perhaps for other fields.</summary>
+    public void Restore(BinaryReader reader)
+    {
+        (IsBorn, Label, _aliases) = (reader.ReadBoolean(), reader.ReadOptionalText(), (reader.ReadUInt64(), reader.ReadUInt64()));
+        for (var left = reader.ReadCount(); left > 0; left--)
+        {
+            var name = reader.ReadString();
+            Keep(name, new(reader.ReadOptional(), (SparkplugMetric.Types)reader.ReadUInt32(), (SparkplugMetric.Holders)reader.ReadInt32()));
+        }
+    }
+
+    private void Keep(string? name, BornMetric metric)
+    {
+        if (name is not null && wanted.Contains(name) && _born.TryAdd(name, metric) && metric.Alias is { } alias)
+        {
+            _names[alias] = name;
+        }
+    }
+
+    private bool Fits(string? name, SparkplugMetric metric)
+    {
+        if (metric.Alias is not { } alias)
+        {
+            return true;
+        }
+
+        return name is not null && _born.TryGetValue(name, out var born)
+            ? born.Fits(metric)
+            : !IsUnknown(metric) && !_names.ContainsKey(alias);
+    }
 
     private IEnumerable<(string? Name, SparkplugMetric Metric)> Named(List<SparkplugMetric> metrics, string? start)
     {

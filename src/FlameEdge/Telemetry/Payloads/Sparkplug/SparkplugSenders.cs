@@ -1,13 +1,19 @@
+using FlameEdge.Telemetry.Resuming;
+
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>The Sparkplug nodes and devices that one dataset has heard.</summary>
 /// <param name="fields">The names of the metrics that it reads.</param>
-internal sealed class SparkplugSenders(IEnumerable<string> fields)
+/// <param name="label">The name of the metric with the class; null for none.</param>
+internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label)
 {
     /// <summary>Nodes and devices that are remembered. A further one takes the place of the one that was heard longest ago.</summary>
     public const int Most = 4096;
 
-    private readonly HashSet<string> _wanted = [.. fields.SelectMany(WithTemplates)];
+    // Of the stored births. Those that were heard longest ago are left out.
+    private const int MostBytes = 1 << 20;
+
+    private readonly HashSet<string> _wanted = [.. fields.Append(label).OfType<string>().SelectMany(WithTemplates)];
     private readonly Dictionary<string, LinkedListNode<SparkplugSender>> _byName = new(StringComparer.Ordinal);
     private readonly LinkedList<SparkplugSender> _byAge = [];
 
@@ -32,9 +38,68 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields)
         return sender;
     }
 
+    /// <summary>The session of a topic's node.</summary>
+    public SparkplugSession SessionOf(SparkplugTopic topic) => Of(topic.Device is null ? topic : topic with { Device = null }).Session;
+
     /// <summary>The node of a topic and its devices, as far as they are known.</summary>
     public IEnumerable<SparkplugSender> OfNode(SparkplugTopic topic) =>
         _byAge.Where(sender => sender.Topic.Node == topic.Node && sender.Topic.Group == topic.Group);
+
+    /// <summary>Writes the births. The bytes stay the same until a birth or a class changes, unless it is the last time.</summary>
+    public void Write(BinaryWriter writer, bool isEnding)
+    {
+        writer.Write(label ?? string.Empty);
+        writer.Write(_wanted.Count);
+        foreach (var name in _wanted)
+        {
+            writer.Write(name);
+        }
+
+        var room = MostBytes;
+        var stored = _byAge.Reverse()
+            .Select(sender => (sender.Topic.Data, Bytes: PacedDocument.BytesOf(own => Write(own, sender, isEnding))))
+            .TakeWhile(sender => (room -= sender.Bytes.Length) >= 0)
+            .OrderBy(static sender => sender.Data, StringComparer.Ordinal)
+            .ToList();
+        writer.Write(stored.Count);
+        stored.ForEach(sender => writer.Write(sender.Bytes));
+    }
+
+    /// <summary>Continues with the births that were written.</summary>
+    /// <param name="reader">The bytes.</param>
+    /// <param name="report">Takes a line if the dataset has a field whose alias was not kept.</param>
+    public void Restore(BinaryReader reader, Action<string> report)
+    {
+        var isSameLabel = reader.ReadOptionalText() == label;
+        var known = Enumerable.Range(0, reader.ReadCount()).Select(_ => reader.ReadString()).ToList();
+        var added = _wanted.Except(known).MaxBy(static name => name.Length);
+        for (var left = reader.ReadCount(); left > 0; left--)
+        {
+            var sender = Of(SparkplugTopic.Of(reader.ReadString()) ?? throw new InvalidDataException("a topic is none of Sparkplug"));
+            sender.Session.Restore(reader);
+            sender.Restore(reader);
+            sender.Label = isSameLabel ? sender.Label : null;
+
+            // It may have the added field, so its aliases must count as unknown.
+            if (added is not null && !sender.HasWanted)
+            {
+                sender.Forget();
+            }
+        }
+
+        if (added is not null && _byAge.Any(static sender => sender.HasAliases))
+        {
+            report($"the alias of the added field '{added}' is unknown until the next birth; "
+                + "send each node the command 'Node Control/Rebirth'");
+        }
+    }
+
+    private static void Write(BinaryWriter writer, SparkplugSender sender, bool isEnding)
+    {
+        writer.Write(sender.Topic.Data);
+        sender.Session.Write(writer, isEnding);
+        sender.Write(writer);
+    }
 
     private static IEnumerable<string> WithTemplates(string field) =>
         Enumerable.Range(1, field.Length).Where(end => end == field.Length || field[end] == '/').Select(end => field[..end]);

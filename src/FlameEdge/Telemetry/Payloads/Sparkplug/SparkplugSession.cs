@@ -1,0 +1,56 @@
+using FlameEdge.Telemetry.Resuming;
+
+namespace FlameEdge.Telemetry.Payloads.Sparkplug;
+
+/// <summary>Follows the numbers <c>bdSeq</c> and <c>seq</c> of one node, to find out whether the agent may have missed a birth.</summary>
+internal sealed class SparkplugSession
+{
+    private ulong? _number;
+    private ulong? _sequence;
+    private bool _isRestored;
+
+    /// <summary>True if messages since the node's last known birth are missing, or may be.</summary>
+    public bool HasMissed { get; private set; }
+
+    /// <summary>True if there may be a newer birth. After a restart there always may: <c>seq</c> begins again with each birth.</summary>
+    public bool IsInDoubt => HasMissed || _isRestored;
+
+    /// <summary>Takes the node's birth.</summary>
+    public void Begin(SparkplugMessage birth)
+    {
+        (_number, _sequence) = (NumberOf(birth), birth.Sequence);
+        (HasMissed, _isRestored) = (false, false);
+    }
+
+    /// <summary>Takes any other message of the node or its devices; null for one that cannot be read.</summary>
+    public void Count(SparkplugMessage? message)
+    {
+        if (message?.Sequence is { } sequence)
+        {
+            HasMissed |= _sequence is { } last && (byte)(last + 1) != (byte)sequence;
+            _sequence = sequence;
+        }
+    }
+
+    /// <summary>Takes the node's death. False for the last will of an earlier connection, which a broker may send after a birth.</summary>
+    public bool TryEnd(SparkplugMessage? death)
+    {
+        var isOfThis = death is null || _number is null || IsInDoubt || (NumberOf(death) ?? _number) == _number;
+
+        // Whatever comes next, a birth was before it.
+        HasMissed |= isOfThis;
+        return isOfThis;
+    }
+
+    /// <summary>Writes the last <c>seq</c>, but only at a stop: after a kill it would be an old one.</summary>
+    public void Write(BinaryWriter writer, bool isEnding) => writer.WriteOptional(isEnding && !HasMissed ? _sequence : null);
+
+    /// <summary>Continues from what was written.</summary>
+    public void Restore(BinaryReader reader)
+    {
+        _sequence = reader.ReadOptional();
+        (HasMissed, _isRestored) = (_sequence is null, true);
+    }
+
+    private static ulong? NumberOf(SparkplugMessage message) => message.Metrics.Find(static metric => metric.Name == "bdSeq")?.Bits;
+}

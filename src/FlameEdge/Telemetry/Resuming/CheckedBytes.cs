@@ -1,0 +1,11 @@
+using System.Text.Json.Serialization;
+
+namespace FlameEdge.Telemetry.Resuming;
+
+/// <summary>Stored bytes, with the number of their layout and their checksum.</summary>
+internal sealed record CheckedBytes(int Layout, ulong Sum, byte[]? Bytes);
+
+/// <summary>Their JSON, generated ahead of time.</summary>
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(CheckedBytes))]
+internal sealed partial class CheckedBytesJson : JsonSerializerContext;

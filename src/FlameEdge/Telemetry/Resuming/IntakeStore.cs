@@ -1,0 +1,125 @@
+using System.IO.Hashing;
+using System.Text.Json;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.State;
+using FlameEdge.Telemetry.Collecting;
+
+namespace FlameEdge.Telemetry.Resuming;
+
+/// <summary>Stores what an intake needs to continue after a restart. Not thread-safe.</summary>
+/// <remarks>Sparkplug's births have a document of their own, because they stay valid when the settings change.</remarks>
+internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings, TelemetryIntake intake, TimeProvider time)
+{
+    private readonly PacedDocument _readings = new(state, $"{settings.Name}.readings", time);
+    private readonly PacedDocument _births = new(state, $"{settings.Name}.births", time);
+    private readonly ulong _settings =
+        XxHash3.HashToUInt64(JsonSerializer.SerializeToUtf8Bytes(settings, TelemetryJson.Default.TelemetrySettings));
+
+    // After a longer time, last values and the samples of an open window no longer describe the device.
+    private readonly double _longestAway = Math.Max(
+        DevicePlaces.GoneAfter, Math.Max(2 * settings.Window.Seconds ?? 0, NumberTerms.TimeOf(settings.Hold)?.TotalSeconds ?? 0));
+
+    private long _savedChanges;
+    private ulong _savedBirths;
+    private bool _isOutdated;
+
+    /// <summary>Lets a new intake continue where the last one was. What cannot be used is reported.</summary>
+    /// <param name="rows">How many rows were made, by the stored count.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task LoadAsync(long rows, CancellationToken cancellationToken)
+    {
+        if (!await _readings.TryLoadAsync(reader => Restore(reader, rows), cancellationToken))
+        {
+            intake.Drops.Report("its stored open windows and last values cannot be read; each device begins a new window");
+        }
+
+        if (_isOutdated)
+        {
+            await _readings.DeleteAsync(cancellationToken);
+        }
+
+        if (intake.Reader.Senders is { } senders
+            && !await _births.TryLoadAsync(reader => senders.Restore(reader, intake.Drops.Report), cancellationToken))
+        {
+            intake.Drops.Report("its stored Sparkplug aliases cannot be read; send each node the command 'Node Control/Rebirth'");
+        }
+    }
+
+    /// <summary>Writes what has changed and is due.</summary>
+    /// <param name="rows">How many rows were made so far.</param>
+    /// <param name="isEnding">True for the last save, which is always due and holds more.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task SaveAsync(long rows, bool isEnding, CancellationToken cancellationToken)
+    {
+        if (intake.Changes == 0)
+        {
+            return;
+        }
+
+        if (intake.Reader.Senders is { } senders && (isEnding || _births.IsDue))
+        {
+            var bytes = PacedDocument.BytesOf(writer => senders.Write(writer, isEnding));
+            if (XxHash3.HashToUInt64(bytes) is var sum && sum != _savedBirths)
+            {
+                await _births.SaveAsync(bytes, cancellationToken);
+                _savedBirths = sum;
+            }
+        }
+
+        if (isEnding || (_readings.IsDue && intake.Changes != _savedChanges))
+        {
+            await _readings.SaveAsync(PacedDocument.BytesOf(writer => Write(writer, rows, isEnding)), cancellationToken);
+            _savedChanges = intake.Changes;
+        }
+    }
+
+    private void Write(BinaryWriter writer, long rows, bool isEnding)
+    {
+        writer.Write(_settings);
+        writer.Write(intake.Devices.Unused);
+        writer.Write(rows);
+        intake.Clock.Write(writer);
+        var taken = intake.Taken.ToBytes();
+        writer.Write(taken.Length);
+        writer.Write(taken);
+        intake.Reader.Units.Write(writer);
+        intake.Devices.Write(writer, isEnding);
+    }
+
+    private void Restore(BinaryReader reader, long storedRows)
+    {
+        var (isSame, unused, rows) = (reader.ReadUInt64() == _settings, reader.ReadInt64(), reader.ReadInt64());
+        if (!isSame)
+        {
+            Drop(unused, "its settings have changed");
+            return;
+        }
+
+        var away = intake.Clock.Restore(reader);
+        var taken = reader.ReadBytes(reader.ReadCount());
+
+        // Rows that were stored later have brought a newer list.
+        if (rows >= storedRows)
+        {
+            intake.Taken.Restore(taken);
+        }
+
+        intake.Reader.Units.Restore(reader);
+        if (away.Seconds > _longestAway)
+        {
+            Drop(unused, $"they are {TimeSpent.Text(away.Seconds)} old");
+            return;
+        }
+
+        intake.Devices.Restore(reader, away.IsSure);
+    }
+
+    private void Drop(long unused, string why)
+    {
+        _isOutdated = true;
+        if (unused > 0)
+        {
+            intake.Drops.Report($"{unused} stored readings of incomplete windows are dropped, because {why}");
+        }
+    }
+}

@@ -1,0 +1,41 @@
+using System.Runtime.InteropServices;
+
+namespace FlameEdge.Telemetry.Resuming;
+
+/// <summary>Writes and reads the values that <see cref="BinaryWriter"/> lacks. A length is checked before memory is allocated.</summary>
+internal static class StoredBytes
+{
+    public static void WriteNumbers(this BinaryWriter writer, ReadOnlySpan<double> numbers)
+    {
+        writer.Write(numbers.Length);
+        writer.Write(MemoryMarshal.AsBytes(numbers));
+    }
+
+    public static double[] ReadNumbers(this BinaryReader reader)
+    {
+        var numbers = new double[reader.ReadCount(sizeof(double))];
+        reader.BaseStream.ReadExactly(MemoryMarshal.AsBytes(numbers.AsSpan()));
+        return numbers;
+    }
+
+    /// <summary>The length of a list whose items have so many bytes at least.</summary>
+    public static int ReadCount(this BinaryReader reader, int itemBytes = 1)
+    {
+        var count = reader.ReadInt32();
+        return count >= 0 && (long)count * itemBytes <= reader.BaseStream.Length - reader.BaseStream.Position
+            ? count
+            : throw new InvalidDataException("a list is longer than the stored bytes");
+    }
+
+    public static void WriteOptional(this BinaryWriter writer, ulong? number)
+    {
+        writer.Write(number.HasValue);
+        writer.Write(number.GetValueOrDefault());
+    }
+
+    public static ulong? ReadOptional(this BinaryReader reader) =>
+        (reader.ReadBoolean(), reader.ReadUInt64()) is (true, var number) ? number : null;
+
+    /// <summary>A text that was written as empty if there was none.</summary>
+    public static string? ReadOptionalText(this BinaryReader reader) => reader.ReadString() is { Length: > 0 } text ? text : null;
+}

@@ -1,0 +1,84 @@
+using FlameEdge.Telemetry.Collecting;
+
+namespace FlameEdge.Telemetry.Resuming;
+
+/// <summary>Writes and reads what a dataset knows of its devices: open windows, last values, and the times of the last readings.</summary>
+/// <param name="places">The devices.</param>
+/// <param name="create">Makes a device of its name.</param>
+/// <param name="labels">The class that each device shows.</param>
+internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryDevice> create, WindowLabels labels)
+{
+    /// <summary>Devices with longer names are not stored. A topic may have 64 KiB, and the whole document must stay small.</summary>
+    public const int LongestName = 1024;
+
+    // A stop happens once, so it may write much more than a save that recurs. The sizes are for all devices together.
+    private const long WindowBytesAtStop = 4 << 20;
+    private const long WindowBytesMeanwhile = 256 << 10;
+    private const int TimesAtStop = 65_536;
+
+    // For each device: enough for its rhythm, and for the repeats after a reconnect.
+    private const int TimesMeanwhile = 16;
+
+    /// <summary>Readings that are in no window yet.</summary>
+    public long Unused => places.All.Sum(static device => (long)device.Windows.Unused);
+
+    /// <summary>Writes all devices. If their windows are too large together, the largest are left out.</summary>
+    public void Write(BinaryWriter writer, bool isEnding)
+    {
+        var devices = places.All
+            .Where(static device => device.Name.Length <= LongestName)
+            .OrderBy(static device => device.Windows.Bytes)
+            .ToList();
+        var room = isEnding ? WindowBytesAtStop : WindowBytesMeanwhile;
+        writer.Write(devices.Count);
+        foreach (var device in devices)
+        {
+            writer.Write(device.Name);
+            writer.Write(device.TopicName);
+            writer.Write(device.HeardAt);
+            writer.Write(labels.OfOpenWindow(device.Name) ?? -1);
+            writer.Write(labels.OfOpenWindow(device.TopicName) ?? -1);
+            device.Order?.Write(writer, isEnding ? TimesAtStop / devices.Count : TimesMeanwhile);
+            device.Latest.Write(writer);
+            Array.ForEach(device.Counters, counter => counter?.Write(writer));
+            room -= device.Windows.Bytes;
+            writer.Write(room >= 0);
+            if (room >= 0)
+            {
+                device.Windows.Write(writer);
+            }
+        }
+    }
+
+    /// <summary>Gives all stored devices their places, or none if the bytes end early.</summary>
+    /// <param name="reader">The bytes.</param>
+    /// <param name="isTimeSure">False if the clock of arrivals may have missed some of the time since they were written.</param>
+    public void Restore(BinaryReader reader, bool isTimeSure)
+    {
+        var devices = Enumerable.Range(0, reader.ReadCount()).Select(_ => Read(reader, isTimeSure)).ToList();
+        foreach (var (device, own, ofTopic) in devices)
+        {
+            places.Restore(device);
+            labels.Restore(device.Name, own);
+            labels.Restore(device.TopicName, ofTopic);
+        }
+    }
+
+    private (TelemetryDevice Device, int Label, int TopicLabel) Read(BinaryReader reader, bool isTimeSure)
+    {
+        var device = create(reader.ReadString());
+        device.TopicName = reader.ReadString();
+        device.HeardAt = reader.ReadDouble();
+        var (own, ofTopic) = (reader.ReadInt32(), reader.ReadInt32());
+        device.Order?.Restore(reader);
+        device.Latest.Restore(reader);
+        Array.ForEach(device.Counters, counter => counter?.Restore(reader, isTimeSure));
+        device.IsRestored = reader.ReadBoolean();
+        if (device.IsRestored)
+        {
+            device.Windows.Restore(reader);
+        }
+
+        return (device, own, ofTopic);
+    }
+}
