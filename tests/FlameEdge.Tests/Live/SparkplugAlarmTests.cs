@@ -33,7 +33,7 @@ public sealed class SparkplugAlarmTests
     }
 
     [Fact]
-    public async Task An_agent_that_has_missed_the_birth_raises_an_alarm_and_logs_the_remedy()
+    public async Task A_restart_raises_no_alarm()
     {
         SendBirths();
         await _agent.PlayAsync(5 * Minute, Minute, SendData);
@@ -41,6 +41,20 @@ public sealed class SparkplugAlarmTests
         await _agent.StartAsync();
 
         await _agent.PlayAsync(15 * Minute, Minute, SendData);
+
+        Assert.Empty(_agent.Raised);
+    }
+
+    [Fact]
+    public async Task An_agent_that_has_missed_the_birth_raises_an_alarm_and_logs_the_remedy()
+    {
+        SendBirths();
+        await _agent.PlayAsync(5 * Minute, Minute, SendData);
+        await _agent.StopAsync();
+        await _agent.StartAsync();
+
+        var otherAlias = Metric(Alias(2), DoubleValue(4));
+        await _agent.PlayAsync(15 * Minute, Minute, () => _agent.Send("spBv1.0/dairy/DDATA/plc/vat", Message(Now, otherAlias)));
 
         Assert.Equal("silent", _agent.Alarm("vat")?.Kind);
         Assert.Contains(_agent.Log, static line => line.Contains("Node Control/Rebirth", StringComparison.Ordinal));

@@ -222,10 +222,4 @@ public sealed class RestartedIntakeTests
 
     private static async Task<IReadOnlyList<KeyValuePair<string, byte[]>>> StoredAsync(PlayedIntake played) =>
         await played.State.ListAsync(PacedDocument.Collection, TestContext.Current.CancellationToken);
-
-    // The steady clock of a computer begins again when it starts.
-    private sealed class RebootedClock(DateTimeOffset date) : TestClock(date)
-    {
-        public override long GetTimestamp() => Elapsed.Ticks;
-    }
 }
