@@ -1,5 +1,4 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry;
 
@@ -57,7 +56,7 @@ internal sealed class TimeUnits(TelemetrySettings settings)
     /// <summary>Writes the last time of each device whose time is a counter. Without it, that time would be read as seconds.</summary>
     public void Write(BinaryWriter writer)
     {
-        var counters = _last.Where(static one => one.Value.IsCounter && one.Key.Length <= StoredDevices.LongestName).ToList();
+        var counters = _last.Where(static one => one.Value.IsCounter && one.Key.Length <= StoredBytes.LongestName).ToList();
         writer.Write(counters.Count);
         foreach (var (device, last) in counters)
         {

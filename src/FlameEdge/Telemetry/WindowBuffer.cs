@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry;
 

@@ -8,7 +8,6 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
-using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;

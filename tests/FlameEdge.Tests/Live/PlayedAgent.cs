@@ -9,7 +9,6 @@ using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Telemetry.Collecting;
-using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 

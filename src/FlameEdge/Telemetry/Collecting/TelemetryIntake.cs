@@ -3,7 +3,6 @@ using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Readings;
-using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry.Collecting;
 

@@ -4,7 +4,6 @@ using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
-using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Telemetry.Collecting;

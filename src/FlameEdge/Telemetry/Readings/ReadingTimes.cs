@@ -1,5 +1,3 @@
-using FlameEdge.Telemetry.Resuming;
-
 namespace FlameEdge.Telemetry.Readings;
 
 /// <summary>The times of one device's last readings, and the rhythm that they show. All times are seconds.</summary>

@@ -1,5 +1,4 @@
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Resuming;
 
 namespace FlameEdge.Telemetry.Readings;
 

@@ -4,7 +4,6 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
-using FlameEdge.Telemetry.Resuming;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry.Readings;

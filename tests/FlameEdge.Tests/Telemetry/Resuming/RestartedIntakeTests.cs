@@ -1,6 +1,6 @@
 using System.Text;
 using FlameEdge.Models;
-using FlameEdge.Telemetry.Resuming;
+using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Telemetry.Readings;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Channels;
-using FlameEdge.Telemetry.Resuming;
+using FlameEdge.Telemetry;
 using FlameEdge.Tests.Telemetry.Readings;
 using static FlameEdge.Tests.Models.Telemetry.SparkplugBytes;
 

@@ -1,5 +1,3 @@
-using FlameEdge.Telemetry.Resuming;
-
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>What is known of one Sparkplug node or device. Of its birth, only the metrics that the dataset reads are kept.</summary>

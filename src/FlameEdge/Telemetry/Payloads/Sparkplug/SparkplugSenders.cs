@@ -1,5 +1,3 @@
-using FlameEdge.Telemetry.Resuming;
-
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>The Sparkplug nodes and devices that one dataset has heard.</summary>

@@ -1,5 +1,3 @@
-using FlameEdge.Telemetry.Resuming;
-
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
 /// <summary>Follows the numbers <c>bdSeq</c> and <c>seq</c> of one node, to find out whether the agent may have missed a birth.</summary>

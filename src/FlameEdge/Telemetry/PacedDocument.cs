@@ -4,7 +4,7 @@ using System.Text.Json;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 
-namespace FlameEdge.Telemetry.Resuming;
+namespace FlameEdge.Telemetry;
 
 /// <summary>Bytes in the state that change often. The larger they are, the less often they are written: flash wears out.</summary>
 internal sealed class PacedDocument(IStateStore state, string key, TimeProvider time)

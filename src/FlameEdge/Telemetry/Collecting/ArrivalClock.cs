@@ -1,4 +1,4 @@
-namespace FlameEdge.Telemetry.Resuming;
+namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>The steady clock of a dataset's arrivals, in seconds. It continues after a restart, so stored times stay valid.</summary>
 internal sealed class ArrivalClock(TimeProvider time)

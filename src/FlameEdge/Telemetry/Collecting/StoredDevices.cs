@@ -1,6 +1,4 @@
-using FlameEdge.Telemetry.Collecting;
-
-namespace FlameEdge.Telemetry.Resuming;
+namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Writes and reads what a dataset knows of its devices: open windows, last values, and the times of the last readings.</summary>
 /// <param name="places">The devices.</param>
@@ -8,9 +6,6 @@ namespace FlameEdge.Telemetry.Resuming;
 /// <param name="labels">The class that each device shows.</param>
 internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryDevice> create, WindowLabels labels)
 {
-    /// <summary>Devices with longer names are not stored. A topic may have 64 KiB, and the whole document must stay small.</summary>
-    public const int LongestName = 1024;
-
     // A stop happens once, so it may write much more than a save that recurs. The sizes are for all devices together.
     private const long WindowBytesAtStop = 4 << 20;
     private const long WindowBytesMeanwhile = 256 << 10;
@@ -26,7 +21,7 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
     public void Write(BinaryWriter writer, bool isEnding)
     {
         var devices = places.All
-            .Where(static device => device.Name.Length <= LongestName)
+            .Where(static device => device.Name.Length <= StoredBytes.LongestName)
             .OrderBy(static device => device.Windows.Bytes)
             .ToList();
         var room = isEnding ? WindowBytesAtStop : WindowBytesMeanwhile;

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace FlameEdge.Telemetry.Resuming;
+namespace FlameEdge.Telemetry;
 
 /// <summary>Stored bytes, with the number of their layout and their checksum.</summary>
 internal sealed record CheckedBytes(int Layout, ulong Sum, byte[]? Bytes);

@@ -1,10 +1,13 @@
 using System.Runtime.InteropServices;
 
-namespace FlameEdge.Telemetry.Resuming;
+namespace FlameEdge.Telemetry;
 
 /// <summary>Writes and reads the values that <see cref="BinaryWriter"/> lacks. A length is checked before memory is allocated.</summary>
 internal static class StoredBytes
 {
+    /// <summary>Devices with longer names are not stored. A topic may have 64 KiB, and the whole document must stay small.</summary>
+    public const int LongestName = 1024;
+
     public static void WriteNumbers(this BinaryWriter writer, ReadOnlySpan<double> numbers)
     {
         writer.Write(numbers.Length);

@@ -2,9 +2,8 @@ using System.IO.Hashing;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
-using FlameEdge.Telemetry.Collecting;
 
-namespace FlameEdge.Telemetry.Resuming;
+namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Stores what an intake needs to continue after a restart. Not thread-safe.</summary>
 /// <remarks>Sparkplug's births have a document of their own, because they stay valid when the settings change.</remarks>
