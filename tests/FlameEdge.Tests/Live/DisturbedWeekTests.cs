@@ -53,7 +53,7 @@ public sealed class DisturbedWeekTests
     private static async Task CompareAsync(ulong seed, string? silentAfter, TelemetryWindow window)
     {
         var random = new PortableRandom(seed);
-        var plan = new Plan(random, Period * (window.Samples ?? 1));
+        var plan = new Plan(random);
         var calm = await PlayAsync(plan, silentAfter, window, [], random: null);
         var outages = OutagesOf(plan, random);
         var disturbed = await PlayAsync(plan, silentAfter, window, outages, random);
@@ -184,14 +184,12 @@ public sealed class DisturbedWeekTests
     }
 
     // Each fault comes once, in a random order, from the third day on.
-    // It begins with a window: after a restart, the monitor may judge a window that is only partly faulty in another way.
     private sealed class Plan
     {
-        public Plan(PortableRandom random, int window)
+        public Plan(PortableRandom random)
         {
             var order = Enum.GetValues<Fault>().OrderBy(_ => random.NextDouble());
-            var drawn = order.Select((fault, index) => (fault, From: (2 * 24 * 60) + (index * 1140) + (Period * random.Below(120))));
-            Faults = [.. drawn.Select(one => (one.fault, one.From - ((one.From - Period) % window)))];
+            Faults = [.. order.Select((fault, index) => (fault, (2 * 24 * 60) + (index * 1140) + (Period * random.Below(120))))];
             for (var minute = Period; minute <= Week; minute += Period)
             {
                 var fault = Faults.Where(one => minute >= one.From && minute < one.From + FaultLasts).Select(one => (Fault?)one.Fault);
