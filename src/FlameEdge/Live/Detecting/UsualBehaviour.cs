@@ -14,6 +14,9 @@ internal sealed class UsualBehaviour
     // Learning takes a moment however long the history is.
     private const int EnoughForFit = 2000;
 
+    // A window beyond so many times the limit is not learned. It comes before its alarm, and alone would widen a range for a week.
+    private const double GrossLimits = 3;
+
     private readonly DetectorSettings _settings;
     private int _valueCount;
     private DailyLimit _limit;
@@ -94,7 +97,7 @@ internal sealed class UsualBehaviour
         if (isEnough)
         {
             var step = (rows.Count / EnoughForFit) + 1;
-            Fit([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values)]);
+            Fit([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values).Where(values => !IsGross(values))]);
         }
 
         if (_limit.IsToSettle(age))
@@ -171,6 +174,8 @@ internal sealed class UsualBehaviour
         // if they have counted for most of the day.
         return ofDay >= 4 * FewestForRange && _limit.Highest is { } counted ? Math.Min(highest, counted) : highest;
     }
+
+    private bool IsGross(float[] window) => IsSettled && Nearest(window)?.Score > GrossLimits * Limit;
 
     private (int Mode, double Score)? Nearest(ReadOnlySpan<float> window)
     {
