@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Models;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Live.Detecting;
 
@@ -31,6 +32,24 @@ public sealed partial class UsualBehaviourTests
 
         Assert.Equal(3, judgement!.Value.Score, 1e-6); // (5 − 2) / 1; the other value is half of the way to its range's end.
         Assert.Null(judgement.Value.OfLimit);
+    }
+
+    [Theory]
+    [InlineData(-127)]
+    [InlineData(85)]
+    public void One_reading_of_a_broken_probe_does_not_widen_the_range(float broken)
+    {
+        var hourly = Enumerable.Range(0, 48)
+            .Select(static hour => new HistoryRow(DateTimeOffset.UnixEpoch.AddHours(hour), [4 + (hour % 5 / 10f)], IsUnusual: false))
+            .ToList();
+        var usual = new UsualBehaviour(Settings, 1);
+        usual.Learn(hourly, TimeSpan.FromHours(48));
+
+        usual.Learn([.. hourly, new(DateTimeOffset.UnixEpoch.AddHours(48), [broken], IsUnusual: false)], TimeSpan.FromHours(49));
+
+        var range = Assert.Single(usual.Ranges([]));
+        Assert.Equal(4, range.Low, 1e-5);
+        Assert.Equal(4.4, range.High, 1e-5);
     }
 
     [Fact]
