@@ -12,6 +12,21 @@ public sealed record AccessList(IReadOnlyList<UserAccess> Users)
     /// <summary>What a user may do; null for one that is not listed.</summary>
     public UserAccess? Find(string user) => Users.FirstOrDefault(entry => entry.User == user);
 
+    /// <summary>Refuses filters that a broker would reject, or read as other filters.</summary>
+    /// <param name="product">The broker.</param>
+    /// <param name="problem">Why this broker cannot have a filter; null if it can.</param>
+    /// <exception cref="TopologyException">There is such a filter.</exception>
+    internal void RequireFilters(string product, Func<string, string?> problem)
+    {
+        foreach (var filter in Users.SelectMany(user => user.Write.Concat(user.Read)))
+        {
+            if ((Topology.TopicFilter.WildcardProblem(filter) ?? problem(filter)) is { } why)
+            {
+                throw new TopologyException($"'{filter}' cannot be a right on {product}: {why}. Write + in place of that level");
+            }
+        }
+    }
+
     /// <summary>Reads the embedded broker's access file.</summary>
     /// <exception cref="StateException">The file cannot be read or is no access list.</exception>
     public static AccessList Read(string file)

@@ -24,7 +24,7 @@ public static class AccessRules
         ArgumentNullException.ThrowIfNull(request);
         _ = new TopicScheme(request.Prefix);
         var names = request.Agents.Concat(request.Controllers).Concat(request.Operators).Concat(request.People).Select(agent => agent.Value).ToList();
-        RequireUsable(names, request.Telemetry);
+        RequireUsable(names);
         RequireDiscovery(request);
         IEnumerable<UserAccess> users =
         [
@@ -61,7 +61,7 @@ public static class AccessRules
                 announcements,
                 "homeassistant/status",
                 .. request.AnyJob ? JobReading.OfAny(prefix) : request.Jobs.SelectMany(job => JobReading.Of(prefix, job, agent)).Distinct(),
-                .. request.Telemetry.Select(filter => filter.Replace("%u", name, StringComparison.Ordinal)),
+                .. request.Telemetry.Select(filter => SensorFilter(prefix, filter, name)),
             ]);
     }
 
@@ -128,7 +128,7 @@ public static class AccessRules
         }
     }
 
-    private static void RequireUsable(List<string> names, IReadOnlyList<string> telemetry)
+    private static void RequireUsable(List<string> names)
     {
         // A wildcard in a user's name would widen every rule it stands in.
         if (names.FirstOrDefault(name => !SafeName.IsSafe(name)) is { } unsafeName)
@@ -140,10 +140,15 @@ public static class AccessRules
         {
             throw new TopologyException($"'{twice.Key}' is named twice: an agent, a controller, an operator and a person each have a user of their own");
         }
+    }
 
-        if (telemetry.FirstOrDefault(filter => filter.Length is 0 or > 256 || filter.StartsWith('$') || filter.Any(char.IsControl) || filter.AsSpan().IndexOfAny(" \"'") >= 0 || filter is "#" or "+/#") is { } filter)
-        {
-            throw new TopologyException($"'{filter}' is no telemetry filter: name the topics agents learn from, such as plant/+/vibration or plant/%u/#");
-        }
+    // The check comes after %u is replaced, because a member may be named like the prefix.
+    private static string SensorFilter(string prefix, string written, string name)
+    {
+        var filter = written.Replace("%u", name, StringComparison.Ordinal);
+        return Topology.TopicFilter.Problem(filter, prefix) is { } problem
+            ? throw new TopologyException(
+                $"'{written}' is no telemetry filter: {problem}. Name the topics of sensors, such as plant/+/data or plant/%u/#")
+            : filter;
     }
 }

@@ -11,6 +11,7 @@ internal sealed class EmqxAccess : IAccessWriter
 
     public string Write(AccessList list)
     {
+        list.RequireFilters(Product, Problem);
         var text = new StringBuilder("%% FlameEdge: what is not listed is forbidden.\n");
         foreach (var user in list.Users)
         {
@@ -21,5 +22,14 @@ internal sealed class EmqxAccess : IAccessWriter
         return text.Append("{deny, all}.\n").ToString();
     }
 
-    private static string Quoted(IEnumerable<string> filters) => string.Join(", ", filters.Select(filter => $"\"{filter}\""));
+    /// <summary>A text in double quotes, as EMQX and NATS read it.</summary>
+    internal static string Quote(string text) =>
+        $"\"{text.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
+
+    private static string Quoted(IEnumerable<string> filters) => string.Join(", ", filters.Select(Quote));
+
+    private static string? Problem(string filter) =>
+        filter.StartsWith("eq ", StringComparison.Ordinal) || filter.Contains("${", StringComparison.Ordinal)
+            ? "'eq ' at the start and '${' have a meaning of their own there"
+            : null;
 }

@@ -12,6 +12,7 @@ internal sealed class HiveMqAccess : IAccessWriter
 
     public string Write(AccessList list)
     {
+        list.RequireFilters(Product, static filter => filter.Contains("${{", StringComparison.Ordinal) ? "'${{' begins a variable" : null);
         var text = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n<file-rbac>\n  <users>\n");
         foreach (var user in list.Users)
         {

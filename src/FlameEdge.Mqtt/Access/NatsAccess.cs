@@ -11,6 +11,7 @@ internal sealed class NatsAccess : IAccessWriter
 
     public string Write(AccessList list)
     {
+        list.RequireFilters(Product, Problem);
         var text = new StringBuilder("# FlameEdge: what is not listed is forbidden. A user is its certificate's subject, as verify_and_map has it.\nauthorization {\n  users = [\n");
         foreach (var user in list.Users)
         {
@@ -45,7 +46,13 @@ internal sealed class NatsAccess : IAccessWriter
         return subject.ToString();
     }
 
-    private static string Subjects(IEnumerable<string> filters) => string.Join(", ", filters.SelectMany(Levels).Distinct().Select(filter => $"\"{Subject(filter)}\""));
+    private static string Subjects(IEnumerable<string> filters) =>
+        string.Join(", ", filters.SelectMany(Levels).Distinct().Select(Subject).Select(EmqxAccess.Quote));
+
+    private static string? Problem(string filter) =>
+        filter.Contains(' ', StringComparison.Ordinal) ? "NATS refuses all topics with a blank, so the sensor needs another topic"
+        : filter.Split('/').Any(static level => level is "*" or ">") ? "* and > are wildcards there"
+        : null;
 
     /// <summary>In MQTT <c>a/#</c> names <c>a</c> too; the server's wildcard names only what is below.</summary>
     private static IEnumerable<string> Levels(string filter) => filter.EndsWith("/#", StringComparison.Ordinal) ? [filter[..^2], filter] : [filter];

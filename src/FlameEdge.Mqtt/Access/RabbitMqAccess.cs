@@ -21,7 +21,7 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
             text.Append($"\nrabbitmqctl -q add_user {user.User} \"$(head -c 32 /dev/urandom | sha256sum | cut -c1-64)\" 2>/dev/null && rabbitmqctl -q clear_password {user.User} || true\n");
             var (configure, use) = OwnQueues(user.User);
             text.Append($"rabbitmqctl -q set_permissions {user.User} '{configure}' '{use}' '{use}'\n");
-            text.Append($"rabbitmqctl -q set_topic_permissions {user.User} {Exchange} '{Expression(user.Write)}' '{Expression(user.Read)}'\n");
+            text.Append($"rabbitmqctl -q set_topic_permissions {user.User} {Exchange} {Quoted(user.Write)} {Quoted(user.Read)}\n");
         }
 
         return text.ToString();
@@ -42,6 +42,8 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
         expression.StartsWith("^(", StringComparison.Ordinal) && expression.EndsWith(")$", StringComparison.Ordinal) && expression.Length > 4
             ? [.. Alternatives().Split(expression[2..^2]).Select(Filter)]
             : expression is "^()$" or "" ? [] : [expression];
+
+    private static string Quoted(IEnumerable<string> filters) => $"'{Expression(filters).Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private static string Filter(string part) => string.Join('/', part.Split("\\.").Select(level => level switch
     {

@@ -7,8 +7,9 @@ namespace FlameEdge.Mqtt.Access;
 public sealed record UserAccess(string User, IReadOnlyList<string> Write, IReadOnlyList<string> Read)
 {
     /// <summary>True where it may publish on the topic.</summary>
-    public bool MayWrite(string topic) => TopicFilter.IsTopic(topic) && Write.Any(filter => TopicFilter.Covers(filter, topic));
+    public bool MayWrite(string topic) =>
+        Topology.TopicFilter.IsTopic(topic) && Write.Any(filter => Topology.TopicFilter.Covers(filter, topic));
 
     /// <summary>True where it may subscribe to the filter, or be sent the topic.</summary>
-    public bool MayRead(string filter) => Read.Any(allowed => TopicFilter.Covers(allowed, filter));
+    public bool MayRead(string filter) => Read.Any(allowed => Topology.TopicFilter.Covers(allowed, filter));
 }

@@ -6,36 +6,60 @@ public static class TopicFilter
     /// <summary>Bytes of a filter; brokers take more, sensible topics need less.</summary>
     public const int MaxLength = 256;
 
-    // Of FlameEdge's own topics, whatever their first level: the protocol's page lists them.
-    private static readonly string[] Own =
+    // The topics of jobs and of the fleet, below the prefix. Models travel on them.
+    private static readonly string[] Work =
     [
-        .. new[] { "alive", "birth", "state", "metrics", "event", "task", "config" }.Select(static kind => $"x/fleet/x/{kind}"),
-        .. new[] { "spec", "state", "round", "event", "desired" }.Select(static kind => $"x/job/x/x/{kind}"),
-        "x/data/x/x/x/x/x/x",
-        "x/here/x/x/x/x/x",
+        .. new[] { "alive", "birth", "state", "metrics", "event", "task", "config" }.Select(static kind => $"fleet/+/{kind}"),
+        .. new[] { "spec", "state", "round", "event", "desired" }.Select(static kind => $"job/+/+/{kind}"),
+        "data/+/+/+/+/+/+",
+        "here/+/+/+/+/+",
     ];
 
-    /// <summary>Why a text is no filter for sensors' topics; null where it is one. A filter may begin with <c>+</c> where it cannot bring FlameEdge's own traffic, which is all models of the fleet.</summary>
-    public static string? Problem(string filter)
+    private static readonly string[] Live = ["live/+/devices", "live/+/+/model", "live/+/+/+/+"];
+
+    /// <summary>Why a text is no filter for sensors' topics; null if it is one.</summary>
+    /// <remarks>A filter may begin with <c>+</c> if it cannot match the messages of jobs and of the fleet.</remarks>
+    public static string? Problem(string filter) => filter switch
     {
-        var levels = filter.Split('/');
-        return filter switch
+        { Length: 0 or > MaxLength } => $"it must have 1 to {MaxLength} characters",
+        _ when filter.Any(char.IsControl) => "it has control characters",
+        ['/' or '#' or '$', ..] => "its first level must be a name or +",
+        _ when WildcardProblem(filter) is { } problem => problem,
+        ['+', ..] when Array.Exists(Work, topic => Overlap(filter, $"+/{topic}")) =>
+            "it would bring FlameEdge's own messages too; write out its first or its last level",
+        _ => null,
+    };
+
+    /// <summary>Whether a filter matches all that another filter or a topic matches.</summary>
+    /// <remarks>As in MQTT, a wildcard at the start never matches the broker's own topics, which begin with a dollar sign.</remarks>
+    public static bool Covers(string allowed, string wanted)
+    {
+        ArgumentNullException.ThrowIfNull(allowed);
+        ArgumentNullException.ThrowIfNull(wanted);
+        if (wanted.StartsWith('$') && !allowed.StartsWith('$'))
         {
-            { Length: 0 or > MaxLength } => $"it must have 1 to {MaxLength} characters",
-            _ when filter.Any(char.IsControl) => "it has control characters",
-            _ when levels[0].Length == 0 || levels[0][0] is '#' or '$' => "its first level must be a name or +",
-            _ when levels.Any(level => level.Length > 1 && (level.Contains('+', StringComparison.Ordinal) || level.Contains('#', StringComparison.Ordinal))) => "a wildcard stands for a whole level",
-            _ when levels.SkipLast(1).Contains("#") => "# stands at the end only",
-            _ when levels[0] == "+" && Array.Exists(Own, topic => MayMeet(levels, topic.Split('/'))) => "it would bring FlameEdge's own messages too; write out its first or its last level",
-            _ => null,
-        };
+            return false;
+        }
+
+        var (given, asked) = (allowed.Split('/'), wanted.Split('/'));
+        for (var level = 0; level < given.Length; level++)
+        {
+            if (given[level] == "#")
+            {
+                return true;
+            }
+
+            if (level == asked.Length || asked[level] == "#" || (given[level] != "+" && given[level] != asked[level]))
+            {
+                return false;
+            }
+        }
+
+        return given.Length == asked.Length;
     }
 
-    // An x stands for any name.
-    private static bool MayMeet(string[] filter, string[] own) =>
-        filter[^1] == "#" && filter.Length <= own.Length + 1 ? Same(filter[..^1], own) : filter.Length == own.Length && Same(filter, own);
-
-    private static bool Same(string[] filter, string[] own) => filter.Zip(own).All(static level => level.First == "+" || level.Second == "x" || level.First == level.Second);
+    /// <summary>True for the name of one topic: no wildcards.</summary>
+    public static bool IsTopic(string text) => text.Length > 0 && text.AsSpan().IndexOfAny("+#\0") < 0;
 
     /// <summary>Whether a topic is one of a filter's.</summary>
     public static bool Matches(string filter, string topic)
@@ -57,5 +81,44 @@ public static class TopicFilter
         }
 
         return !found.MoveNext();
+    }
+
+    /// <summary>Why a filter must not become a right in the fleet with this prefix; null if it may.</summary>
+    internal static string? Problem(string filter, string prefix)
+    {
+        // RabbitMQ reads a dot as a slash.
+        string[] forms = [filter, filter.Replace('.', '/')];
+        var own = Work.Concat(Live).Select(topic => $"{prefix}/{topic}").FirstOrDefault(topic => forms.Any(form => Overlap(form, topic)));
+        return Problem(filter) ?? (own is null ? null : $"it covers the fleet's own topics, such as {own}");
+    }
+
+    /// <summary>Why MQTT does not allow the wildcards of a filter; null if it does.</summary>
+    internal static string? WildcardProblem(string filter)
+    {
+        var levels = filter.Split('/');
+        return levels.Any(static level => level.Length > 1 && level.AsSpan().ContainsAny('+', '#')) || levels.SkipLast(1).Contains("#")
+            ? "+ and # must each be a whole level, and # must be the last one"
+            : null;
+    }
+
+    /// <summary>Whether some topic matches both filters.</summary>
+    internal static bool Overlap(string one, string other)
+    {
+        var (first, second) = (one.Split('/'), other.Split('/'));
+        for (var level = 0; level < Math.Max(first.Length, second.Length); level++)
+        {
+            var (left, right) = (first.ElementAtOrDefault(level), second.ElementAtOrDefault(level));
+            if (left == "#" || right == "#")
+            {
+                return true;
+            }
+
+            if (left is null || right is null || (left != "+" && right != "+" && left != right))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 }

@@ -64,7 +64,8 @@ public class AccessGoldenTests
     [InlineData("#", "$SYS/broker", false)]
     [InlineData("+/x", "$share/x", false)]
     [InlineData("a/+", "a/#", false)]
-    public void One_filter_covers_another_or_not(string allowed, string wanted, bool covers) => Assert.Equal(covers, TopicFilter.Covers(allowed, wanted));
+    public void One_filter_covers_another_or_not(string allowed, string wanted, bool covers) =>
+        Assert.Equal(covers, Topology.TopicFilter.Covers(allowed, wanted));
 
     [Theory]
     [InlineData("sensors/cold-1/temp", "sensors.cold-1.temp")]
