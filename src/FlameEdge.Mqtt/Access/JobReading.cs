@@ -1,5 +1,6 @@
 using FlameEdge.Control.Content;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Checks;
 
 namespace FlameEdge.Mqtt.Access;
 
@@ -18,13 +19,18 @@ internal static class JobReading
             yield return filter;
         }
 
-        var mine = plan.Workers.Where(worker => worker.Agent is null || worker.Agent == agent);
-        var seats = mine.SelectMany(worker => worker.Groups.Select(place => (Channel: place.Key.Value, Group: place.Value.Value, Role: worker.Role.Value, Worker: worker.Id.Value)));
-        foreach (var place in seats.GroupBy(seat => (seat.Channel, seat.Group)).OrderBy(place => place.Key))
+        var growing = plan.Workers.Where(worker => IsForManyDevices(plan, worker)).Select(worker => worker.Role).ToHashSet();
+        var seats = plan.Workers.Where(worker => worker.Agent is null || worker.Agent == agent)
+            .SelectMany(worker => worker.Groups.Select(place => (Channel: place.Key.Value, Group: place.Value.Value, Worker: worker)));
+        foreach (var place in seats.GroupBy(seat => (seat.Channel, seat.Group), seat => seat.Worker).OrderBy(place => place.Key))
         {
-            var (channel, group) = place.Key;
+            // The controller numbers the workers of a growing role as devices join, and makes groups from their labels.
+            var grows = place.Any(worker => growing.Contains(worker.Role));
+            var (channel, group) = (place.Key.Channel, grows && place.Key.Group == DatasetLabels.AnyGroup ? "+" : place.Key.Group);
             yield return $"{prefix}/here/{job}/{channel}/{group}/+/+";
-            IEnumerable<string> to = place.Count() > NamedWorkers ? ["+"] : place.Select(seat => seat.Role).Distinct().Concat(place.Select(seat => seat.Worker));
+            IEnumerable<string> to = grows || place.Count() > NamedWorkers
+                ? ["+"]
+                : place.Select(worker => worker.Role.Value).Distinct().Concat(place.Select(worker => worker.Id.Value));
             foreach (var receiver in to)
             {
                 yield return $"{prefix}/data/{job}/{channel}/{group}/+/+/{receiver}";
@@ -34,6 +40,12 @@ internal static class JobReading
 
     /// <summary>For whatever job comes.</summary>
     public static IEnumerable<string> OfAny(string prefix) => [$"{prefix}/job/+/+/state", $"{prefix}/here/+/+/+/+/+", $"{prefix}/data/+/+/+/+/+/+"];
+
+    // A plan has one worker for all devices of an onBoard entry, and one for all groups that their labels will make.
+    private static bool IsForManyDevices(JobPlan plan, WorkerPlan worker) =>
+        (worker.Dataset is { } dataset && plan.Job.Datasets.GetValueOrDefault(dataset)?.OnBoard is not null)
+        || (worker.Groups.Values.Any(static group => group.Value == DatasetLabels.AnyGroup)
+            && plan.Job.Datasets.Values.Any(static spec => spec.OnBoard is not null));
 
     private static IEnumerable<string> Notices(string prefix, string job, string agent)
     {

@@ -5,8 +5,9 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Groups that come from labels of the datasets, such as <c>region: north</c>.</summary>
 internal sealed class DatasetLabels(GraphIndex graph)
 {
-    // What data on board is labelled with is known once its devices are there; until then one group stands for all.
-    private const string AnyGroup = "any";
+    /// <summary>The one group of data on board in a plan. The labels of such data are known only when its devices have joined.</summary>
+    public const string AnyGroup = "any";
+
     private readonly Dictionary<string, IReadOnlyList<LocatedName>> byRole = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> safe = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> original = new(StringComparer.Ordinal);
