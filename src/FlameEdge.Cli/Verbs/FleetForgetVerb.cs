@@ -2,6 +2,7 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Cli.Securing;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Identity;
@@ -101,10 +102,10 @@ internal static class FleetForgetVerb
                 return $"{file} gives {agent} no rights";
             }
 
-            File.WriteAllText(file, rest);
+            new RightsFile(file, AccessWriters.All[product]).Replace(rest);
             return $"{file} gives {agent} no more rights once the broker has read it: {AccessWriters.All[product].Advice}";
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or StateException)
         {
             throw new TopologyException($"the rights file {file} cannot be changed: {exception.Message}", exception);
         }

@@ -8,6 +8,7 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Reading;
+using FlameEdge.Cli.Securing;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
@@ -55,8 +56,8 @@ internal static class TopologyAclVerb
             new("--policy") { Description = "the fleet's policy file, whose controllers and operators get rights too", HelpName = "FILE" },
             new("--telemetry") { Description = "topics of sensors that the agents may read, such as plant/%u/#; %u stands for the agent's name", HelpName = "FILTER" },
             new("--any-job") { Description = "let the agents read the messages of every job, also of later ones; without it, write the rights again for each new job" },
-            new("--out") { Description = "file to write; by default standard output", HelpName = "FILE" },
-            new("--remove") { Description = "with --apply: delete users that FlameEdge created for this fleet and that you no longer name; by default they are only listed" },
+            new("--out") { Description = "file to write; its passwords and users from outside the fleet stay. By default standard output", HelpName = "FILE" },
+            new("--remove") { Description = "delete users that you do not name: with --apply those that FlameEdge created for this fleet, with --out all; by default they are only listed" },
             new("--name") { Description = "for --fleet: your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" });
         var verb = new Command("acl", "Write the access rights that a fleet needs at its broker, and no others.") { options.Jobs };
         foreach (var option in new Option[] { options.Agents, options.Fleet, options.Controllers, options.Operators, options.People, options.Policy, options.Telemetry, options.AnyJob, options.Out, options.Remove, options.Name }.Concat(options.Access.All))
@@ -88,9 +89,9 @@ internal static class TopologyAclVerb
         }
 
         var policy = parsed.GetValue(options.Policy) is { } file ? AgentPolicy.ReadOfFleet(file) : new();
-        if (parsed.GetValue(options.Remove) && !options.Access.IsApplied(parsed))
+        if (parsed.GetValue(options.Remove) && !options.Access.IsApplied(parsed) && parsed.GetValue(options.Out) is null)
         {
-            throw new TopologyException("--remove deletes users at a running broker: name its administrator with --apply, too; a written file never contains other users");
+            throw new TopologyException("--remove deletes users at a running broker or in a file: name the administrator with --apply, or the file with --out");
         }
 
         var agents = Split(parsed.GetValue(options.Agents));
@@ -118,18 +119,19 @@ internal static class TopologyAclVerb
         });
         return options.Access.IsApplied(parsed)
             ? await ApplyAsync(options, broker, list, parsed, cancellationToken)
-            : await WriteAsync(AccessWriters.All[options.Access.Product(parsed)], list, parsed.GetValue(options.Out), parsed, cancellationToken);
+            : await WriteAsync(options, list, broker.Prefix(parsed), parsed);
     }
 
-    private static async Task<int> WriteAsync(IAccessWriter writer, AccessList list, string? file, ParseResult parsed, CancellationToken cancellationToken)
+    private static async Task<int> WriteAsync(Options options, AccessList list, string prefix, ParseResult parsed)
     {
-        if (file is null)
+        var writer = AccessWriters.All[options.Access.Product(parsed)];
+        if (parsed.GetValue(options.Out) is not { } file)
         {
             await parsed.InvocationConfiguration.Output.WriteAsync(writer.Write(list));
         }
         else
         {
-            await File.WriteAllTextAsync(file, writer.Write(list), cancellationToken);
+            new RightsFile(file, writer).Rewrite(list, prefix, parsed.GetValue(options.Remove), parsed.InvocationConfiguration.Error);
         }
 
         await parsed.InvocationConfiguration.Error.WriteLineAsync($"rights of {list.Users.Count} users; {writer.Advice}");

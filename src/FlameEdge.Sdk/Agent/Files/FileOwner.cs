@@ -12,10 +12,15 @@ internal static partial class FileOwner
     private const int CurrentFolder = -100; // AT_FDCWD
     private const int NoFollow = 0x100; // AT_SYMLINK_NOFOLLOW
     private const uint User = 0x8; // STATX_UID
+    private const uint TypeAndOwner = 0x19; // STATX_TYPE, STATX_UID and STATX_GID
+    private const int TypeBits = 0xF000; // S_IFMT
+    private const int RegularFile = 0x8000; // S_IFREG
 
     // struct statx is the same on every architecture: 256 bytes, with the user's number behind mask, block size, attributes and links.
     private const int Size = 256;
     private const int UserAt = 20;
+    private const int GroupAt = 24;
+    private const int ModeAt = 28;
 
     /// <summary>True where it is known that another user than this process's owns it.</summary>
     public static bool IsAnother(string path)
@@ -33,6 +38,23 @@ internal static partial class FileOwner
         catch (EntryPointNotFoundException)
         {
             return false; // A C library from before 2018.
+        }
+    }
+
+    /// <summary>Owner and kind of what a path or its link leads to; null if it is missing or the system does not report them.</summary>
+    public static ((uint User, uint Group) Owner, bool IsFile)? Of(string path)
+    {
+        var buffer = new byte[Size];
+        try
+        {
+            return OperatingSystem.IsLinux() && Status(CurrentFolder, path, flags: 0, TypeAndOwner, ref buffer[0]) == 0
+                ? ((ReadUser(buffer), BitConverter.ToUInt32(buffer, GroupAt)),
+                    (BitConverter.ToUInt16(buffer, ModeAt) & TypeBits) == RegularFile)
+                : null;
+        }
+        catch (EntryPointNotFoundException)
+        {
+            return null; // A C library from before 2018.
         }
     }
 
