@@ -75,7 +75,8 @@ internal static class TelemetryFindings
     private static string? Remedy(TelemetryFigures figures, string agent) => figures switch
     {
         _ when IsWell(figures) => null,
-        { Messages: 0 } => "no message since the agent's start: check the topic, the agent's right to read it, and that the sensors send",
+        { Messages: 0 } => "no message since the agent's start: check the topic, that the sensors send, and the rights at the broker "
+            + "(the agent must be allowed to read the topic, and the sensors to write it: docs/security.md)",
         _ when Dropped(figures, static reason => reason != DropReason.Repeated) > 0 =>
             $"the log of {agent} shows what came and how to correct it",
         _ => "check the length of 'window', and that the times in 'timeField' advance",

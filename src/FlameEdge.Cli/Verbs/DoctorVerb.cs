@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Cli.Securing;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
@@ -37,7 +38,8 @@ internal static class DoctorVerb
             found.AddRange(MemoryController.Findings());
             foreach (var finding in found)
             {
-                parsed.InvocationConfiguration.Output.WriteLine($"{(finding.IsWell ? "ok  " : "BAD ")} {finding.What}: {finding.Text}");
+                var mark = finding.IsNote ? "note" : finding.IsWell ? "ok  " : "BAD ";
+                parsed.InvocationConfiguration.Output.WriteLine($"{mark} {finding.What}: {finding.Text}");
             }
 
             return found.Find(finding => !finding.IsWell)?.Code ?? ExitCode.Ok;
@@ -99,6 +101,7 @@ internal static class DoctorVerb
             [
                 new(true, "broker", "reached"),
                 await EchoAsync(session, asking.Timeout(parsed), cancellationToken),
+                await RightsFinding.OfAsync(session.Session, asking.Timeout(parsed), cancellationToken),
                 controller is null
                     ? new(false, "controller", $"'{session.Controller}' has never connected to this broker with this --prefix; start it with `flame-edge controller`, or name another with --controller", ExitCode.TimedOut)
                     : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),
