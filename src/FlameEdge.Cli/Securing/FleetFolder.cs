@@ -13,43 +13,60 @@ namespace FlameEdge.Cli.Securing;
 /// <remarks><code>
 /// identity/        the authority; it stays with the owner
 /// policy.json      who may be controller and operator; everybody gets it
-/// broker/          mosquitto.conf, acl, and the broker's certificate
-/// NAME/            certificate and key; agent.json of an agent, flame-edge.json of a controller or an operator
+/// members.json     sensors, people and filters
+/// broker/          mosquitto.conf, acl, passwords, and the broker's certificate
+/// NAME/            certificate and key, or a sensor's password; agent.json of an agent, flame-edge.json of the others
 /// </code></remarks>
 internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
 {
+    public const string PolicyFile = "policy.json";
+    public const string Broker = "broker";
     private const string AgentFile = "agent.json";
-    private const string PolicyFile = "policy.json";
-    private const string Broker = "broker";
 
     /// <summary>Writes what is missing. Who was there before stays in the fleet.</summary>
     /// <exception cref="TopologyException">A name cannot be one, or stands for two members.</exception>
     /// <exception cref="StateException">A file cannot be written.</exception>
-    public void Write(IReadOnlyList<string> agents, IReadOnlyList<string> controllers, IReadOnlyList<string> operators, TextWriter output)
+    public void Write(FleetChange change, TextWriter output)
     {
         var policy = File.Exists(Of(PolicyFile)) ? AgentPolicy.ReadOfFleet(Of(PolicyFile)) : new AgentPolicy();
-        controllers = Members(controllers, policy.Controllers, "controller");
-        operators = Members(operators, policy.Operators, "operator");
+        var controllers = Members(change.Controllers, policy.Controllers, "controller");
+        var operators = Members(change.Operators, policy.Operators, "operator");
         var authority = HasAuthority ? PrivateAuthority.Open(Of("identity"), TimeProvider.System) : null;
-        agents = [.. AgentsThere(authority).Union(agents, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        List<string> agents = [.. AgentsThere(authority).Union(change.Agents, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         if (agents.Count == 0)
         {
             throw new TopologyException("a fleet needs agents: name them with --agents press-1,press-2");
         }
 
-        // Names are checked before anything is written.
-        var rights = AccessRules.For(new AccessRequest { Agents = Ids(agents), Controllers = Ids(controllers), Operators = Ids(operators), AnyJob = true });
-        if (rights.Find(Broker) is not null)
+        // Names, filters and addresses are checked before anything is written.
+        var mosquitto = new MosquittoFolder(Of(Broker), broker);
+        var former = FleetMembers.Read(path);
+        var members = Changed(former, change, mosquitto.Port);
+        var programs = new AccessRequest
         {
-            throw new TopologyException($"'{Broker}' is the broker's own folder: choose another name for this member");
+            Agents = Ids(agents),
+            Controllers = Ids(controllers),
+            Operators = Ids(operators),
+            AnyJob = true,
+        };
+        var rights = new FleetRights(members.RightsWith(programs), former.RightsWith(programs), AccessRules.For(programs));
+        if ((rights.Wanted.Find(Broker) ?? rights.Wanted.Find("identity")) is { } taken)
+        {
+            throw new TopologyException($"'{taken.User}' is a folder of the fleet itself: choose another name for this member");
         }
 
-        rights.Users.ToList().ForEach(user => authority?.RequireNotRetired(user.User));
+        rights.Wanted.Users.ToList().ForEach(user => authority?.RequireNotRetired(user.User));
+        var (text, changes) = mosquitto.Plan(rights, name => authority?.IsRetired(name) == true);
+        var listener = members.SensorBroker is { } address ? new SensorListener(address, mosquitto) : null;
+        listener?.RequireUsable(broker.Host);
         RequireItsBroker(authority);
         authority ??= PrivateAuthority.Create(Of("identity"), TimeProvider.System);
         Put(Of(PolicyFile), PolicyText.With(File.Exists(Of(PolicyFile)) ? File.ReadAllText(Of(PolicyFile)) : null, controllers, operators));
         Certify(authority, Broker, isServer: true);
-        new MosquittoFolder(Of(Broker), broker).Write(rights, authority.IsRetired, output);
+        List<string> leaving = [.. rights.Former.Users.Select(user => user.User).Where(name => rights.Wanted.Find(name) is null)];
+        mosquitto.Write(text, [.. changes, .. WriteSensors(members, change.Members, leaving, output)], listener, output);
+        members.Write(path);
+        leaving.ForEach(name => authority.Retire(name));
         foreach (var name in agents)
         {
             Certify(authority, name);
@@ -57,14 +74,17 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
             PutOnce(Path.Combine(Of(name), AgentFile), AgentText(name));
         }
 
-        foreach (var name in controllers.Concat(operators))
+        foreach (var name in controllers.Concat(operators).Concat(members.People))
         {
             Certify(authority, name);
             PutPolicy(name);
             PutOnce(Path.Combine(Of(name), SettingsFile.DefaultName), ClientText(name, controllers[0], isController: controllers.Contains(name)));
         }
 
-        output.WriteLine($"{Path.GetFullPath(path)}: the broker, {string.Join(", ", controllers.Concat(operators).Concat(agents))}. Start each in its folder, the broker first; keep {Path.Combine(path, "identity")} to yourself");
+        members.Warnings(rights.Wanted, programs.Agents).ToList().ForEach(output.WriteLine);
+        var names = string.Join(", ", controllers.Concat(operators).Concat(agents).Concat(members.People));
+        output.WriteLine($"{Path.GetFullPath(path)}: the broker, {names}. "
+            + $"Start each in its folder, the broker first; keep {Path.Combine(path, "identity")} to yourself");
     }
 
     private bool HasAuthority => File.Exists(Path.Combine(Of("identity"), "ca.pem"));
@@ -75,6 +95,46 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         [.. (before ?? []).Union(named, StringComparer.Ordinal).DefaultIfEmpty(usual)];
 
     private string Of(string name) => Path.Combine(path, name);
+
+    private FleetMembers Changed(FleetMembers former, FleetChange change, int port)
+    {
+        if (change.Removed.Except(former.Items(), StringComparer.Ordinal).FirstOrDefault() is { } unknown)
+        {
+            throw new TopologyException($"--remove '{unknown}': {Of(FleetMembers.FileName)} has no such sensor, person or filter. "
+                + "Retire a device with `flame-edge fleet forget`");
+        }
+
+        var members = former.Without(change.Removed).With(change.Members);
+        return members is { Sensors.Count: > 0, SensorBroker: null }
+            ? members with { SensorBroker = SensorListener.Usual(broker, port) }
+            : members;
+    }
+
+    /// <summary>Gives logins to new and named sensors, and reports what has changed for the broker.</summary>
+    private List<string> WriteSensors(FleetMembers members, FleetMembers named, List<string> leaving, TextWriter output)
+    {
+        if (members.SensorBroker is not { } address)
+        {
+            return [];
+        }
+
+        var logins = new SensorLogins(path, Path.Combine(Of(Broker), SensorListener.Passwords));
+        logins.Remove(leaving);
+        List<string> changes = [];
+        foreach (var name in members.Sensors.Keys.Where(name => named.Sensors.ContainsKey(name) || !logins.Has(name)))
+        {
+            MakeFolder(Of(name));
+            Put(Path.Combine(Of(name), "ca.pem"), File.ReadAllText(Path.Combine(Of("identity"), "ca.pem")));
+            if (logins.Give(name))
+            {
+                changes.Add($"a password for {name}");
+                output.WriteLine($"{name} logs in at {address.Scheme}://{address.Authority} "
+                    + $"with its name and the password in {logins.FileOf(name)}");
+            }
+        }
+
+        return changes;
+    }
 
     /// <summary>A new member must find the broker that the fleet has: on its port, under a host that its certificate names.</summary>
     private void RequireItsBroker(PrivateAuthority? authority)

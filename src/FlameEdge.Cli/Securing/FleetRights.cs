@@ -2,39 +2,67 @@ using FlameEdge.Mqtt.Access;
 
 namespace FlameEdge.Cli.Securing;
 
-/// <summary>The rights file of a fleet that grows. What stands in it for others belongs to the owner, who may have narrowed it or added users.</summary>
-/// <param name="Text">The file's new text.</param>
-/// <param name="Added">Users who were missing.</param>
-/// <param name="Removed">Users who have left the fleet.</param>
-internal sealed record FleetRights(string Text, IReadOnlyList<string> Added, IReadOnlyList<string> Removed)
+/// <summary>The rights file of a fleet that grows. The owner may have edited it, so only what changes is written.</summary>
+/// <param name="Wanted">The rights of all members.</param>
+/// <param name="Former">The same with the sensors, people and filters from before this command.</param>
+/// <param name="Bare">The same without any of them.</param>
+internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessList Bare)
 {
     private static readonly IAccessWriter Writer = AccessWriters.All["mosquitto"];
 
-    /// <summary>Brings a file up to date.</summary>
-    /// <param name="text">What stands in it; null where there is none.</param>
-    /// <param name="wanted">The rights of all members.</param>
-    /// <param name="isRetired">Whether a name was a device's that was retired.</param>
-    public static FleetRights Of(string? text, AccessList wanted, Predicate<string> isRetired)
+    /// <summary>The file's new text, and a description of each kind of change.</summary>
+    /// <param name="text">The present text; null if there is no file.</param>
+    /// <param name="isRetired">Whether a member was retired.</param>
+    public (string Text, IReadOnlyList<string> Changes) Update(string? text, Predicate<string> isRetired)
     {
+        var whole = Writer.Write(Wanted); // It also refuses filters that the file cannot hold.
+        text = text?.ReplaceLineEndings("\n");
+        var present = RetiredUser.NamesOfMosquitto(text ?? string.Empty);
+        var added = Wanted.Users.Where(user => !present.Contains(user.User)).ToList();
         if (text is null)
         {
-            return new(Writer.Write(wanted), [.. wanted.Users.Select(user => user.User)], []);
+            return (whole, [.. Change("added", added.Select(static user => user.User))]);
         }
 
-        text = text.ReplaceLineEndings("\n");
-        var present = RetiredUser.NamesOfMosquitto(text);
-        var removed = present.Where(name => wanted.Find(name) is null && (isRetired(name) || IsCommanding(text, name))).ToList();
+        var removed = present
+            .Where(name => Wanted.Find(name) is null && (isRetired(name) || Former.Find(name) is not null || IsCommanding(text, name)))
+            .ToList();
         foreach (var name in removed)
         {
             text = RetiredUser.TakeFrom(text, Writer.Product, name) ?? text;
         }
 
-        var added = wanted.Users.Where(user => !present.Contains(user.User)).ToList();
-        var parts = string.Concat(added.Select(user => $"\n{MosquittoAccess.PartOf(user)}"));
-        return new($"{text.TrimEnd('\n')}\n{parts}", [.. added.Select(user => user.User)], removed);
+        var lines = text.TrimEnd('\n').Split('\n').ToList();
+        var changed = Wanted.Users.Where(user => present.Contains(user.User) && ChangeFilters(lines, user)).ToList();
+        return (
+            $"{string.Join('\n', lines)}\n{string.Concat(added.Select(static user => $"\n{MosquittoAccess.PartOf(user)}"))}",
+            [
+                .. Change("added", added.Select(static user => user.User)),
+                .. Change("other topics for", changed.Select(static user => user.User)),
+                .. Change("taken out", removed),
+            ]);
     }
+
+    private static IEnumerable<string> Change(string what, IEnumerable<string> users) =>
+        string.Join(", ", users) is { Length: > 0 } names ? [$"{what}: {names}"] : [];
+
+    private static List<string> Rules(UserAccess? user) =>
+        user is null ? [] : [.. MosquittoAccess.PartOf(user).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
 
     // Controllers and operators may write every device's configuration. Who is not in the policy is neither.
     private static bool IsCommanding(string text, string name) =>
         RetiredUser.PartOfMosquitto(text, name).Any(line => line.TrimEnd() == "topic write flameedge/fleet/+/config");
+
+    /// <summary>Changes the rules that come from the fleet's filters in the part of one user; false if they are up to date.</summary>
+    private bool ChangeFilters(List<string> lines, UserAccess user)
+    {
+        var start = lines.FindIndex(line => RetiredUser.IsOfMosquitto(line, user.User)) + 1;
+        var part = lines.Skip(start).TakeWhile(static line => !RetiredUser.BeginsOfMosquitto(line)).ToList();
+        var wanted = Rules(user);
+        var outdated = Rules(Former.Find(user.User)).Except(wanted, StringComparer.Ordinal).ToHashSet(StringComparer.Ordinal);
+        var missing = wanted.Except(Rules(Bare.Find(user.User)).Concat(part), StringComparer.Ordinal).ToList();
+        lines.RemoveRange(start, part.Count);
+        lines.InsertRange(start, missing.Concat(part.Where(line => !outdated.Contains(line))));
+        return missing.Count > 0 || part.Exists(outdated.Contains);
+    }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Agent.Files;
 using FlameEdge.Mqtt.Access;
+using FlameEdge.Mqtt.Access.Files;
 using FlameEdge.Mqtt.Identity;
 
 namespace FlameEdge.Cli.Securing;
@@ -8,8 +9,10 @@ namespace FlameEdge.Cli.Securing;
 /// <summary>A folder in which mosquitto starts as it is: <c>mosquitto -c mosquitto.conf</c>.</summary>
 internal sealed class MosquittoFolder(string path, Uri broker)
 {
+    /// <summary>The name of the rights file.</summary>
+    public const string Rights = "acl";
+
     private const string File = "mosquitto.conf";
-    private const string Rights = "acl";
 
     // Started by root, mosquitto becomes this user before it reads its key.
     private const string User = "mosquitto";
@@ -19,29 +22,55 @@ internal sealed class MosquittoFolder(string path, Uri broker)
     /// <summary>The port of the broker's address.</summary>
     public int Port => broker.Port < 0 ? UsualPort : broker.Port;
 
-    /// <summary>Where only this machine is to reach it, nobody else can.</summary>
-    private string Interface => !broker.IsLoopback ? string.Empty : broker.HostNameType == UriHostNameType.IPv6 ? " ::1" : " 127.0.0.1";
+    private string RightsPath => Path.Combine(path, Rights);
+
+    /// <summary>The end of a line <c>listener</c>: only this machine can reach a broker whose address is a local one.</summary>
+    public static string InterfaceOf(Uri address) =>
+        !address.IsLoopback ? string.Empty : address.HostNameType == UriHostNameType.IPv6 ? " ::1" : " 127.0.0.1";
+
+    /// <summary>The port that a line of the configuration opens; null for other lines.</summary>
+    public static int? PortOf(string[] words) =>
+        words is ["listener" or "port", var text, ..] && int.TryParse(text, CultureInfo.InvariantCulture, out var port) && port > 0
+            ? port
+            : null;
+
+    /// <summary>The new text of the rights file, and what changes in it.</summary>
+    /// <exception cref="Diagnostics.TopologyException">mosquitto would reject it.</exception>
+    public (string Text, IReadOnlyList<string> Changes) Plan(FleetRights rights, Predicate<string> isRetired)
+    {
+        var update = rights.Update(System.IO.File.Exists(RightsPath) ? System.IO.File.ReadAllText(RightsPath) : null, isRetired);
+        MosquittoFormat.RequireValid(update.Text, RightsPath);
+        return update;
+    }
 
     /// <summary>Writes configuration and rights beside the broker's certificate, readable by the user that mosquitto runs as.</summary>
-    /// <param name="rights">The rights of all members.</param>
-    /// <param name="isRetired">Whether a name was a device's that was retired.</param>
+    /// <param name="rights">The text of the rights file.</param>
+    /// <param name="changes">What a running broker must read again.</param>
+    /// <param name="sensors">Where sensors log in; null for a fleet without sensors.</param>
     /// <param name="output">Takes what the owner is to know.</param>
-    public void Write(AccessList rights, Predicate<string> isRetired, TextWriter output)
+    public void Write(string rights, IReadOnlyList<string> changes, SensorListener? sensors, TextWriter output)
     {
         var isThere = System.IO.File.Exists(Path.Combine(path, File));
         var user = FileOwner.IsRoot ? FileOwner.Find(User) : null;
         var staysRoot = FileOwner.IsRoot && (user is null || !IsOpenTo(path));
-        var file = Path.Combine(path, Rights);
-        var update = FleetRights.Of(System.IO.File.Exists(file) ? System.IO.File.ReadAllText(file) : null, rights, isRetired);
-        var isChanged = update.Added.Count + update.Removed.Count > 0;
-        if (isChanged)
+        if (!System.IO.File.Exists(RightsPath))
         {
-            Put(Rights, update.Text);
+            Put(Rights, rights);
+        }
+        else if (changes.Count > 0)
+        {
+            new RightsFile(RightsPath, new MosquittoAccess()).Replace(rights);
         }
 
         if (!isThere)
         {
             Put(File, Configuration(staysRoot));
+        }
+
+        var more = string.Join('\n', sensors?.MissingLines() ?? []);
+        if (more.Length > 0)
+        {
+            Put(File, $"{System.IO.File.ReadAllText(Path.Combine(path, File)).TrimEnd()}\n{more}");
         }
 
         if (user is { } owner && !staysRoot)
@@ -52,10 +81,14 @@ internal sealed class MosquittoFolder(string path, Uri broker)
             }
         }
 
-        if (isThere && isChanged)
+        if (isThere && more.Length > 0)
         {
-            var changes = string.Join("; ", new[] { ("added", update.Added), ("taken out", update.Removed) }.Where(change => change.Item2.Count > 0).Select(change => $"{change.Item1}: {string.Join(", ", change.Item2)}"));
-            output.WriteLine($"{file}: {changes}. Before new agents start, have mosquitto read it with kill -HUP $(cat {Path.Combine(path, "mosquitto.pid")})");
+            output.WriteLine($"{path}: {string.Join("; ", changes.Append("a port for sensors"))}. Stop mosquitto and start it again");
+        }
+        else if (isThere && changes.Count > 0)
+        {
+            output.WriteLine($"{RightsPath}: {string.Join("; ", changes)}. "
+                + $"Before new agents start, have mosquitto read it with kill -HUP $(cat {Path.Combine(path, "mosquitto.pid")})");
         }
         else if (!isThere && staysRoot)
         {
@@ -64,9 +97,13 @@ internal sealed class MosquittoFolder(string path, Uri broker)
     }
 
     /// <summary>The ports on which it listens; none where that cannot be told.</summary>
-    public IReadOnlyList<int> Ports() => System.IO.File.Exists(Path.Combine(path, File))
-        ? [.. System.IO.File.ReadLines(Path.Combine(path, File)).Select(line => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
-            .Where(words => words is ["listener" or "port", _, ..]).Select(words => int.TryParse(words[1], CultureInfo.InvariantCulture, out var port) ? port : 0).Where(port => port > 0)]
+    public IReadOnlyList<int> Ports() => [.. Settings().Select(PortOf).OfType<int>()];
+
+    /// <summary>The words of each line of the configuration.</summary>
+    public IReadOnlyList<string[]> Settings() => System.IO.File.Exists(Path.Combine(path, File))
+        ? [.. System.IO.File.ReadLines(Path.Combine(path, File))
+            .Select(static line => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
+            .Where(static words => words.Length > 0)]
         : [];
 
     /// <summary>Whether other users can pass all folders above.</summary>
@@ -88,7 +125,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
 
     private string Configuration(bool staysRoot) => $"""
         # Start it in this folder: mosquitto -c {File}
-        listener {Port}{Interface}
+        listener {Port}{InterfaceOf(broker)}
         cafile ca.pem
         certfile broker.pem
         keyfile broker.key

@@ -3,6 +3,7 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Securing;
 using FlameEdge.Diagnostics;
+using static FlameEdge.Cli.Securing.MemberArguments;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -18,6 +19,22 @@ internal static class FleetInitVerb
         var operators = Names("--operators", "names of the operators, who submit jobs and configure agents; by default 'operator'");
         var days = new Option<double>("--days") { Description = "days that the certificates are valid", DefaultValueFactory = _ => 30, HelpName = "N", CustomParser = RunOptionChecks.Number(0.0001, 3650) };
         var verb = new Command("init", "Write all files of a secured fleet: certificates, mosquitto's configuration and rights, and a folder for each program.") { agents, broker, controllers, operators, folder, days };
+        var members = new MemberArguments();
+        var sensorBroker = new Option<Uri?>("--sensor-broker")
+        {
+            Description = "address at which sensors log in with a password, such as mqtt://host:1883; "
+                + "by default with TLS on the port after the broker's",
+            HelpName = "URL",
+            CustomParser = RunOptionChecks.Broker,
+        };
+        var remove = new Option<string[]>("--remove")
+        {
+            Description = "a sensor, a person or a filter of --telemetry to remove",
+            HelpName = "NAME",
+        };
+        members.AddTo(verb);
+        verb.Add(sensorBroker);
+        verb.Add(remove);
         verb.SetAction(parsed =>
         {
             var address = parsed.GetValue(broker)!; // It is required.
@@ -27,14 +44,15 @@ internal static class FleetInitVerb
             }
 
             var fleet = new FleetFolder(parsed.GetValue(folder)!, address, TimeSpan.FromDays(parsed.GetValue(days))); // It has a default.
-            fleet.Write(Split(parsed.GetValue(agents)), Split(parsed.GetValue(controllers)), Split(parsed.GetValue(operators)), parsed.InvocationConfiguration.Output);
+            var change = new FleetChange(
+                Split(parsed.GetValue(agents)),
+                Split(parsed.GetValue(controllers)),
+                Split(parsed.GetValue(operators)),
+                members.Read(parsed) with { SensorBroker = parsed.GetValue(sensorBroker) },
+                parsed.GetValue(remove) ?? []);
+            fleet.Write(change, parsed.InvocationConfiguration.Output);
             return ExitCode.Ok;
         });
         return verb;
     }
-
-    private static Option<string[]> Names(string name, string description) => new(name) { Description = $"{description}; separate them with commas", HelpName = "NAMES" };
-
-    private static List<string> Split(string[]? names) =>
-        [.. (names ?? []).SelectMany(text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)).Distinct(StringComparer.Ordinal)];
 }

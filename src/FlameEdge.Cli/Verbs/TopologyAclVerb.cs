@@ -27,51 +27,53 @@ internal static class TopologyAclVerb
         Option<bool> Fleet,
         Option<string[]> Controllers,
         Option<string[]> Operators,
-        Option<string[]> People,
+        MemberArguments Members,
         AccessArguments Access,
         Option<string?> Policy,
-        Option<string[]> Telemetry,
         Option<bool> AnyJob,
         Option<string?> Out,
         Option<bool> Remove,
-        Option<string?> Name)
-    {
-        public Option<string?> Discovery { get; } = new("--discovery")
-        {
-            Description = "discovery prefix of Home Assistant, if it is not homeassistant",
-            HelpName = "PREFIX",
-        };
-    }
+        Option<string?> Name);
 
     public static Command Create(JobSource source)
     {
         var options = new Options(
             new("JOB") { Description = "jobs whose messages the agents may read", Arity = ArgumentArity.ZeroOrMore },
-            Names("--agents", "names of the agents"),
+            MemberArguments.Names("--agents", "names of the agents"),
             new("--fleet") { Description = "also all agents that have announced themselves at the broker (--broker)" },
-            Names("--controllers", "names of the controllers"),
-            Names("--operators", "names of the operators, who submit jobs and configure agents"),
-            Names("--people", "names of people and dashboards that watch sensors and answer questions"),
+            MemberArguments.Names("--controllers", "names of the controllers"),
+            MemberArguments.Names("--operators", "names of the operators, who submit jobs and configure agents"),
+            new(),
             new(isProductRequired: true, "change the rights of the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"),
             new("--policy") { Description = "the fleet's policy file, whose controllers and operators get rights too", HelpName = "FILE" },
-            new("--telemetry") { Description = "topics of sensors that the agents may read, such as plant/%u/#; %u stands for the agent's name", HelpName = "FILTER" },
             new("--any-job") { Description = "let the agents read the messages of every job, also of later ones; without it, write the rights again for each new job" },
-            new("--out") { Description = "file to write; its passwords and users from outside the fleet stay. By default standard output", HelpName = "FILE" },
-            new("--remove") { Description = "delete users that you do not name: with --apply those that FlameEdge created for this fleet, with --out all; by default they are only listed" },
+            new("--out")
+            {
+                Description = "file to write; its passwords and users from outside the fleet stay. By default standard output",
+                HelpName = "FILE",
+            },
+            new("--remove")
+            {
+                Description = "delete users that you do not name: with --apply those that FlameEdge created for this fleet, "
+                    + "with --out all; by default they are only listed",
+            },
             new("--name") { Description = "for --fleet: your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" });
         var verb = new Command("acl", "Write the access rights that a fleet needs at its broker, and no others.") { options.Jobs };
-        foreach (var option in new Option[] { options.Agents, options.Fleet, options.Controllers, options.Operators, options.People, options.Policy, options.Telemetry, options.AnyJob, options.Out, options.Remove, options.Name }.Concat(options.Access.All))
+        Option[] own =
+        [
+            options.Agents, options.Fleet, options.Controllers, options.Operators, options.Policy, options.AnyJob, options.Out,
+            options.Remove, options.Name,
+        ];
+        foreach (var option in own.Concat(options.Access.All))
         {
             verb.Add(option);
         }
 
-        verb.Add(options.Discovery);
+        options.Members.AddTo(verb);
         var broker = new BrokerArguments(verb, isRequired: false);
         verb.SetAction((parsed, cancellationToken) => RunAsync(source, options, broker, parsed, cancellationToken));
         return verb;
     }
-
-    private static Option<string[]> Names(string name, string description) => new(name) { Description = $"{description}; separate them with commas", HelpName = "NAMES" };
 
     private static async Task<int> RunAsync(JobSource source, Options options, BrokerArguments broker, ParseResult parsed, CancellationToken cancellationToken)
     {
@@ -88,10 +90,15 @@ internal static class TopologyAclVerb
             jobs.Add(plan);
         }
 
-        var policy = parsed.GetValue(options.Policy) is { } file ? AgentPolicy.ReadOfFleet(file) : new();
+        // The rights file of a fleet's folder keeps its controllers and operators, unless the command names others.
+        var fleet = KnownFleet.Of(parsed.GetValue(options.Out), parsed.GetValue(options.Policy));
+        var namesNobody = Split(parsed.GetValue(options.Controllers)).Count + Split(parsed.GetValue(options.Operators)).Count == 0;
+        var policyFile = parsed.GetValue(options.Policy) ?? (namesNobody ? fleet?.Policy : null);
+        var policy = policyFile is null ? new() : AgentPolicy.ReadOfFleet(policyFile);
         if (parsed.GetValue(options.Remove) && !options.Access.IsApplied(parsed) && parsed.GetValue(options.Out) is null)
         {
-            throw new TopologyException("--remove deletes users at a running broker or in a file: name the administrator with --apply, or the file with --out");
+            throw new TopologyException(
+                "--remove deletes users at a running broker or in a file: name the administrator with --apply, or the file with --out");
         }
 
         var agents = Split(parsed.GetValue(options.Agents));
@@ -105,24 +112,33 @@ internal static class TopologyAclVerb
             throw new TopologyException("no names: name agents with --agents a,b,c, or read them from the broker with --fleet");
         }
 
-        var list = AccessRules.For(new AccessRequest
+        var named = options.Members.Read(parsed);
+        var members = fleet?.MembersWith(named, parsed.InvocationConfiguration.Error) ?? named;
+        var list = members.RightsWith(new AccessRequest
         {
             Prefix = broker.Prefix(parsed),
             Agents = [.. agents.Distinct()],
             Controllers = Split(parsed.GetValue(options.Controllers), policy.Controllers),
             Operators = Split(parsed.GetValue(options.Operators), policy.Operators),
-            People = Split(parsed.GetValue(options.People)),
             Jobs = jobs,
             AnyJob = parsed.GetValue(options.AnyJob),
-            Telemetry = parsed.GetValue(options.Telemetry) ?? [],
-            Discovery = parsed.GetValue(options.Discovery) ?? LiveTopic.DefaultDiscoveryPrefix,
         });
-        return options.Access.IsApplied(parsed)
-            ? await ApplyAsync(options, broker, list, parsed, cancellationToken)
-            : await WriteAsync(options, list, broker.Prefix(parsed), parsed);
+        members.Warnings(list, agents).ToList().ForEach(parsed.InvocationConfiguration.Error.WriteLine);
+        if (options.Access.IsApplied(parsed))
+        {
+            return await ApplyAsync(options, broker, list, parsed, cancellationToken);
+        }
+
+        await WriteAsync(options, list, broker.Prefix(parsed), parsed);
+        if (fleet is { IsWritten: true })
+        {
+            members.Write(fleet.Folder);
+        }
+
+        return ExitCode.Ok;
     }
 
-    private static async Task<int> WriteAsync(Options options, AccessList list, string prefix, ParseResult parsed)
+    private static async Task WriteAsync(Options options, AccessList list, string prefix, ParseResult parsed)
     {
         var writer = AccessWriters.All[options.Access.Product(parsed)];
         if (parsed.GetValue(options.Out) is not { } file)
@@ -135,7 +151,6 @@ internal static class TopologyAclVerb
         }
 
         await parsed.InvocationConfiguration.Error.WriteLineAsync($"rights of {list.Users.Count} users; {writer.Advice}");
-        return ExitCode.Ok;
     }
 
     private static async Task<int> ApplyAsync(Options options, BrokerArguments broker, AccessList list, ParseResult parsed, CancellationToken cancellationToken)
@@ -145,7 +160,7 @@ internal static class TopologyAclVerb
     }
 
     private static List<AgentId> Split(string[]? names, IReadOnlyList<string>? more = null) =>
-        [.. (names ?? []).SelectMany(text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)).Union(more ?? []).Select(name => new AgentId(name))];
+        [.. MemberArguments.Split(names).Union(more ?? []).Select(name => new AgentId(name))];
 
     /// <summary>Everybody whose birth stands on the broker.</summary>
     private static async Task<IEnumerable<AgentId>> FleetAsync(MqttOptions broker, string? name, SenderRules senders, IReadOnlyList<AgentId> controllers, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Access;
@@ -31,4 +32,7 @@ public sealed record AccessRequest
 
     /// <summary>The discovery prefix of Home Assistant, under which agents announce their devices.</summary>
     public string Discovery { get; init; } = "homeassistant";
+
+    /// <summary>Sensors with the filters of the topics that each may write and read, with <c>%u</c> for its own name.</summary>
+    internal IReadOnlyDictionary<string, string[]> Sensors { get; init; } = ReadOnlyDictionary<string, string[]>.Empty;
 }

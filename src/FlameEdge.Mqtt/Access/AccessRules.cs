@@ -5,7 +5,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>Makes the list of rights that agents, controllers, operators and people need, and no others.</summary>
+/// <summary>Makes the list of rights that agents, controllers, operators, people and sensors need, and no others.</summary>
 public static class AccessRules
 {
     private static readonly string[] AgentNotices = ["alive", "birth", "state", "metrics", "event"];
@@ -24,7 +24,7 @@ public static class AccessRules
         ArgumentNullException.ThrowIfNull(request);
         _ = new TopicScheme(request.Prefix);
         var names = request.Agents.Concat(request.Controllers).Concat(request.Operators).Concat(request.People).Select(agent => agent.Value).ToList();
-        RequireUsable(names);
+        RequireUsable([.. names, .. request.Sensors.Keys]);
         RequireDiscovery(request);
         IEnumerable<UserAccess> users =
         [
@@ -32,6 +32,7 @@ public static class AccessRules
             .. request.Controllers.Select(controller => OfController(request.Prefix, request.Discovery, controller.Value)),
             .. request.Operators.Select(user => OfOperator(request.Prefix, user.Value)),
             .. request.People.Select(user => OfPerson(request.Prefix, request.Discovery, user.Value)),
+            .. request.Sensors.Select(sensor => OfSensor(request.Prefix, sensor.Key, sensor.Value)),
         ];
         return new AccessList([.. users.OrderBy(user => user.User, StringComparer.Ordinal)]);
     }
@@ -111,6 +112,15 @@ public static class AccessRules
         [$"{prefix}/fleet/{name}/alive", .. Wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"), "homeassistant/status"],
         [$"{prefix}/live/#", $"{prefix}/fleet/+/alive", .. new[] { "homeassistant/#", $"{discovery}/#" }.Distinct()]);
 
+    // Firmware also subscribes below its own topics, for commands.
+    private static UserAccess OfSensor(string prefix, string name, string[] written)
+    {
+        string[] filters = [.. written.Select(filter => SensorFilter(prefix, filter, name)).Distinct()];
+        return filters.Length > 0
+            ? new(name, filters, filters)
+            : throw new TopologyException($"the sensor '{name}' has no topics: name them, such as --sensor-topics 'tele/%u/#'");
+    }
+
     /// <summary>Everything but what models travel on.</summary>
     private static string[] Watching(string prefix) => [$"{prefix}/fleet/#", $"{prefix}/job/#", $"{prefix}/here/#"];
 
@@ -138,7 +148,8 @@ public static class AccessRules
 
         if (names.GroupBy(name => name).FirstOrDefault(same => same.Count() > 1) is { } twice)
         {
-            throw new TopologyException($"'{twice.Key}' is named twice: an agent, a controller, an operator and a person each have a user of their own");
+            throw new TopologyException(
+                $"'{twice.Key}' is named twice: an agent, a controller, an operator, a person and a sensor each have a user of their own");
         }
     }
 
@@ -148,7 +159,7 @@ public static class AccessRules
         var filter = written.Replace("%u", name, StringComparison.Ordinal);
         return Topology.TopicFilter.Problem(filter, prefix) is { } problem
             ? throw new TopologyException(
-                $"'{written}' is no telemetry filter: {problem}. Name the topics of sensors, such as plant/+/data or plant/%u/#")
+                $"'{written}' is no filter for sensors: {problem}. Name the topics of sensors, such as plant/+/data or plant/%u/#")
             : filter;
     }
 }

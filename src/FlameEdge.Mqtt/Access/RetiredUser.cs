@@ -26,9 +26,9 @@ internal static class RetiredUser
     public static IReadOnlySet<string> NamesOfMosquitto(string text) =>
         text.Split('\n').Where(BeginsOfMosquitto).Select(line => line["user ".Length..].Trim()).ToHashSet(StringComparer.Ordinal);
 
-    private static bool IsOfMosquitto(string line, string user) => BeginsOfMosquitto(line) && line["user ".Length..].Trim() == user;
+    public static bool IsOfMosquitto(string line, string user) => BeginsOfMosquitto(line) && line["user ".Length..].Trim() == user;
 
-    private static bool BeginsOfMosquitto(string line) => line.StartsWith("user ", StringComparison.Ordinal);
+    public static bool BeginsOfMosquitto(string line) => line.StartsWith("user ", StringComparison.Ordinal);
 
     private static string? Without(string text, Predicate<string> begins, Predicate<string> ends) =>
         Split(text, begins, ends) is { Part.Count: > 0 } split ? $"{string.Join('\n', split.Others).TrimEnd('\n')}\n" : null;
