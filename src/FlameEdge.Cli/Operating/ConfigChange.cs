@@ -50,18 +50,23 @@ internal sealed class ConfigChange
 
         foreach (var (path, value) in steps)
         {
-            root = Without(root, string.Empty, path);
-            root = value is null ? root : With(root, path, value);
+            root = PostedItems.WithoutChangesBelow(Without(root, string.Empty, path), path);
+            root = ItemKey.Of(path) is { } item ? PostedItems.Change(root, path, item, value, agent)
+                : value is null ? root
+                : With(root, path, value);
         }
 
+        PostedItems.RequireValid(root, steps.Select(step => ItemKey.Of(step.Path)).OfType<ItemKey>(), agent);
         return Encoding.UTF8.GetBytes(ConfigText.Json(root));
     }
 
     private static void RequireKey(string option, string path)
     {
-        if (ConfigKeys.Find(path) is not { } key)
+        if (ConfigKeys.Find(ItemKey.Of(path)?.List ?? path) is not { } key)
         {
-            throw new TopologyException($"{option} '{path}': there is no such key{ConfigKeys.Hint(path)}; docs/reference/configuration.md lists them");
+            var list = ItemKey.Lists.FirstOrDefault(one => path.StartsWith($"{one}[", StringComparison.Ordinal));
+            var hint = list is null ? ConfigKeys.Hint(path) : $" (name the item: {list}.NAME.KEY)";
+            throw new TopologyException($"{option} '{path}': there is no such key{hint}; docs/reference/configuration.md lists them");
         }
 
         if (!key.IsFromAfar)
@@ -75,10 +80,15 @@ internal sealed class ConfigChange
     {
         RequireKey("--set", path);
         var layer = ConfigLayer.OfCommandLine([(path, text, $"--set {path}")]);
-        var settings = new AgentSettings();
         var node = layer.Values.GetValueOrDefault(path)?.Node;
+        if (ItemKey.Of(path) is { } item && node is not null && layer.Problems.Count == 0)
+        {
+            return item.Inner.Count == 0 ? PostedItems.WholeItem(item, node) : node;
+        }
+
+        var settings = new AgentSettings();
         var fault = layer.Problems.Select(problem => problem.Message)
-            .Concat(node is not null && ConfigKeys.Find(path)!.Apply(path, node, settings) is { } why ? [$"--set {path} {why}"] : []) // not null: it was required
+            .Concat(node is not null && ConfigKeys.Find(path)?.Apply(path, node, settings) is { } why ? [$"--set {path} {why}"] : [])
             .Concat(settings.Telemetry.Refused.Select(item => $"--set {item.Key}: {item.Why}"))
             .Concat(settings.Monitors.Refused.Select(item => $"--set {item.Key}: {item.Why}"));
         return fault.FirstOrDefault() is { } first ? throw new TopologyException(first) : AsWritten(path, node!); // not null: without it there is a problem

@@ -16,7 +16,7 @@ internal static class FleetConfigVerb
     public static Command Create()
     {
         var pattern = new Argument<string>("AGENTS") { Description = "an agent's name, or a pattern with * in quotes, such as 'kitchen-*'" };
-        var set = new Option<string[]>("--set") { Description = "set a key, such as labels.room=kitchen; write lists and mappings as JSON; can be given several times", HelpName = "KEY=VALUE" };
+        var set = new Option<string[]>("--set") { Description = "set a key, such as labels.room=kitchen or monitors.DATASET.model=JOB; write lists and mappings as JSON; can be given several times", HelpName = "KEY=VALUE" };
         var remove = new Option<string[]>("--remove") { Description = "remove a key, so that the device uses its own value again; can be given several times", HelpName = "KEY" };
         var replace = new Option<bool>("--replace") { Description = "remove all keys that --set does not name" };
         var from = new Option<string?>("--from") { Description = "start from the configurations in this file, which --format json wrote; use it to move a fleet to another broker", HelpName = "FILE" };
@@ -52,7 +52,7 @@ internal static class FleetConfigVerb
                 await session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config), json, cancellationToken);
             }
 
-            return await ReportAsync(session, texts, changed, asking.Timeout(parsed), output, cancellationToken);
+            return await ReportAsync(session, texts, changed, asking.Timeout(parsed), parsed.InvocationConfiguration, cancellationToken);
         });
         return verb;
     }
@@ -71,8 +71,11 @@ internal static class FleetConfigVerb
         }
     }
 
-    private static async Task<int> ReportAsync(OperatorSession session, IReadOnlyList<PostedConfig> texts, Dictionary<string, byte[]> changed, TimeSpan patience, TextWriter output, CancellationToken cancellationToken)
+    private static async Task<int> ReportAsync(
+        OperatorSession session, IReadOnlyList<PostedConfig> texts, Dictionary<string, byte[]> changed,
+        TimeSpan patience, InvocationConfiguration streams, CancellationToken cancellationToken)
     {
+        var output = streams.Output;
         var present = texts.Where(text => text.IsUp).ToDictionary(text => text.Agent, text => changed[text.Agent], StringComparer.Ordinal);
         var answers = present.Count == 0 ? null : await ConfigAnswers.ReadAsync(session, present, patience, cancellationToken);
         var code = ExitCode.Ok;
@@ -96,6 +99,11 @@ internal static class FleetConfigVerb
             {
                 output.WriteLine($"{agent}: in force{(report.NeedsRestart.Count > 0 ? $"; after its next start: {string.Join(", ", report.NeedsRestart)}" : string.Empty)}");
             }
+        }
+
+        foreach (var text in texts)
+        {
+            RemovedItems.Warn(text, changed[text.Agent], answers?.GetValueOrDefault(text.Agent), streams.Error);
         }
 
         return code;

@@ -16,8 +16,8 @@ internal sealed class AgentConfiguration
     {
         (this.layers, this.host) = (layers, host);
         Settings = new() { Kinds = kinds };
-        Values = layers.SelectMany(layer => layer.Values).GroupBy(value => value.Key, StringComparer.Ordinal).ToDictionary(group => group.Key, group => group.Last().Value, StringComparer.Ordinal);
         var problems = layers.SelectMany(layer => layer.Problems).ToList();
+        Values = LayeredValues.Of(layers, kinds, problems);
 
         // Datasets' relative paths start from the data folder, so they come last.
         foreach (var (path, value) in Values.OrderBy(value => value.Key == "datasets"))
@@ -47,6 +47,9 @@ internal sealed class AgentConfiguration
 
     /// <summary>Every key that is set, with the value that holds.</summary>
     public IReadOnlyDictionary<string, ConfigValue> Values { get; }
+
+    /// <summary>The datasets, sensors and monitors, each as <c>monitors.presses</c>.</summary>
+    public IEnumerable<string> Items => NamedItems.AllOf(list => Values.GetValueOrDefault(list)?.Node);
 
     /// <summary>All that cannot be.</summary>
     public IReadOnlyList<ConfigProblem> Problems { get; }

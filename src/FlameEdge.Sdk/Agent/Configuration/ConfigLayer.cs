@@ -135,7 +135,7 @@ internal sealed class ConfigLayer
         foreach (var entry in mapping.Entries.Where(entry => !SpecMapping.IsComment(entry.Key.Text)))
         {
             var path = above.Length == 0 ? entry.Key.Text : $"{above}.{entry.Key.Text}";
-            if (ConfigKeys.Find(path) is not null)
+            if (ConfigKeys.Find(path) is not null || ItemKey.Of(path) is not null)
             {
                 values[path] = new(entry.Value, Name, entry.Value.Position.ToString());
             }
@@ -152,14 +152,17 @@ internal sealed class ConfigLayer
 
     private void Take(string path, string text, string place)
     {
-        if (ConfigKeys.Find(path) is not { } key)
+        var key = ConfigKeys.Find(path);
+        if (key is null && ItemKey.Of(path) is null)
         {
             Unknown(path, place);
             return;
         }
 
         var found = new SpecProblems();
-        var node = key.IsTree ? JsonSpecReader.Read(Encoding.UTF8.GetBytes(text), place, found) : new SpecScalar(new SpecPosition(place), text, isQuoted: true);
+        var node = key is null ? ItemKey.ValueOf(text, place, found)
+            : key.IsTree ? JsonSpecReader.Read(Encoding.UTF8.GetBytes(text), place, found)
+            : new SpecScalar(new SpecPosition(place), text, isQuoted: true);
         problems.AddRange(found.All.Select(problem => new ConfigProblem(path, problem.ToString())));
         if (node is not null)
         {

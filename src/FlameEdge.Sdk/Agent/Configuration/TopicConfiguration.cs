@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Files;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 
@@ -45,7 +46,7 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         var refused = layer.Problems.Select(problem => new RefusedKey(problem.Key, problem.Message)).ToList();
         foreach (var path in layer.Values.Keys)
         {
-            if ((local.RefusalOfHost(path) ?? RefusalOf(path, policy)) is { } why)
+            if ((local.RefusalOfHost(path) ?? RefusalOf(ItemKey.Of(path)?.List ?? path, policy)) is { } why)
             {
                 refused.Add(new(path, why));
             }
@@ -55,13 +56,13 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         var whole = local.With(layer);
         var folder = new DataFolder(local.Settings.DataFolder);
         refused.AddRange(whole.Problems.Select(problem => new RefusedKey(problem.Key, problem.Message)));
-        refused.AddRange(layer.Values.ContainsKey(Datasets) ? FilesOutside(whole.Settings, folder) : []);
+        refused.AddRange(FilesOutside(layer, whole, folder));
         layer = layer.Without(refused.Select(key => key.Key));
         refused.AddRange(local.With(layer).Settings.Telemetry.Refused.Select(item => new RefusedKey(item.Key, item.Why)));
         var accepted = refused.Count == 0 || before.IsEmpty ? layer : LastGoodValues.Fill(layer, refused, Of(local, started, policy, before).Accepted);
         whole = local.With(accepted);
         refused.AddRange(whole.Settings.Watched.Refused.Select(item => new RefusedKey(item.Key, item.Why)));
-        Confine(whole, folder);
+        Confine(accepted, whole, folder);
         return new(whole, new ConfigReport(HashOf(json), refused, Changed(whole, started))) { Accepted = accepted, Text = accepted == layer ? json : accepted.ToJson() };
     }
 
@@ -72,20 +73,34 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         : !AgentPolicy.Allows(policy.ConfigKeys, path) ? "the device's policy does not allow this key to be set through the broker"
         : null;
 
-    private static IEnumerable<RefusedKey> FilesOutside(AgentSettings settings, DataFolder folder) =>
-        (from dataset in settings.Datasets.Values
-         from file in dataset.Files
-         let why = folder.Refusal(file)
-         where why is not null
-         select new RefusedKey(Datasets, $"dataset '{dataset.Id}' names {file}: {why}")).Take(1);
+    private static IEnumerable<RefusedKey> FilesOutside(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
+    {
+        var faults = from dataset in DatasetsFromAfar(layer, whole)
+                     from file in dataset.Files
+                     let why = folder.Refusal(file)
+                     where why is not null
+                     select $"dataset '{dataset.Id}' names {file}: {why}";
+        return faults.Take(1).SelectMany(why => DatasetKeys(layer).Select(path => new RefusedKey(path, why)));
+    }
 
     // A link can be put in a file's place later, so the files are judged again whenever they are opened.
-    private static void Confine(AgentConfiguration whole, DataFolder folder)
+    private static void Confine(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
     {
-        if (whole.Values.GetValueOrDefault(Datasets)?.Layer == Layer)
-        {
-            whole.Settings.Datasets = whole.Settings.Datasets.ToDictionary(dataset => dataset.Key, dataset => dataset.Value.In(folder));
-        }
+        var confined = DatasetsFromAfar(layer, whole).ToDictionary(dataset => dataset.Id, dataset => dataset.In(folder));
+        whole.Settings.Datasets = whole.Settings.Datasets
+            .ToDictionary(one => one.Key, one => confined.GetValueOrDefault(one.Key, one.Value));
+    }
+
+    private static IEnumerable<string> DatasetKeys(ConfigLayer layer) =>
+        layer.Values.Keys.Where(path => (ItemKey.Of(path)?.List ?? path) == Datasets);
+
+    // Only items of the device's own list that the topic leaves alone may name files outside the data folder.
+    private static IEnumerable<DatasetSpec> DatasetsFromAfar(ConfigLayer layer, AgentConfiguration whole)
+    {
+        var changed = DatasetKeys(layer).Select(path => ItemKey.Of(path)?.Name).ToHashSet(StringComparer.Ordinal);
+        var own = new NamedItems(Datasets, layer.Values.ContainsKey(Datasets) ? null : whole.Values.GetValueOrDefault(Datasets)?.Node).Names
+            .Where(name => !changed.Contains(name)).ToHashSet(StringComparer.Ordinal);
+        return whole.Settings.Datasets.Values.Where(dataset => changed.Count > 0 && !own.Contains(dataset.Id.Value));
     }
 
     private static IReadOnlyList<string> Changed(AgentConfiguration now, AgentConfiguration started) =>

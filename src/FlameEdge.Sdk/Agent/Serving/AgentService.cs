@@ -110,6 +110,11 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             LogRefused(refused.Key, refused.Why);
         }
 
+        if (present.Report.Removed is { } removed)
+        {
+            LogRemoved(string.Join(", ", removed));
+        }
+
         gates.Keep(parts.LimitsOf(settings));
         Tell(agent, parts, present, datasets);
         await ApplyAsync(datasets, settings, parts.LimitsOf(settings), cancellationToken);
@@ -229,4 +234,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The key {Key} from the config topic is refused: {Why}.")]
     private partial void LogRefused(string key, string why);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The config topic has removed {Items}.")]
+    private partial void LogRemoved(string items);
 }

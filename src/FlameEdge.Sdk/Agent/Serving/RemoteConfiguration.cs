@@ -12,6 +12,9 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>Keeps an agent to the configuration it was given: the local one, and the <c>config</c> topic's above it. The text that is in force is on disk, so that it holds over a restart without a broker.</summary>
 internal sealed class RemoteConfiguration
 {
+    // Their names must fit into the agent's state.
+    private const int MostRemoved = 32;
+
     private readonly AgentConfiguration local;
     private readonly AgentConfiguration started;
     private readonly AgentPolicy policy;
@@ -59,7 +62,9 @@ internal sealed class RemoteConfiguration
             }
             else
             {
-                Present = TopicConfiguration.Of(local, started, policy, notice.Json, Present.Text);
+                var next = TopicConfiguration.Of(local, started, policy, notice.Json, Present.Text);
+                string[] removed = [.. Present.Configuration.Items.Except(next.Configuration.Items).Take(MostRemoved)];
+                Present = next with { Report = next.Report with { Removed = removed.Length > 0 ? removed : null } };
                 KeepOnDisk(notice.Signature);
             }
 

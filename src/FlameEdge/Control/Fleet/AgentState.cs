@@ -135,7 +135,11 @@ public enum WorkPhase
 /// <param name="Hash">First 16 hexadecimal digits of the SHA-256 of the posted text; empty if there is none.</param>
 /// <param name="Refused">Keys that the agent did not apply.</param>
 /// <param name="NeedsRestart">Keys that take effect at the next start.</param>
-public sealed record ConfigReport(string Hash, IReadOnlyList<RefusedKey> Refused, IReadOnlyList<string> NeedsRestart);
+public sealed record ConfigReport(string Hash, IReadOnlyList<RefusedKey> Refused, IReadOnlyList<string> NeedsRestart)
+{
+    /// <summary>Items that this text has removed, such as <c>monitors.presses</c>; at most 32. Missing without any.</summary>
+    public IReadOnlyList<string>? Removed { get; init; }
+}
 
 /// <summary>A key that the agent did not apply.</summary>
 /// <param name="Key">The key; <c>*</c> for the whole text.</param>

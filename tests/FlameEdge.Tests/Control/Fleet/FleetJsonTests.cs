@@ -49,9 +49,9 @@ public sealed class FleetJsonTests
             {
                 Agent = "gw1", Incarnation = 3, State = AgentCondition.Sleeping, Reason = "why", Epoch = 4, Revision = 5, BytesToday = 6, LastLoss = new(DateTimeOffset.UnixEpoch, "line"), WorkCount = new Dictionary<string, int> { ["running"] = 1 },
                 Work = [new() { Job = "j", Generation = "g", Worker = "w_0", Attempt = 2, Phase = WorkPhase.Waiting, Reason = "why", Round = 7 }],
-                Config = new(Hash, [new("name", "no")], ["limits.threads"]),
+                Config = new(Hash, [new("name", "no")], ["limits.threads"]) { Removed = ["monitors.fan"] },
             },
-            """{"agent":"gw1","incarnation":3,"state":"sleeping","reason":"why","epoch":4,"revision":5,"work":[{"job":"j","generation":"g","worker":"w_0","attempt":2,"phase":"waiting","reason":"why","round":7}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}],"needsRestart":["limits.threads"]},"bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}}""",
+            """{"agent":"gw1","incarnation":3,"state":"sleeping","reason":"why","epoch":4,"revision":5,"work":[{"job":"j","generation":"g","worker":"w_0","attempt":2,"phase":"waiting","reason":"why","round":7}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}],"needsRestart":["limits.threads"],"removed":["monitors.fan"]},"bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}}""",
             """{"agent":"gw1","incarnation":3,"state":"ready"}"""
         },
         {

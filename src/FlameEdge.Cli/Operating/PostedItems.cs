@@ -1,0 +1,68 @@
+using FlameEdge.Agent.Configuration;
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.Operating;
+
+/// <summary>Changes single items of lists in the text of a <c>config</c> topic.</summary>
+/// <remarks>A list in the text is changed there, which agents of every version accept. Only the agent knows its own lists,
+/// so a change of these is posted as a key.</remarks>
+internal static class PostedItems
+{
+    /// <summary>The text with one change. A null value is that of <c>--remove</c>.</summary>
+    /// <exception cref="TopologyException">The posted list has no such item.</exception>
+    public static SpecMapping Change(SpecMapping root, string path, ItemKey key, SpecNode? value, string agent)
+    {
+        var changed = new SpecMapping(root.Position, root.Entries.AsEnumerable());
+        if (root[key.List] is SpecSequence list)
+        {
+            var items = new NamedItems(key.List, list);
+            Require(items.Change(key, value), agent);
+            changed.Set(new SpecScalar(default, key.List), items.Node);
+        }
+        else if (value is not null)
+        {
+            changed.Set(new SpecScalar(default, path), value);
+        }
+
+        return changed;
+    }
+
+    /// <summary>A new list or item replaces the earlier changes of its parts.</summary>
+    public static SpecMapping WithoutChangesBelow(SpecMapping root, string path) => new(
+        root.Position,
+        root.Entries.Where(entry => ItemKey.Of(entry.Key.Text) is null
+            || !entry.Key.Text.StartsWith($"{path}.", StringComparison.Ordinal)));
+
+    /// <summary>Checks the value for a whole item, and returns it with its name.</summary>
+    /// <exception cref="TopologyException">An agent would refuse it.</exception>
+    public static SpecNode WholeItem(ItemKey key, SpecNode value)
+    {
+        if (value is SpecScalar { IsNull: true })
+        {
+            return value;
+        }
+
+        var items = new NamedItems(key.List, null);
+        Require(items.Change(key, value) ?? items.FaultOf(key.Name, new()), $"--set {key.Item}");
+        return items.Node.Items[0];
+    }
+
+    /// <summary>Checks the changed items of the lists in the text.</summary>
+    /// <exception cref="TopologyException">The agent would refuse one.</exception>
+    public static void RequireValid(SpecMapping root, IEnumerable<ItemKey> changed, string agent)
+    {
+        foreach (var key in changed)
+        {
+            Require(new NamedItems(key.List, root[key.List]).FaultOf(key.Name, new()), agent);
+        }
+    }
+
+    private static void Require(string? fault, string place)
+    {
+        if (fault is not null)
+        {
+            throw new TopologyException($"{place}: {fault}. Nothing was posted");
+        }
+    }
+}

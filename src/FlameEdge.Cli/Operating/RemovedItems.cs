@@ -1,0 +1,38 @@
+using FlameEdge.Agent.Configuration;
+using FlameEdge.Cli.Live;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.Operating;
+
+/// <summary>Warns of the datasets, sensors and monitors that a new configuration removes.</summary>
+internal static class RemovedItems
+{
+    /// <param name="before">What was posted before.</param>
+    /// <param name="json">The new text.</param>
+    /// <param name="report">The agent's answer; null without one.</param>
+    /// <param name="error">Takes the warnings.</param>
+    public static void Warn(PostedConfig before, byte[] json, ConfigReport? report, TextWriter error)
+    {
+        var old = RootOf(before.Json.Span);
+        var next = RootOf(json);
+
+        // Only the agent knows its own lists. The texts show the rest, also for agents that are away or do not report removals.
+        var posted = NamedItems.AllOf(list => next?[list] is null ? null : old?[list])
+            .Except(NamedItems.AllOf(list => next?[list]), StringComparer.Ordinal);
+        string[] removed = [.. report?.Removed ?? posted];
+        if (removed.Length > 0)
+        {
+            var names = PlainText.Of(string.Join(", ", removed));
+            error.WriteLine($"warning: {before.Agent}: this removes {names}. To change one item only, write --set LIST.NAME.KEY=VALUE");
+        }
+
+        foreach (var list in ItemKey.Lists.Where(list => report is null && old?[list] is null && next?[list] is not null))
+        {
+            error.WriteLine($"warning: {before.Agent}: '{list}' replaces the device's own list. Its log will name removed items");
+        }
+    }
+
+    private static SpecMapping? RootOf(ReadOnlySpan<byte> json) =>
+        json.IsEmpty ? null : JsonSpecReader.Read(json, "config", new SpecProblems()) as SpecMapping;
+}

@@ -1,0 +1,63 @@
+using FlameEdge.Topology;
+
+namespace FlameEdge.Agent.Configuration;
+
+/// <summary>Merges layers. A later value replaces an earlier one, and an <see cref="ItemKey"/> changes the list below it.</summary>
+internal static class LayeredValues
+{
+    /// <summary>The values in force, by key. Changes of items are part of their lists.</summary>
+    /// <param name="layers">The layers, the lowest first.</param>
+    /// <param name="kinds">Kinds of the program's own.</param>
+    /// <param name="problems">Takes the changes that are refused.</param>
+    public static Dictionary<string, ConfigValue> Of(IEnumerable<ConfigLayer> layers, KindCatalog kinds, List<ConfigProblem> problems)
+    {
+        var values = new Dictionary<string, ConfigValue>(StringComparer.Ordinal);
+        foreach (var layer in layers)
+        {
+            List<Change> changes = [];
+            foreach (var (path, value) in layer.Values)
+            {
+                if (ItemKey.Of(path) is { } key)
+                {
+                    changes.Add(new(path, key, value));
+                }
+                else
+                {
+                    values[path] = value;
+                }
+            }
+
+            // In this order a whole item comes before its keys.
+            var ordered = changes.OrderBy(static change => change.Path, StringComparer.Ordinal);
+            foreach (var item in ordered.GroupBy(static change => change.Key.Item, StringComparer.Ordinal))
+            {
+                if (Apply([.. item], values, kinds) is { } fault)
+                {
+                    problems.AddRange(item.Select(change => new ConfigProblem(change.Path, $"{change.Value.Place}: {fault}")));
+                }
+            }
+        }
+
+        return values;
+    }
+
+    // All changes of an item count, or none: some keys are only valid together, and a wrong one must not stop the item.
+    private static string? Apply(List<Change> changes, Dictionary<string, ConfigValue> values, KindCatalog kinds)
+    {
+        var (_, key, first) = changes[0];
+        var below = values.GetValueOrDefault(key.List);
+        var items = new NamedItems(key.List, below?.Node);
+        var fault = changes.Select(change => items.Change(change.Key, change.Value.Node)).FirstOrDefault(static why => why is not null)
+            ?? items.FaultOf(key.Name, kinds);
+        if (fault is null)
+        {
+            values[key.List] = below is null
+                ? first with { Node = items.Node }
+                : below with { Node = items.Node, Place = $"{below.Place}; '{key.Name}' changed by {first.Layer} {first.Place}" };
+        }
+
+        return fault;
+    }
+
+    private sealed record Change(string Path, ItemKey Key, ConfigValue Value);
+}
