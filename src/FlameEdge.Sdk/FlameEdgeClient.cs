@@ -171,7 +171,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <param name="device">The device.</param>
     /// <param name="span">How far back; an agent remembers 7 days.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="ChannelException">The agent does not answer, or the broker cannot be reached.</exception>
+    /// <exception cref="ChannelException">The agent refuses or does not answer, or the broker cannot be reached.</exception>
     public IAsyncEnumerable<LiveWindow> ReadHistoryAsync(LiveDevice device, TimeSpan span, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);

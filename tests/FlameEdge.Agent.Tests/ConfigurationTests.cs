@@ -168,7 +168,7 @@ public sealed class ConfigurationTests : IDisposable
     {
         File.WriteAllText(folder["policy.json"], """{ "program": ["trainer"] }""");
 
-        Assert.Contains("there is no key 'program'; known are programs, jobs, controllers, operators, requireSigned, most, configKeys (did you mean 'programs'?)", Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(folder["policy.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains("there is no key 'program'; known are programs, jobs, controllers, operators, requireSigned, most, configKeys, history (did you mean 'programs'?)", Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(folder["policy.json"])).Message, StringComparison.Ordinal);
     }
 
     [Fact]

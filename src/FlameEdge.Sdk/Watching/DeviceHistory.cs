@@ -6,6 +6,7 @@ using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live;
+using FlameEdge.Live.Devices;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Watching;
@@ -17,7 +18,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private readonly string _mark = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(6));
 
     /// <summary>The windows, the oldest first.</summary>
-    /// <exception cref="ChannelException">The agent does not answer in time.</exception>
+    /// <exception cref="ChannelException">The agent refuses, or does not answer in time.</exception>
     public async IAsyncEnumerable<LiveWindow> ReadAsync(TimeSpan span, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var parts = await GatherAsync(span, cancellationToken).ConfigureAwait(false);
@@ -44,6 +45,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         await CallerThread.LeaveAsync();
         var parts = new SortedDictionary<int, JsonElement>();
         var isWhole = false;
+        string? refusal = null;
         using var deadline = new Deadline(timeout, time, cancellationToken);
         try
         {
@@ -60,15 +62,26 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             return [.. parts.Values];
         }
 
-        var why = $"agent '{device.Agent}' did not answer within {timeout.TotalSeconds:0.#} s; does it run, "
-            + $"and does it monitor '{device.Device}' of '{device.Dataset}'?";
-        throw new ChannelException(why) { Fault = ChannelFault.TimedOut };
+        var why = refusal is not null
+            ? $"agent '{device.Agent}' sends no history of '{device.Device}': {refusal}"
+            : $"agent '{device.Agent}' did not answer within {timeout.TotalSeconds:0.#} s; does it run, "
+                + $"and does it monitor '{device.Device}' of '{device.Dataset}'?";
+        throw new ChannelException(why) { Fault = refusal == DeviceCommands.HistoryIsOff ? ChannelFault.Refused : ChannelFault.TimedOut };
 
         async Task ListenAsync(CancellationToken token)
         {
-            await foreach (var message in live.WatchAsync(device.Agent, [LiveKind.History], token).ConfigureAwait(false))
+            await foreach (var message in live.WatchAsync(device.Agent, [LiveKind.History, LiveKind.Refusal], token).ConfigureAwait(false))
             {
-                if (Read(message) is { } part)
+                if (message.Topic.Kind == LiveKind.Refusal)
+                {
+                    // Other reasons may pass, so it asks again.
+                    refusal = RefusalOf(message) ?? refusal;
+                    if (refusal == DeviceCommands.HistoryIsOff)
+                    {
+                        return;
+                    }
+                }
+                else if (Read(message) is { } part)
                 {
                     deadline.Restart(timeout);
                     parts[part.GetProperty("part").GetInt32()] = part;
@@ -81,6 +94,12 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             }
         }
     }
+
+    private string? RefusalOf(LiveMessage message) =>
+        Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal)?.Value is { Command: { } command } refusal
+        && command.EndsWith(_mark, StringComparison.Ordinal)
+            ? refusal.Why
+            : null;
 
     private JsonElement? Read(LiveMessage message)
     {

@@ -8,9 +8,9 @@ public sealed class JoinedAgent : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task _running;
 
-    public JoinedAgent(string name, string broker, string state, string data, TextWriter output)
+    public JoinedAgent(string name, string broker, string state, string data, TextWriter output, params string[] more)
     {
-        string[] arguments = ["serve", "--name", name, "--broker", broker, "--state", state, "--data", data];
+        string[] arguments = ["serve", "--name", name, "--broker", broker, "--state", state, "--data", data, .. more];
         _running = AgentHost.RunAsync(arguments, null, null, output, output, _stopping.Token);
     }
 

@@ -35,12 +35,12 @@ public class TestFleet : IAsyncLifetime
         _observer = await MqttSession.ConnectAsync(new MqttOptions { Broker = _broker.Uri, Prefix = "outside" }, new("observer"));
         string[] controller = ["controller", "--broker", Url, "--state", PathOf("controller")];
         _running = Task.WhenAll(ObserveAsync(), FlameEdgeHost.RunAsync(controller, null, null, _output, _output, _stopping.Token));
-        _agent = await JoinAsync("edge-1", PathOf("agent"));
+        _agent = await StartAsync("edge-1", PathOf("agent"), []);
         await UntilAsync("fleet/edge-1/task", "\"controller\"");
     }
 
     /// <summary>Another agent joins the fleet, until it is stopped.</summary>
-    public Task<JoinedAgent> JoinAsync(string name) => JoinAsync(name, PathOf(name));
+    public Task<JoinedAgent> JoinAsync(string name, params string[] options) => StartAsync(name, PathOf(name), options);
 
     /// <summary>Waits until the controller reports this state of a job.</summary>
     public Task StateAsync(string job, string state) => UntilAsync($"job/{job}/controller/state", $"\"state\":\"{state}\"");
@@ -77,10 +77,10 @@ public class TestFleet : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    private async Task<JoinedAgent> JoinAsync(string name, string state)
+    private async Task<JoinedAgent> StartAsync(string name, string state, string[] options)
     {
         _lastMessages.TryRemove($"flameedge/fleet/{name}/state", out _);
-        var agent = new JoinedAgent(name, Url, state, PathOf("data"), _output);
+        var agent = new JoinedAgent(name, Url, state, PathOf("data"), _output, options);
         await UntilAsync($"fleet/{name}/state", "\"ready\"");
         return agent;
     }

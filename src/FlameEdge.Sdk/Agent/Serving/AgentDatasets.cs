@@ -39,13 +39,15 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="time">The clock.</param>
     /// <param name="tell">Takes a line, once each, for what is refused or lost.</param>
     /// <param name="lastActive">When the agent's last run last wrote its state; null for never.</param>
+    /// <param name="sendsHistory">False if the owner's policy turns the command <c>history</c> off.</param>
     public AgentDatasets(
         MqttSession session,
         IStateStore state,
         string dataFolder,
         TimeProvider time,
         Action<string> tell,
-        DateTimeOffset? lastActive = null)
+        DateTimeOffset? lastActive = null,
+        bool sendsHistory = true)
     {
         this.time = time;
         Models = new(state);
@@ -63,6 +65,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Refuse = (topic, why, token) => RefuseAsync(session, topic, why, token),
             FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
             LastActive = lastActive,
+            SendsHistory = sendsHistory,
             Tell = new OnceEach(tell).Say,
             Time = time,
         });

@@ -57,7 +57,8 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             var mqtt = parts.MqttOf(present);
             mqtt.RequestFolder = Path.Combine(folder, "requests");
             await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
-            await using var datasets = new AgentDatasets(session, state, settings.DataFolder, time, LogTelemetry, lastActive);
+            await using var datasets = new AgentDatasets(
+                session, state, settings.DataFolder, time, LogTelemetry, lastActive, sendsHistory: policy.History != false);
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);
             FleetAgent? agent = null;

@@ -6,8 +6,12 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Does what people want of devices. Not thread-safe.</summary>
 /// <param name="devices">The devices.</param>
 /// <param name="posts">What stands of them.</param>
-internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts)
+/// <param name="sendsHistory">False refuses all requests for a history.</param>
+internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, bool sendsHistory)
 {
+    /// <summary>Clients stop asking when they receive this reason.</summary>
+    public const string HistoryIsOff = "the device's policy does not allow 'history'; only its owner can change that";
+
     private const int MostHistoryRequests = 16;
 
     /// <summary>Who waits for a device's history.</summary>
@@ -41,6 +45,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts)
                 meant.ForEach(devices.Forget);
                 posts.ForgetShared(devices.All.Count);
                 return null;
+            case ["history", ..] when !sendsHistory:
+                return HistoryIsOff;
             case ["history", .. var rest] when HistoryRequest.Read(meant[0].Level, rest) is { } request:
                 return meant.Count > 1 ? "ask one device for its history, not all"
                     : HistoryRequests.TryAdd(request) ? null : $"{MostHistoryRequests} others wait for a history; ask again in a moment";

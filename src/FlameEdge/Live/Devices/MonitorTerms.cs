@@ -58,6 +58,9 @@ internal sealed record MonitorTerms
     /// <summary>True where messages cost money: states are posted when they change, and not once a minute.</summary>
     public bool IsMetered { get; init; }
 
+    /// <inheritdoc cref="MonitorHost.SendsHistory"/>
+    public bool SendsHistory { get; init; } = true;
+
     /// <summary>True where devices are announced to Home Assistant.</summary>
     public bool IsAnnounced { get; init; }
 

@@ -23,7 +23,7 @@ internal sealed class PeoplesRequests(
     Func<(TimeSpan Now, DateTimeOffset Utc)> clock,
     Action hurry)
 {
-    private readonly DeviceCommands _commands = new(devices, posts);
+    private readonly DeviceCommands _commands = new(devices, posts, terms.SendsHistory);
     private readonly AnswerReader _answers = new(devices, terms);
 
     /// <inheritdoc cref="IWindowObserver.AnsweredAt"/>

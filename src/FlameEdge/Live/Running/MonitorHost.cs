@@ -34,6 +34,9 @@ public sealed record MonitorHost
     /// <summary>When the agent's last run last wrote its state; null if that is not known.</summary>
     internal DateTimeOffset? LastActive { get; init; }
 
+    /// <summary>False if the device's owner has turned the command <c>history</c> off.</summary>
+    internal bool SendsHistory { get; init; } = true;
+
     /// <summary>Opens models.</summary>
     public required OpenClassifier Open { get; init; }
 
