@@ -1,6 +1,4 @@
 using System.Numerics;
-using System.Text;
-using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Output;
 using FlameEdge.Channels;
@@ -53,6 +51,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Models = new(state);
         reporter = new(time);
         collector = new TelemetryCollector(session.Feed, state, time, tell);
+        var events = BulletinTopic.OfFleet(session.Agent, BulletinKind.Event);
         monitors = new LiveMonitors(collector, new()
         {
             Agent = session.Agent,
@@ -62,7 +61,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Models = Models,
             Open = LiveClassifier.Open,
             IsListening = () => session.IsListening,
-            Refuse = (topic, why, token) => RefuseAsync(session, topic, why, token),
+            Refuse = new RefusalEvents((json, token) => session.Bulletin.PostAsync(events, json, token), time).ReportAsync,
             FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
             LastActive = lastActive,
             SendsHistory = sendsHistory,
@@ -127,11 +126,6 @@ internal sealed class AgentDatasets : IAsyncDisposable
         await monitors.DisposeAsync();
         await collector.DisposeAsync();
     }
-
-    private static Task RefuseAsync(MqttSession session, string topic, string why, CancellationToken cancellationToken) => session.Bulletin.PostAsync(
-        BulletinTopic.OfFleet(session.Agent, BulletinKind.Event),
-        Encoding.UTF8.GetBytes(new JsonObject { ["event"] = "refused", ["topic"] = topic, ["why"] = why }.ToJsonString()),
-        cancellationToken);
 
     private async Task<IReadOnlyDictionary<string, TelemetryFigures>> CountAsync(CancellationToken cancellationToken)
     {

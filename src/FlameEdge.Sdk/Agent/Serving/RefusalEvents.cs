@@ -1,0 +1,42 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Agent.Serving;
+
+/// <summary>Reports refused answers and commands as events, at most 20 a second. The next event counts those left out.</summary>
+/// <remarks>Not thread-safe. Whoever asked still gets each reason on the device's topic <c>refusal</c>.</remarks>
+/// <param name="post">Posts an event of the agent.</param>
+/// <param name="time">The clock.</param>
+internal sealed class RefusalEvents(Func<byte[], CancellationToken, Task> post, TimeProvider time)
+{
+    private const int MostPerSecond = 20;
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+    private readonly Queue<long> _sentAt = new();
+    private int _leftOut;
+
+    public async Task ReportAsync(string topic, string why, CancellationToken cancellationToken)
+    {
+        while (_sentAt.TryPeek(out var oldest) && time.GetElapsedTime(oldest) >= Second)
+        {
+            _sentAt.Dequeue();
+        }
+
+        if (_sentAt.Count == MostPerSecond)
+        {
+            _leftOut++;
+            Queues.CountDrop("refusal events");
+            return;
+        }
+
+        var happened = new JsonObject { ["event"] = "refused", ["topic"] = topic, ["why"] = why };
+        if (_leftOut > 0)
+        {
+            happened["count"] = _leftOut;
+        }
+
+        _leftOut = 0;
+        _sentAt.Enqueue(time.GetTimestamp());
+        await post(Encoding.UTF8.GetBytes(happened.ToJsonString()), cancellationToken);
+    }
+}
