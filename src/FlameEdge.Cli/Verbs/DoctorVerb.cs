@@ -108,6 +108,7 @@ internal static class DoctorVerb
                 new(true, "agents", $"{agents.Count} have announced themselves"),
                 new(true, "clocks", "need not be the same: each side measures leases with its own clock"),
                 .. LostStateFindings.Of(agents.Select(agent => agent.Birth)),
+                .. AlertFindings.Of(agents.Where(agent => agent.IsUp)),
                 .. ConfigFindings.Of(agents.Where(agent => agent.IsUp)),
                 .. TelemetryFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),
                 .. MonitorFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),

@@ -24,6 +24,9 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     /// <summary>What a damaged database has lost; null for nothing.</summary>
     public string? LostState { get; init; }
 
+    /// <summary>Gives the reason why the state cannot be written at present, or null.</summary>
+    public Func<string?> StateFault { get; init; } = static () => null;
+
     /// <summary>What the agent is.</summary>
     /// <param name="settings">What it keeps to.</param>
     /// <param name="report">What became of the configuration from afar.</param>
@@ -49,6 +52,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             DatasetCount = settings.Datasets.Count + collected.Keys.Count(id => !settings.Datasets.ContainsKey(id)),
             Labels = settings.Labels,
             LostState = LostState,
+            StateFault = StateFault(),
         },
         Datasets = settings.Datasets,
         Collected = collected.Keys.ToHashSet(),

@@ -39,7 +39,8 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         var policy = settings.Policy is { } path ? AgentPolicy.Read(path) : new AgentPolicy();
         var folder = Path.Combine(settings.State, "agent");
         var lastActive = LiteDbStateStore.LastWriteIn(folder);
-        await using var state = LiteDbStateStore.Open(folder, logger);
+        await using var database = LiteDbStateStore.Open(folder, logger);
+        await using var state = new WatchedStateStore(database, time);
         Directory.CreateDirectory(settings.DataFolder);
         policy.RequireAuthority(settings.Broker.CaFile);
         var rules = new PolicyWatch(settings.Policy, policy, time, logger);
@@ -49,6 +50,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         var parts = new AgentParts(host, policy, ProfileFile.Read(settings.Profile), Hardware.Measure(settings.State))
         {
             LostState = LiteDbStateStore.LossIn(folder),
+            StateFault = () => state.Fault,
         };
         try
         {
@@ -64,7 +66,8 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             FleetAgent? agent = null;
             var gates = new AgentGates(policy, budget, new GateSources { StateFolder = settings.State, Running = () => agent?.Running ?? [] }, time);
             gates.Keep(parts.LimitsOf(present));
-            agent = new FleetAgent(SetupOf(parts, rules, config, session, state, datasets, gates, budget));
+            var patient = PatientOf(state, session, hasJoined: () => agent?.Incarnation > 0);
+            agent = new FleetAgent(SetupOf(parts, rules, config, session, patient, datasets, gates, budget));
             using (agent)
             {
                 await RunAsync(agent, session, config, parts, datasets, gates, stoppingToken);
@@ -85,7 +88,35 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             agent.RunAsync,
             token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
+            token => ReportStateFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
             token => WatchAsync(agent, watch, token));
+    }
+
+    private PatientStateStore PatientOf(WatchedStateStore state, MqttSession session, Func<bool> hasJoined)
+    {
+        var alert = new StartAlert(session, time);
+        return new(state, time, logger, notifier.Alive)
+        {
+            ReportAsync = (error, token) =>
+            {
+                state.Note(error);
+                return hasJoined() ? Task.CompletedTask : alert.PostAsync(error.Message, token);
+            },
+        };
+    }
+
+    private async Task ReportStateFaultsAsync(AgentParts parts, Action changed, CancellationToken cancellationToken)
+    {
+        var reported = parts.StateFault();
+        while (true)
+        {
+            await Task.Delay(BetweenSigns, time, cancellationToken);
+            if (parts.StateFault() is var fault && fault != reported)
+            {
+                reported = fault;
+                changed();
+            }
+        }
     }
 
     private async Task WatchAsync(FleetAgent agent, ProgressWatch watch, CancellationToken cancellationToken)
@@ -182,7 +213,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         }
     }
 
-    private FleetAgentSetup SetupOf(AgentParts parts, PolicyWatch rules, RemoteConfiguration config, MqttSession session, LiteDbStateStore state, AgentDatasets datasets, AgentGates gates, ByteBudget budget)
+    private FleetAgentSetup SetupOf(AgentParts parts, PolicyWatch rules, RemoteConfiguration config, MqttSession session, PatientStateStore state, AgentDatasets datasets, AgentGates gates, ByteBudget budget)
     {
         var settings = local.Settings;
         return new FleetAgentSetup
@@ -191,7 +222,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             Bulletin = session.Bulletin,
             Contact = session,
             OpenBackends = () => [new MqttChannelBackend(session), new MqttChannelBackend(session, isDirect: true)],
-            State = new PatientStateStore(state, time, logger, notifier.Alive),
+            State = state,
             Folders = new JobFolders(Path.Combine(settings.State, "jobs"), logger),
             Roles = host.Roles,
             Engines = host.Engines,

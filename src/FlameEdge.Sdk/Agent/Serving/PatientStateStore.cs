@@ -15,6 +15,9 @@ internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider 
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
+    /// <summary>Gets each failure, before the next attempt.</summary>
+    public Func<StateException, CancellationToken, Task> ReportAsync { get; init; } = static (_, _) => Task.CompletedTask;
+
     public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, inner.BlobsOf(worker));
 
     public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
@@ -54,6 +57,8 @@ internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider 
                 {
                     LogWaits(exception.Message, Pause.TotalSeconds);
                 }
+
+                await ReportAsync(exception, cancellationToken);
             }
 
             isWaiting?.Invoke();

@@ -57,6 +57,9 @@ public sealed record AgentBirth
     /// <summary>What the agent has lost with a damaged database, and what to do. Missing if it has lost nothing.</summary>
     public string? LostState { get; init; }
 
+    /// <summary>Why the agent cannot write its state, such as a full disk. Missing while it can.</summary>
+    public string? StateFault { get; init; }
+
     /// <summary>The datasets that a job can use.</summary>
     internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) =>
         Datasets.Concat((isLive ? Unlabelled ?? [] : []).OfType<string>().Select(static name => new DatasetOnBoard(name, 0)));

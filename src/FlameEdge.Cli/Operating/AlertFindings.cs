@@ -1,0 +1,26 @@
+using FlameEdge.Agent;
+using FlameEdge.Cli.Live;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Operating;
+
+namespace FlameEdge.Cli.Operating;
+
+/// <summary>Agents that need a person, such as one with a full disk, in lines of <c>doctor</c>.</summary>
+internal static class AlertFindings
+{
+    /// <summary>A line for each alert, and for each state that cannot be written.</summary>
+    public static IEnumerable<Finding> Of(IEnumerable<AgentReading> agents)
+    {
+        foreach (var agent in agents)
+        {
+            if (agent.State is { State: AgentCondition.Alert, Reason: { } reason })
+            {
+                yield return new(false, $"agent {agent.Birth.Agent}", PlainText.Of(reason), ExitCode.BadState);
+            }
+            else if (agent.Birth.StateFault is { } fault)
+            {
+                yield return new(false, $"state of {agent.Birth.Agent}", PlainText.Of(fault), ExitCode.BadState);
+            }
+        }
+    }
+}

@@ -1,0 +1,39 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Hosting.Agents;
+using FlameEdge.Mqtt;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Agent.Serving;
+
+/// <summary>Posts why an agent cannot join its fleet: it cannot store the number of its run.</summary>
+/// <remarks>Without this, the state of its last run would stay at the broker. Like the will, it has the run 0.</remarks>
+internal sealed class StartAlert(MqttSession session, TimeProvider time)
+{
+    private static readonly TimeSpan PostLimit = TimeSpan.FromSeconds(5);
+    private bool _isPosted;
+    private ConnectionLoss? _postedAfter;
+
+    /// <summary>Posts it once, and again after each lost connection.</summary>
+    public async Task PostAsync(string why, CancellationToken cancellationToken)
+    {
+        if (_isPosted && _postedAfter == session.LastLoss)
+        {
+            return;
+        }
+
+        var state = new AgentState { Agent = session.Agent.Value, Incarnation = 0, State = AgentCondition.Alert, Reason = why };
+        var topic = BulletinTopic.OfFleet(session.Agent, BulletinKind.State);
+        _postedAfter = session.LastLoss;
+        try
+        {
+            _isPosted = await Deadline.TryAsync(
+                PostLimit, time, token => session.Bulletin.PostAsync(topic, NoticeSize.Fit(state), token), cancellationToken);
+        }
+        catch (Diagnostics.ChannelException)
+        {
+            // The connection has logged the refusal.
+            _isPosted = true;
+        }
+    }
+}

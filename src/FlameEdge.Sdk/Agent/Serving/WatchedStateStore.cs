@@ -1,0 +1,72 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.State;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Agent.Serving;
+
+/// <summary>Notes when an agent's state cannot be written, so that the agent can report it. Thread-safe.</summary>
+/// <param name="inner">The state; whoever opened it disposes it.</param>
+/// <param name="time">The clock.</param>
+internal sealed class WatchedStateStore(IStateStore inner, TimeProvider time) : IStateStore
+{
+    // On a full disk small changes succeed between failures. Monitors write at least once a minute.
+    private static readonly TimeSpan Remembered = TimeSpan.FromMinutes(2);
+    private const int LongestFault = 300;
+    private readonly Lock _gate = new();
+    private string? _fault;
+    private long _failedAt;
+    private bool _hasWrittenSince;
+
+    /// <summary>Why the state cannot be written; null while it can.</summary>
+    public string? Fault
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return IsOver ? null : _fault;
+            }
+        }
+    }
+
+    private bool IsOver => _hasWrittenSince && time.GetElapsedTime(_failedAt) >= Remembered;
+
+    /// <summary>Notes a failure. The first reason stays, because each new one would cause a message.</summary>
+    public void Note(StateException error)
+    {
+        lock (_gate)
+        {
+            _fault = (IsOver ? null : _fault) ?? error.Message[..Math.Min(error.Message.Length, LongestFault)];
+            _failedAt = time.GetTimestamp();
+            _hasWrittenSince = false;
+        }
+    }
+
+    public IBlobStore BlobsOf(WorkerId worker) => inner.BlobsOf(worker);
+
+    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
+        inner.ReadAsync(collection, key, cancellationToken);
+
+    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) =>
+        inner.ListAsync(collection, cancellationToken);
+
+    public async ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await inner.CommitAsync(changes, cancellationToken);
+        }
+        catch (StateException error)
+        {
+            Note(error);
+            throw;
+        }
+
+        lock (_gate)
+        {
+            _hasWrittenSince |= changes.Count > 0;
+        }
+    }
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+}
