@@ -86,6 +86,20 @@ public sealed class EntranceTests : IDisposable
         Assert.Equal(HttpStatusCode.Unauthorized, await OpenAsync(later, server, null));
     }
 
+    [Theory]
+    [InlineData("localhost", "localhost")]
+    [InlineData("page.example", "127.0.0.1")] // This name would lead to another machine.
+    [InlineData(null, "127.0.0.1")]
+    public async Task The_address_has_a_name_of_the_certificate(string? name, string host)
+    {
+        Certify(name);
+
+        await using var server = await ViewServer.StartAsync(
+            SettingsOf("127.0.0.1", Password, isEncrypted: true), TextWriter.Null, TimeProvider.System);
+
+        Assert.Equal(host, server.Address.Host);
+    }
+
     // It trusts the certificate that the test has made, and no other.
     private HttpClient BrowserOf(ViewServer server)
     {
@@ -119,13 +133,21 @@ public sealed class EntranceTests : IDisposable
         ]).Build();
     }
 
-    private void Certify()
+    private void Certify(string? name = null)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var now = TimeProvider.System.GetUtcNow();
         var request = new CertificateRequest("CN=page", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
-        names.AddIpAddress(IPAddress.Loopback);
+        if (name is null)
+        {
+            names.AddIpAddress(IPAddress.Loopback);
+        }
+        else
+        {
+            names.AddDnsName(name);
+        }
+
         request.CertificateExtensions.Add(names.Build());
         using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
         File.WriteAllText(folder["page.pem"], certificate.ExportCertificatePem());

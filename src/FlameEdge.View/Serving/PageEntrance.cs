@@ -1,4 +1,5 @@
 using System.Net;
+using System.Security.Cryptography.X509Certificates;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using Microsoft.Extensions.Configuration;
@@ -44,7 +45,21 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
     public Uri AddressOf(int port, PageKey key)
     {
         var host = Endpoint.Address.Equals(IPAddress.Any) || Endpoint.Address.Equals(IPAddress.IPv6Any) ? Dns.GetHostName() : $"{new IPEndPoint(Endpoint.Address, port)}"[..^$":{port}".Length];
+        host = Certificate is null ? host : NameIn(Certificate.Current, host);
         return new($"{(Certificate is null ? "http" : "https")}://{host}:{port}/{(Password is null ? $"?key={key.Text}" : string.Empty)}");
+    }
+
+    // Browsers compare the host of the address with the certificate's names.
+    private string NameIn(X509Certificate2 certificate, string host)
+    {
+        var isLoopback = IPAddress.IsLoopback(Endpoint.Address);
+        var names = certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().ToList();
+        var hosts = names.SelectMany(static one => one.EnumerateDnsNames())
+            .Where(static name => Uri.CheckHostName(name) == UriHostNameType.Dns);
+        var bare = host.Trim('[', ']');
+        return Uri.CheckHostName(bare) != UriHostNameType.Unknown && certificate.MatchesHostname(bare, allowCommonName: false)
+            ? host
+            : hosts.FirstOrDefault(name => (name == "localhost") == isLoopback) ?? host;
     }
 
     private static IPEndPoint EndpointOf(string address, string port) =>
