@@ -8,7 +8,7 @@ namespace FlameEdge.Agent.Verbs;
 /// <summary>The arguments that every verb over a job shares: where it is, and what stands above the file.</summary>
 internal sealed class JobArguments
 {
-    private readonly Argument<string> path = new("PATH") { Description = "a job file (YAML or JSON), a folder with a job.yaml or job.json, or a job folder of Flame" };
+    private readonly Argument<string> path = new("PATH");
     private readonly Option<string[]> sets = new("--set") { Description = "set a parameter of the job, or a key by its path, such as rounds.count=3; can be given several times", HelpName = "name=value" };
     private readonly Option<string> format = new("--format") { Description = "format of the output" };
 
@@ -19,6 +19,9 @@ internal sealed class JobArguments
     {
         this.verb = verb;
         this.source = source;
+        path.Description = source.ReadsYaml
+            ? "a job file (YAML or JSON), a folder with a job.yaml or job.json, or a job folder of Flame"
+            : "a job file in JSON, a folder with a job.json, or a job folder of Flame; `flame-edge job json` converts YAML";
         verb.Add(path);
         verb.Add(sets);
         if (formats.Length > 0)

@@ -25,6 +25,9 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
     {
     }
 
+    /// <summary>False on a device, which reads JSON only.</summary>
+    internal bool ReadsYaml => yaml is not null;
+
     /// <summary>Reads, checks and expands. Whatever the input, the answer is a reading: nothing the author can write throws.</summary>
     /// <param name="path">A job file, a folder that holds <c>job.yaml</c>, <c>job.yml</c> or <c>job.json</c>, or a folder of Flame's.</param>
     /// <param name="sets">Overrides, each <c>name=value</c>.</param>
@@ -70,6 +73,12 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
         if (names.Select(name => Path.Combine(path, name)).FirstOrDefault(File.Exists) is { } file)
         {
             return ReadFile(file, overrides, programs, rolesHere, found);
+        }
+
+        // A device cannot read it, and the message then names the remedy.
+        if (Path.Combine(path, "job.yaml") is var unread && File.Exists(unread))
+        {
+            return ReadFile(unread, overrides, programs, rolesHere, found);
         }
 
         found.Add(new SpecPosition(path), $"this folder contains no job; put {names[0]} there, or Flame's {FlameFolder.SchemaFile} with job.json");
