@@ -63,7 +63,11 @@ internal static class ConnectFault
 
     /// <summary>The broker answered and said no: waiting does not cure it.</summary>
     public static ChannelException Refused(Exception cause, string clientId, MqttOptions options) => new(
-        cause is CredentialsException ? cause.Message : $"the broker at {options.Host}:{options.Port} refuses client {clientId} ({cause.Message}); check user, password and access rights",
+        cause is CredentialsException ? cause.Message
+            : $"the broker at {options.Host}:{options.Port} refuses client {clientId} ({cause.Message}); "
+            + (cause is MqttRefusedException refusal && (refusal.IsTemporary || refusal.IsTooLarge)
+                ? refusal.Remedy
+                : "check user, password and access rights"),
         cause)
     {
         Fault = ChannelFault.BrokerUnreachable,

@@ -72,6 +72,8 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     // The broker's bound holds for direct channels too: it may have to step in at any time.
     int IPacketPort.MaximumPacketBytes => Math.Min(Math.Min(session.Control.MaximumPacketBytes, session.Bulk.MaximumPacketBytes) - PacketOverhead, IsDirect ? PeerFrame.LongestPacket : int.MaxValue);
 
+    int IPacketPort.RefusedPacketBytes => Math.Min(session.Control.RefusedPacketBytes, session.Bulk.RefusedPacketBytes);
+
     int IPacketPort.QuickPacketBytes => IsDirect ? int.MaxValue : session.Bulk.Speed.PacketBytes;
 
     TimeSpan IPacketPort.Pace => IsDirect ? TimeSpan.Zero : session.Control.Speed.RoundTrip + session.Bulk.PacketTime;

@@ -34,6 +34,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     private SemaphoreSlim underWay = new(1);
     private ConnectionEnd? end;
     private long? refusedAt;
+    private long largestSent;
 
     /// <param name="number">Counts the connections of a link from 1.</param>
     /// <param name="received">Told every message where it was read: must be quick, and copy what it keeps.</param>
@@ -60,8 +61,11 @@ internal sealed class MqttConnection : IAsyncDisposable
             received(message);
         }, skipped ?? (static (_, _) => { }), watch);
         client = new MqttClientFactory().CreateMqttClient(wire);
-        client.DisconnectedAsync += disconnected => EndAsync(ConnectionEnd.Of(disconnected));
+        client.DisconnectedAsync += OnDisconnectedAsync;
     }
+
+    /// <summary>Gets the sizes that the broker refuses.</summary>
+    public PacketLimit? Limit { get; init; }
 
     /// <summary>Counts the connections of a link from 1.</summary>
     public int Number { get; }
@@ -206,13 +210,16 @@ internal sealed class MqttConnection : IAsyncDisposable
         try
         {
             traffic.Leaves(message);
+            NoteSize(message.Payload.Length);
 
             // Not cancelled: a packet cut off in the middle would spoil the stream.
             var answer = await AnswerAsync(client.PublishAsync(message, CancellationToken.None));
             acknowledged = message.Payload.Length;
             if (answer.ReasonCode is not (MqttClientPublishReasonCode.Success or MqttClientPublishReasonCode.NoMatchingSubscribers))
             {
-                throw Refused(message.Topic, answer.ReasonCode);
+                throw (int)answer.ReasonCode == (int)MqttClientDisconnectReason.PacketTooLarge
+                    ? TooLarge(message)
+                    : Refused(message.Topic, answer.ReasonCode);
             }
         }
         finally
@@ -258,7 +265,8 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     private MqttRefusedException Refused(string topic, MqttClientPublishReasonCode code)
     {
-        var refusal = $"a packet on {topic} ({code})";
+        // Brokers also answer with codes that the standard has only for the end of a connection.
+        var refusal = $"a packet on {topic} ({(Enum.IsDefined(code) ? code.ToString() : ((MqttClientDisconnectReason)code).ToString())})";
         refusedAt = time.GetTimestamp();
         if (code is not (MqttClientPublishReasonCode.NotAuthorized or MqttClientPublishReasonCode.TopicNameInvalid))
         {
@@ -267,6 +275,34 @@ internal sealed class MqttConnection : IAsyncDisposable
 
         refused.Add(topic, refusal);
         return new(refusal);
+    }
+
+    private MqttRefusedException TooLarge(MqttApplicationMessage message)
+    {
+        refusedAt = time.GetTimestamp();
+        Limit?.Refuse(message.Payload.Length);
+        return new($"a message of {message.Payload.Length} bytes on {message.Topic} (packet too large)") { IsTooLarge = true };
+    }
+
+    private void NoteSize(long bytes)
+    {
+        for (var known = 0L; known < bytes;)
+        {
+            var found = Interlocked.CompareExchange(ref largestSent, bytes, known);
+            known = found == known ? bytes : found;
+        }
+    }
+
+    private Task OnDisconnectedAsync(MqttClientDisconnectedEventArgs disconnected)
+    {
+        // The broker does not name the packet. Had it accepted the largest, it would have accepted all.
+        if (disconnected.Reason == MqttClientDisconnectReason.PacketTooLarge)
+        {
+            refusedAt = time.GetTimestamp();
+            Limit?.Refuse(Interlocked.Read(ref largestSent));
+        }
+
+        return EndAsync(ConnectionEnd.Of(disconnected));
     }
 
     private Task EndAsync(ConnectionEnd why)

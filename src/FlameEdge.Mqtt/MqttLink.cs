@@ -36,6 +36,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private readonly Lock gate = new();
     private readonly HashSet<string> skipped = [];
     private readonly TaskGroup tasks;
+    private readonly PacketLimit limit;
+    private int announcedBytes = int.MaxValue;
     private long lastWord;
     private int hasToldOfRefusal;
 
@@ -73,15 +75,25 @@ internal sealed partial class MqttLink : IAsyncDisposable
         tasks = new TaskGroup(FailureLog.Of(logger, $"The broker connection {clientId}"));
         subscriptions = new Subscriptions(clientId, current, time, logger, tasks);
         var refusedTopics = new RefusedTopics(time);
-        var connector = new Connector(clientId, options, configure, number => new MqttConnection(number, received, Heard, traffic, time, Skipped, refusedTopics, Speed), PrepareAsync, logger);
+        limit = new PacketLimit((refused, most) => LogSmallerParts(clientId, refused, most));
+        var connector = new Connector(
+            clientId,
+            options,
+            configure,
+            number => new MqttConnection(number, received, Heard, traffic, time, Skipped, refusedTopics, Speed) { Limit = limit },
+            PrepareAsync,
+            logger);
         keeper = new ConnectionKeeper(clientId, options, name, connector, current, refusedTopics, time, logger, tasks);
     }
 
     /// <summary>The last time a connection was lost; null for never.</summary>
     public ConnectionLoss? LastLoss => keeper.LastLoss;
 
-    /// <summary>The broker's bound on a packet, as the present connection learned it.</summary>
-    public int MaximumPacketBytes { get; private set; } = int.MaxValue;
+    /// <summary>The broker's bound on a packet, as it announced it or showed it by a refusal.</summary>
+    public int MaximumPacketBytes => Math.Min(announcedBytes, limit.Bytes);
+
+    /// <inheritdoc cref="PacketLimit.RefusedBytes"/>
+    public int RefusedPacketBytes => limit.RefusedBytes;
 
     /// <summary>The version of MQTT that the last connection used.</summary>
     public MqttProtocolVersion Version { get; private set; } = MqttProtocolVersion.V500;
@@ -174,8 +186,11 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
         catch (MqttRefusedException exception)
         {
-            // Whoever waits for an answer will hear from its own timeout.
-            TellOfRefusal(exception);
+            // Whoever waits for an answer will hear from its own timeout. A part that is too large is sent again in smaller ones.
+            if (!exception.IsTooLarge || payload.Length <= MaximumPacketBytes)
+            {
+                TellOfRefusal(exception);
+            }
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
@@ -218,7 +233,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         var renewed = await subscriptions.RenewAsync(connection, cancellationToken);
         await connectedFirst(connection).WaitAsync(cancellationToken);
         await subscriptions.CompleteAsync(connection, renewed, cancellationToken);
-        MaximumPacketBytes = connection.MaximumPacketBytes;
+        announcedBytes = connection.MaximumPacketBytes;
         connected();
     }
 
@@ -244,7 +259,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
                     TellOfRefusal(exception);
                 }
 
-                throw new ChannelException($"the broker at {options.Host}:{options.Port} refuses client {clientId} {exception.Message}; check its access rights", exception);
+                throw new ChannelException(
+                    $"the broker at {options.Host}:{options.Port} refuses client {clientId} {exception.Message}; {exception.Remedy}", exception);
             }
             catch (Exception exception) when (either.IsCancellationRequested && ConnectionTrouble.Is(exception))
             {
@@ -263,7 +279,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     {
         if (Interlocked.Exchange(ref hasToldOfRefusal, 1) == 0)
         {
-            LogRefused(clientId, exception.Message);
+            LogRefused(clientId, exception.Message, $"{char.ToUpperInvariant(exception.Remedy[0])}{exception.Remedy[1..]}");
         }
     }
 
@@ -290,8 +306,14 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The broker refuses client {Client} {Cause}. Check its access rights; further refusals are not logged.")]
-    private partial void LogRefused(string client, string cause);
+    [LoggerMessage(
+        Level = LogLevel.Error, Message = "The broker refuses client {Client} {Cause}. {Remedy}; further refusals are not logged.")]
+    private partial void LogRefused(string client, string cause, string remedy);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The broker refuses a message of {Bytes} bytes from {Client} as too large. Models travel in parts below {Most} bytes.")]
+    private partial void LogSmallerParts(string client, int bytes, int most);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The message on {Topic} has {Bytes:N0} bytes and is ignored: at most {Most:N0} are accepted.")]
     private partial void LogSkipped(string topic, int bytes, int most);

@@ -61,7 +61,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
         var topic = $"{desk.Root}/bulk";
         await using var receiver = await desk.NextAsync(cancellationToken);
         await receiver.SubscribeAsync(topic, cancellationToken);
-        var chunk = new byte[ChunkBytes];
+        var chunk = new byte[await ChunkThatArrivesAsync(cancellationToken)];
         var start = TimeProvider.System.GetTimestamp();
         for (var sent = 0; sent < Chunks; sent++)
         {
@@ -69,7 +69,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
         }
 
         return await receiver.HasAsync(topic, Chunks, Bound, cancellationToken)
-            ? (double)Chunks * ChunkBytes / TimeProvider.System.GetElapsedTime(start).TotalSeconds
+            ? (double)Chunks * chunk.Length / TimeProvider.System.GetElapsedTime(start).TotalSeconds
             : throw new TimeoutException("packets that were acknowledged did not arrive");
     }
 
@@ -104,6 +104,17 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
         }
 
         return (arrived, isLimit);
+    }
+
+    private async Task<int> ChunkThatArrivesAsync(CancellationToken cancellationToken)
+    {
+        var bytes = Math.Min(ChunkBytes, sender.Connection.MaximumPacketBytes - Overhead);
+        while (bytes > LeastBytes && await SendAsync(bytes + Overhead, cancellationToken) == Fate.Refused)
+        {
+            bytes /= 2;
+        }
+
+        return bytes;
     }
 
     private async Task<Fate> SendAsync(int bytes, CancellationToken cancellationToken)

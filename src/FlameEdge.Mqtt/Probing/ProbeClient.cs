@@ -10,6 +10,8 @@ namespace FlameEdge.Mqtt.Probing;
 /// <summary>A client of a probe: one connection and what came over it.</summary>
 internal sealed class ProbeClient : IAsyncDisposable
 {
+    private const int Attempts = 4;
+    private static readonly TimeSpan BetweenAttempts = TimeSpan.FromMilliseconds(250);
     private readonly ConcurrentQueue<(string Topic, long Bytes)> received = [];
     private readonly Wakeup arrivals = new();
 
@@ -46,7 +48,8 @@ internal sealed class ProbeClient : IAsyncDisposable
 
     public Task SubscribeAsync(string filter, CancellationToken cancellationToken) => Connection.SubscribeAsync([filter], cancellationToken);
 
-    public Task PublishAsync(string topic, byte[] payload, bool retain = false) => Connection.PublishAsync(MqttLink.ToMessage(topic, new(payload), retain));
+    public Task PublishAsync(string topic, byte[] payload, bool retain = false) =>
+        PublishAsync(MqttLink.ToMessage(topic, new(payload), retain));
 
     public Task PublishAsync(string topic, string text, bool retain = false) => PublishAsync(topic, Encoding.UTF8.GetBytes(text), retain);
 
@@ -55,7 +58,7 @@ internal sealed class ProbeClient : IAsyncDisposable
     {
         var message = MqttLink.ToMessage(topic, new(Encoding.UTF8.GetBytes(text)), retain: true);
         message.MessageExpiryInterval = (uint)expiry.TotalSeconds;
-        return Connection.PublishAsync(message);
+        return PublishAsync(message);
     }
 
     /// <summary>How many packets came on a topic.</summary>
@@ -78,6 +81,23 @@ internal sealed class ProbeClient : IAsyncDisposable
     }
 
     public ValueTask DisposeAsync() => Connection.DisposeAsync();
+
+    // RabbitMQ sometimes refuses one message with ImplementationSpecificError.
+    private async Task PublishAsync(MqttApplicationMessage message)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await Connection.PublishAsync(message);
+                return;
+            }
+            catch (MqttRefusedException refusal) when (refusal.IsTemporary && attempt < Attempts)
+            {
+                await Task.Delay(BetweenAttempts, TimeProvider.System, Connection.Lost);
+            }
+        }
+    }
 
     private void Take(MqttApplicationMessage message)
     {

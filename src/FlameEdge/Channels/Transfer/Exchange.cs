@@ -265,7 +265,7 @@ public sealed partial class Exchange : IAsyncDisposable
         mailbox.Dispose();
     }
 
-    private Outgoing Begin(Message message, UInt128 hash, IEnumerable<Peer> targets, bool isBroadcast, int quorum)
+    private Outgoing Begin(Message message, UInt128 hash, IEnumerable<Peer> targets, bool isBroadcast, int quorum, Outgoing? former = null)
     {
         var chunkBytes = Math.Min(MostChunkBytes, Math.Max(port.QuickPacketBytes, message.Head.Length));
         if (message.Head.Length > chunkBytes || PacketHeader.CountOf(message.Body.Length, chunkBytes) > PacketHeader.MaximumChunkCount)
@@ -277,9 +277,30 @@ public sealed partial class Exchange : IAsyncDisposable
         var whole = message.Head.Length + message.Body.Length;
         var onItsWay = port.Pace + (QuickPacket * ((double)(whole <= chunkBytes ? whole : message.Head.Length) / port.QuickPacketBytes));
         var outgoing = new Outgoing(nextMessageId(), message, hash, chunkBytes, targets, isBroadcast, quorum, outbox.RepeatAfter + onItsWay, options, time);
+        outgoing.Completion = former?.Completion ?? outgoing.Completion;
         outbox.Begin(outgoing);
         KeepTicking();
         return outgoing;
+    }
+
+    // Under a new id, because a receiver keeps the size of chunks for each id. None of them can have the whole former message.
+    private void SendInSmallerChunks(Outgoing former)
+    {
+        if (former.IsSuperseded)
+        {
+            former.Completion.TrySetResult();
+            return;
+        }
+
+        try
+        {
+            var targets = peers.Values.Where(peer => former.IsBroadcast || former.Targets.ContainsKey(peer.Worker));
+            Begin(former.Message, former.Hash, targets, former.IsBroadcast, former.Quorum, former);
+        }
+        catch (ChannelException exception)
+        {
+            former.Completion.TrySetException(exception);
+        }
     }
 
     private int MostChunkBytes => Math.Clamp(options.ChunkBytes, 1, Math.Min(PacketHeader.MaximumChunkBytes, port.MaximumPacketBytes - PacketHeader.Size));
@@ -390,6 +411,7 @@ public sealed partial class Exchange : IAsyncDisposable
                 return;
             }
 
+            outbox.TakeTooLarge(port.RefusedPacketBytes).ForEach(SendInSmallerChunks);
             outbox.Tick();
             inbox.Tick();
             if (!outbox.HasWork && !inbox.HasWork)

@@ -9,6 +9,9 @@ public interface IPacketPort
     /// <summary>The largest packet it carries now, in bytes.</summary>
     int MaximumPacketBytes { get; }
 
+    /// <summary>The smallest packet that was refused as too large, in bytes. <see cref="MaximumPacketBytes"/> is lower then.</summary>
+    int RefusedPacketBytes => int.MaxValue;
+
     /// <summary>The largest packet that it carries within a few seconds at its present speed.</summary>
     int QuickPacketBytes => int.MaxValue;
 

@@ -53,7 +53,15 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     }
 
     /// <summary>Gives a message up; its receivers hear so when they ask.</summary>
-    public void Abandon(Outgoing message) => Remove(message);
+    public void Abandon(Outgoing message) => Remove(turns.Find(other => other.Completion == message.Completion) ?? message);
+
+    /// <summary>Removes and returns the messages that cannot arrive, because their packets have this size or more.</summary>
+    public List<Outgoing> TakeTooLarge(int refusedBytes)
+    {
+        var stuck = turns.FindAll(message => message.PacketBytes >= refusedBytes && message.HeldCount == 0);
+        stuck.ForEach(Remove);
+        return stuck;
+    }
 
     /// <summary>A worker is there: what it still lacks is offered again to the same run, and lost to any other.</summary>
     public void Arrived(Peer peer)

@@ -55,7 +55,11 @@ internal sealed class Outgoing
     public Dictionary<WorkerId, Target> Targets { get; }
 
     /// <summary>Completes when enough receivers hold the message; fails for a single receiver that will not.</summary>
-    public TaskCompletionSource Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    public TaskCompletionSource Completion { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Size of its largest packet.</summary>
+    public long PacketBytes =>
+        PacketHeader.Size + (ChunkCount == 0 ? Message.Head.Length + Message.Body.Length : Math.Min(ChunkBytes, Message.Body.Length));
 
     /// <summary>A newer broadcast of the same kind has begun.</summary>
     public bool IsSuperseded { get; set; }
