@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
@@ -10,40 +9,16 @@ namespace FlameEdge.Hosting;
 /// <param name="job">The job.</param>
 internal sealed class RoundMetrics(JobId job) : IJobObserver
 {
-    private static readonly Histogram<double> Duration = FlameEdgeMeter.Meter.CreateHistogram("flameedge.round.duration", "s", "Duration of rounds.", tags: null, FlameEdgeMeter.Seconds);
-    private static readonly Gauge<double> Accuracy = FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.accuracy", "1", "Accuracy of the newest model, from 0 to 1.");
-    private static readonly Gauge<double> Loss = FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.loss", "1", "Loss of the newest model on the rows that score it.");
-    private static readonly Counter<long> Updates = FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.updates", "{update}", "What became of the workers' updates.");
-    private readonly KeyValuePair<string, object?> name = new(FlameEdgeMeter.Job, job.Value);
-
     /// <inheritdoc/>
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
-        Duration.Record(round.Seconds, name, new("flameedge.round.outcome", round.Outcome == RoundOutcome.Completed ? "completed" : "no-quorum"));
-        if (Updates.Enabled)
-        {
-            foreach (var (verdict, count) in round.Verdicts.CountBy(static one => one.Verdict))
-            {
-                Updates.Add(count, name, new("flameedge.update.verdict", NameOf(verdict)));
-            }
-        }
-
+        var verdicts = round.Verdicts.CountBy(static one => NameOf(one.Verdict), StringComparer.Ordinal);
+        OutcomeMetrics.AddRound(job.Value, round.Seconds, round.Outcome == RoundOutcome.Completed, verdicts);
         RoundScored(worker, round);
     }
 
     /// <inheritdoc/>
-    public void RoundScored(WorkerId worker, RoundResult round)
-    {
-        if (round.Accuracy is { } accuracy)
-        {
-            Accuracy.Record(accuracy, name);
-        }
-
-        if (round.Loss is { } loss && double.IsFinite(loss))
-        {
-            Loss.Record(loss, name);
-        }
-    }
+    public void RoundScored(WorkerId worker, RoundResult round) => OutcomeMetrics.Score(job.Value, round.Accuracy, round.Loss);
 
     /// <inheritdoc/>
     public void Say(WorkerId worker, string line)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Metrics;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
@@ -12,11 +13,13 @@ internal sealed class JobLife
     private readonly WorkerRetries _retries;
     private readonly DrainedWorkers _drained;
     private readonly JobProgress _progress;
+    private readonly ReportedRounds _rounds;
     private bool _hasNewRounds;
 
     public JobLife(JobRecord record, ControllerOptions options)
     {
         Record = record;
+        _rounds = new(record.Job);
         var patterns = JobText.Patterns(record.Text);
         _places = new(record, new(record, patterns), _happened);
         _drained = new(record, _places, _happened);
@@ -75,6 +78,7 @@ internal sealed class JobLife
             return;
         }
 
+        _rounds.Take(agent, report);
         Ending.Report = report;
         Record.Round = Math.Max(Record.Round, Possible(report.Round));
         Record.HasLearned |= report.Outcome == "completed";

@@ -141,4 +141,14 @@ internal sealed record TopAggregatorReport(string? State, int? Round, double? Ac
     public ConfusionMatrix? Matrix { get; init; }
 
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
+
+    public double? Seconds { get; init; }
+
+    public double? Loss { get; init; }
+
+    public int Counted { get; init; }
+
+    public int Workers { get; init; }
+
+    public IReadOnlyList<UncountedWorker>? NotCounted { get; init; }
 }

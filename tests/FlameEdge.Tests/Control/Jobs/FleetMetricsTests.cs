@@ -73,6 +73,39 @@ public sealed class FleetMetricsTests
         Assert.Equal(2, figures.Alarms["silent"]);
     }
 
+    [Fact]
+    public void Each_round_that_the_top_aggregator_reports_is_recorded_once()
+    {
+        const string First = """
+            "round":1,"outcome":"completed","seconds":2.5,"counted":7,"workers":12,
+            "notCounted":[{"worker":"t1","verdict":"late"},{"worker":"t2","verdict":"late"},{"worker":"t3","verdict":"x17"}]
+            """;
+        using var probe = new MetricsProbe();
+        var fleet = new ScriptedFleet();
+        fleet.Up(ScriptedFleet.Birth("far-top", "d-0", "d-1")).Up(ScriptedFleet.Birth("far-idle")).Review();
+        fleet.Lose("far-idle");
+        fleet.Pass(10).Wish("reported", ScriptedFleet.Job("reported"));
+        fleet.Review().Report("far-top", WorkPhase.Running);
+        fleet.Review();
+
+        Report("far-top", First);
+        Report("far-top", """ "round":2,"outcome":"no-quorum","seconds":60,"counted":0,"workers":0 """);
+        Report("far-top", First + """, "accuracy":0.75,"loss":1.5""");
+        Report("far-idle", """ "round":3,"outcome":"completed","seconds":1,"accuracy":1 """);
+
+        Assert.Equal([2.5, 60], Read("flameedge.round.duration").Select(one => one.Value));
+        Assert.Equal([0.75], Read("flameedge.round.accuracy").Select(one => one.Value));
+        Assert.Equal([1.5, 1.5], Read("flameedge.job.loss").Concat(Read("flameedge.round.loss")).Select(one => one.Value));
+        Assert.Equal((7, 2, 3), (Updates("counted"), Updates("late"), Updates("other")));
+
+        void Report(string agent, string keys) => fleet.PostOfJob("reported", agent, BulletinKind.Round, $"{{{keys}}}");
+
+        IReadOnlyList<MetricsProbe.Measured> Read(string instrument) => probe.Read(instrument, "flameedge.job.name", "reported");
+
+        int Updates(string verdict) =>
+            (int)Read("flameedge.updates").Where(one => one.Tags.Contains($"flameedge.update.verdict={verdict}")).Sum(one => one.Value);
+    }
+
     private static AgentMetrics Figures(string agent, long bytes, long windows) => new()
     {
         Agent = agent,

@@ -1,0 +1,53 @@
+using System.Diagnostics.Metrics;
+
+namespace FlameEdge.Diagnostics;
+
+/// <summary>The metrics of rounds. The top aggregator records them, and a controller those of agents in other processes.</summary>
+internal static class OutcomeMetrics
+{
+    private static readonly Histogram<double> Duration =
+        FlameEdgeMeter.Meter.CreateHistogram("flameedge.round.duration", "s", "Duration of rounds.", tags: null, FlameEdgeMeter.Seconds);
+
+    private static readonly Gauge<double> Accuracy =
+        FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.accuracy", "1", "Accuracy of the newest model, from 0 to 1.");
+
+    private static readonly Gauge<double> Loss =
+        FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.job.loss", "{loss}", "Loss of the newest model on the rows that score it.");
+
+    private static readonly Gauge<double> ReleasedLoss =
+        FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.loss", "1", "The same as flameedge.job.loss.");
+
+    private static readonly Counter<long> Updates =
+        FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.updates", "{update}", "What became of the workers' updates.");
+
+    /// <summary>Records the end of a round.</summary>
+    /// <param name="job">The job.</param>
+    /// <param name="seconds">Its duration.</param>
+    /// <param name="isCompleted">False without a quorum.</param>
+    /// <param name="verdicts">Number of updates by verdict; read only while a program listens.</param>
+    public static void AddRound(string job, double seconds, bool isCompleted, IEnumerable<KeyValuePair<string, int>> verdicts)
+    {
+        Duration.Record(seconds, TagOf(job), new("flameedge.round.outcome", isCompleted ? "completed" : "no-quorum"));
+        foreach (var (verdict, count) in Updates.Enabled ? verdicts : [])
+        {
+            Updates.Add(count, TagOf(job), new("flameedge.update.verdict", verdict));
+        }
+    }
+
+    /// <summary>Records the score of a job's newest model.</summary>
+    public static void Score(string job, double? accuracy, double? loss)
+    {
+        if (accuracy is >= 0 and <= 1)
+        {
+            Accuracy.Record(accuracy.Value, TagOf(job));
+        }
+
+        if (loss is { } value && double.IsFinite(value))
+        {
+            Loss.Record(value, TagOf(job));
+            ReleasedLoss.Record(value, TagOf(job));
+        }
+    }
+
+    private static KeyValuePair<string, object?> TagOf(string job) => new(FlameEdgeMeter.Job, job);
+}
