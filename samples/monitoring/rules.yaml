@@ -9,21 +9,28 @@ groups:
         annotations:
           summary: The controller on {{ $labels.instance }} does not answer
           description: Running jobs go on, but nobody replaces a lost agent. Start the controller again.
+      - alert: FlameEdgeBrokerAway
+        expr: flameedge_broker_connected == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: The controller on {{ $labels.instance }} has no broker
+          description: No alarm of a device arrives. Check the broker and the network.
       - alert: FlameEdgeAgentLost
-        expr: flameedge_agent_up == 0
+        expr: flameedge_agent_up == 0 unless on (instance) flameedge_broker_connected == 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: The agent {{ $labels.flameedge_agent_name }} is lost
           description: Check its power and its network. If it will not come back, retire it with `flame-edge fleet forget`.
       - alert: FlameEdgeJobFailed
-        expr: flameedge_job_count{flameedge_job_phase="failed"} > 0
+        expr: flameedge_jobs{flameedge_job_phase="failed"} > 0
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} jobs have failed"
           description: "`flame-edge job list` names them and the reason."
       - alert: FlameEdgeDeviceAlarm
-        expr: flameedge_agent_alarm_count > 0
+        expr: flameedge_agent_alarms > 0
         for: 1m
         labels: { severity: warning }
         annotations:

@@ -116,7 +116,7 @@ calculate() {
 # ./test long dashboard [BUILT]
 # Each query of the dashboard and of the alerts must find something in Prometheus, which runs on loopback.
 # The fleet has a lost agent, a failed job, a job that learns, a silent press and a hot gateway.
-# BUILT is a built checkout, this one by default. PORT is the first of four ports. Needs prometheus, curl and jq. Takes two to four minutes.
+# BUILT is a built checkout, this one by default. PORT is the first of five ports. Needs prometheus, curl and jq. Takes two to four minutes.
 dashboard() {
   set -e
   local built tool metrics_port web_port
@@ -127,6 +127,9 @@ dashboard() {
   metrics_port=$((port + 1))
   web_port=$((port + 2))
   dotnet "$tool" controller --broker "$url" --state "$work/controller" --metrics-port "$metrics_port" >"$work/controller.log" 2>&1 &
+  # Its broker is a port on which nothing listens.
+  dotnet "$tool" controller --broker "mqtt://127.0.0.1:$((web_port + 1))" --state "$work/alone" --metrics-port "$((web_port + 2))" \
+    >"$work/alone.log" 2>&1 &
   start_prometheus
   start_presses
   wait_for 60 fleet agents_are_ready "$tool" 4
@@ -156,9 +159,11 @@ wait_for() {
   fail "There is no $2 after $1 s."
 }
 
-# It has the sample's settings, except for the ports and the interval. The second target is a controller that is down.
+# It has the sample's settings, except for the ports and the interval. The second target is a controller that is down,
+# and the third has no broker.
 start_prometheus() {
-  sed -e "s/localhost:9464\"/127.0.0.1:$metrics_port\", \"127.0.0.1:$((web_port + 1))\"/" -e 's/scrape_interval: .*/scrape_interval: 1s/' \
+  sed -e "s/localhost:9464\"/127.0.0.1:$metrics_port\", \"127.0.0.1:$((web_port + 1))\", \"127.0.0.1:$((web_port + 2))\"/" \
+    -e 's/scrape_interval: .*/scrape_interval: 1s/' \
     samples/monitoring/prometheus.yaml >"$work/prometheus.yaml"
   cp samples/monitoring/rules.yaml "$work/"
   prometheus --config.file="$work/prometheus.yaml" --storage.tsdb.path="$work/series" --web.listen-address="127.0.0.1:$web_port" \

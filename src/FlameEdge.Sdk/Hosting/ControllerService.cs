@@ -36,7 +36,9 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         policy.RequireAuthority(mqtt.CaFile);
         var rules = new PolicyWatch(options.Policy, policy, time, loggers.CreateLogger<PolicyWatch>());
         await using var state = LiteDbStateStore.Open(folder, loggers.CreateLogger<LiteDbStateStore>());
+        using var broker = new BrokerMetrics();
         await using var session = await ConnectAsync(wait, cancellationToken);
+        broker.IsConnected = () => session.IsConnected;
         await using var channels = new MqttChannelBackend(session);
         options.Session = session.SessionId;
         var memory = new PatientStateStore(state, time, loggers.CreateLogger<PatientStateStore>());

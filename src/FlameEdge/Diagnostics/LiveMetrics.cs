@@ -10,7 +10,9 @@ internal static class LiveMetrics
     private static readonly ConcurrentDictionary<string, Func<IEnumerable<KeyValuePair<string, int>>?>> Here = new(StringComparer.Ordinal);
 
     /// <summary>Watched devices by condition.</summary>
-    public static readonly ProcessFigures Devices = new("flameedge.live.device.count", "{device}", "Watched devices, by their condition.", "flameedge.device.condition", static () => Here.Values.SelectMany(static agent => agent() ?? []));
+    public static readonly ProcessFigures Devices = new(
+        "flameedge.live.devices", "flameedge.live.device.count", "{device}", "Watched devices, by their condition.",
+        "flameedge.device.condition", static () => Here.Values.SelectMany(static agent => agent() ?? []));
 
     /// <summary>The monitors of this agent run in this process from now on.</summary>
     /// <param name="agent">The agent.</param>

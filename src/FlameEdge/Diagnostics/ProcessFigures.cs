@@ -7,22 +7,28 @@ namespace FlameEdge.Diagnostics;
 internal sealed class ProcessFigures
 {
     private readonly string tag;
-    private readonly ObservableUpDownCounter<int> instrument;
     private ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> sources;
 
     /// <param name="name">Name of the instrument.</param>
+    /// <param name="releasedName">A second name for the same figures.</param>
     /// <param name="unit">Its unit.</param>
     /// <param name="description">What it counts.</param>
     /// <param name="tag">What the names of the counts are.</param>
     /// <param name="first">A source that always counts.</param>
-    public ProcessFigures(string name, string unit, string description, string tag, params ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> first)
+    public ProcessFigures(
+        string name, string releasedName, string unit, string description, string tag,
+        params ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> first)
     {
         (this.tag, sources) = (tag, first);
-        instrument = FlameEdgeMeter.Meter.CreateObservableUpDownCounter(name, Measure, unit, description);
+        Instruments =
+        [
+            FlameEdgeMeter.Meter.CreateObservableUpDownCounter(name, Measure, unit, description),
+            FlameEdgeMeter.Meter.CreateObservableUpDownCounter(releasedName, Measure, unit, $"The same as {name}."),
+        ];
     }
 
-    /// <summary>The counter itself.</summary>
-    public Instrument Instrument => instrument;
+    /// <summary>The counter under both names.</summary>
+    public IReadOnlyList<Instrument> Instruments { get; }
 
     /// <summary>Adds what an object counts. It is asked on any thread.</summary>
     public void Add(Func<IEnumerable<KeyValuePair<string, int>>> source) => ImmutableInterlocked.Update(ref sources, static (all, one) => all.Add(one), source);

@@ -67,19 +67,28 @@ internal sealed class FleetMetrics(int most, Action wake)
         var meter = FlameEdgeMeter.Meter;
         return
         [
-            new ProcessFigures("flameedge.agent.count", "{agent}", "Agents of the fleet, by condition.", "flameedge.agent.condition", static () => Each(static fleet => fleet.Agents)).Instrument,
-            new ProcessFigures("flameedge.job.count", "{job}", "Jobs of the fleet, by phase.", "flameedge.job.phase", static () => Each(static fleet => fleet.Jobs)).Instrument,
-            new ProcessFigures("flameedge.alarm.count", "{alarm}", "Alarms of watched devices, by kind.", "flameedge.alarm.kind", static () => Each(static fleet => fleet.Alarms)).Instrument,
+            .. new ProcessFigures(
+                "flameedge.agents", "flameedge.agent.count", "{agent}", "Agents of the fleet, by condition.", "flameedge.agent.condition",
+                static () => Each(static fleet => fleet.Agents)).Instruments,
+            .. new ProcessFigures(
+                "flameedge.jobs", "flameedge.job.count", "{job}", "Jobs of the fleet, by phase.", "flameedge.job.phase",
+                static () => Each(static fleet => fleet.Jobs)).Instruments,
+            .. new ProcessFigures(
+                "flameedge.alarms", "flameedge.alarm.count", "{alarm}", "Alarms of watched devices, by kind.", "flameedge.alarm.kind",
+                static () => Each(static fleet => fleet.Alarms)).Instruments,
             meter.CreateObservableGauge("flameedge.job.round", static () => OfJobs<int>(static job => job.Round), "{round}", "The newest round of a job."),
             meter.CreateObservableGauge("flameedge.job.accuracy", static () => OfJobs(static job => job.Accuracy), "1", "Accuracy of a job's newest model, from 0 to 1."),
             meter.CreateObservableGauge("flameedge.agent.up", static () => OfAgents<int>(static agent => agent.IsUp ? 1 : 0), "{agent}", "1 while the agent is there, 0 while it is lost."),
-            meter.CreateObservableGauge("flameedge.agent.alarm.count", static () => OfAgents(static agent => agent.Alarms), "{alarm}", "Alarms of an agent's devices."),
+            meter.CreateObservableGauge("flameedge.agent.alarms", AgentAlarms, "{alarm}", "Alarms of an agent's devices."),
+            meter.CreateObservableGauge("flameedge.agent.alarm.count", AgentAlarms, "{alarm}", "The same as flameedge.agent.alarms."),
             meter.CreateObservableGauge("flameedge.agent.memory.usage", static () => OfAgents(static agent => agent.Last?.MemoryBytes), "By", "Memory of an agent's process."),
             meter.CreateObservableGauge("flameedge.agent.cpu.utilization", static () => OfAgents(static agent => agent.Last?.Processor), "1", "Share of all processor cores that an agent uses, from 0 to 1."),
             meter.CreateObservableGauge("flameedge.agent.temperature", static () => OfAgents(static agent => agent.Last?.TemperatureCelsius), "Cel", "Temperature of an agent's processor."),
             meter.CreateObservableCounter("flameedge.agent.network.io", static () => OfAgents(static agent => agent.Bytes), "By", "Size of the messages that an agent has sent and received."),
         ];
     }
+
+    private static IEnumerable<Measurement<int>> AgentAlarms() => OfAgents(static agent => agent.Alarms);
 
     private static IEnumerable<T> Each<T>(Func<FleetFigures, IEnumerable<T>> choose)
     {
