@@ -5,26 +5,35 @@ using OpenTelemetry.Trace;
 
 namespace FlameEdge.Cli.Metrics;
 
-/// <summary>Sends metrics and traces to the address in <c>OTEL_EXPORTER_OTLP_ENDPOINT</c>; does nothing without it.</summary>
+/// <summary>Sends metrics and traces as the variables <c>OTEL_…</c> set it; does nothing without an address.</summary>
 internal sealed class OtlpExport : IDisposable
 {
-    private readonly MeterProvider metrics;
-    private readonly TracerProvider traces;
+    private readonly MeterProvider? metrics;
+    private readonly TracerProvider? traces;
 
     private OtlpExport()
     {
-        metrics = Sdk.CreateMeterProviderBuilder().ConfigureResource(Describe).AddMeter("FlameEdge").AddOtlpExporter().Build();
-        traces = Sdk.CreateTracerProviderBuilder().ConfigureResource(Describe).AddSource("FlameEdge").AddOtlpExporter().Build();
+        if (OtlpSignal.Read("METRICS") is { } figures)
+        {
+            metrics = Sdk.CreateMeterProviderBuilder().ConfigureServices(figures.AddTo).ConfigureResource(Describe)
+                .AddMeter("FlameEdge").AddOtlpExporter(figures.Configure).Build();
+        }
+
+        if (OtlpSignal.Read("TRACES") is { } spans)
+        {
+            traces = Sdk.CreateTracerProviderBuilder().ConfigureServices(spans.AddTo).ConfigureResource(Describe)
+                .AddSource("FlameEdge").AddOtlpExporter(spans.Configure).Build();
+        }
     }
 
-    /// <summary>Begins to send; null where no address is set.</summary>
-    public static OtlpExport? Start() => string.IsNullOrEmpty(Environment.GetEnvironmentVariable("OTEL_EXPORTER_OTLP_ENDPOINT")) ? null : new();
+    /// <summary>Begins to send each signal that has an address.</summary>
+    public static OtlpExport Start() => new();
 
     /// <summary>Sends what is left, for a few seconds at most.</summary>
     public void Dispose()
     {
-        traces.Dispose();
-        metrics.Dispose();
+        traces?.Dispose();
+        metrics?.Dispose();
     }
 
     // OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES stand above this.

@@ -1,0 +1,44 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using OpenTelemetry.Exporter;
+
+namespace FlameEdge.Cli.Metrics;
+
+/// <summary>The variables of one signal, such as <c>OTEL_EXPORTER_OTLP_TRACES_HEADERS</c>, in place of the general ones.</summary>
+/// <remarks>The exporter of a single signal reads only the general variables. The one for all signals cannot leave a signal out.</remarks>
+internal sealed class OtlpSignal
+{
+    private const string General = "OTEL_EXPORTER_OTLP_";
+    private const string Endpoint = "ENDPOINT";
+    private static readonly string[] Settings = [Endpoint, "PROTOCOL", "HEADERS", "TIMEOUT", "COMPRESSION"];
+    private readonly string _own;
+
+    private OtlpSignal(string signal) => _own = $"{General}{signal}_";
+
+    /// <summary>Reads <c>METRICS</c> or <c>TRACES</c>. Returns null if the signal is turned off or has no address.</summary>
+    public static OtlpSignal? Read(string name)
+    {
+        var signal = new OtlpSignal(name);
+        var isOff = string.Equals(Variable($"OTEL_{name}_EXPORTER"), "none", StringComparison.OrdinalIgnoreCase);
+        return isOff || signal.ValueOf(Endpoint) is null ? null : signal;
+    }
+
+    public void AddTo(IServiceCollection services) => services.AddSingleton<IConfiguration>(_ => new ConfigurationBuilder()
+        .AddEnvironmentVariables()
+        .AddInMemoryCollection(Settings.Select(setting => KeyValuePair.Create(General + setting, ValueOf(setting))))
+        .Build());
+
+    /// <summary>A signal's own address is used as it is, without the path that follows the general one.</summary>
+    public void Configure(OtlpExporterOptions options)
+    {
+        if (Uri.TryCreate(Variable(_own + Endpoint), UriKind.Absolute, out var address))
+        {
+            options.Endpoint = address;
+        }
+    }
+
+    private static string? Variable(string name) =>
+        Environment.GetEnvironmentVariable(name)?.Trim() is { Length: > 0 } value ? value : null;
+
+    private string? ValueOf(string setting) => Variable(_own + setting) ?? Variable(General + setting);
+}
