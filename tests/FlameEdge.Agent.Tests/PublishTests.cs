@@ -14,7 +14,8 @@ public class PublishTests
 
     [Fact]
     public async Task It_holds_the_program_and_its_library_and_no_warning_was_printed() =>
-        CheckFolder(await NativeProgram.AgentAsync(), LargestAgent, "flame-edge-agent", "libonnxruntime.so");
+        CheckFolder(
+            await NativeProgram.AgentAsync(), LargestAgent, "flame-edge-agent", "libonnxruntime.so", "LICENSE", "THIRD-PARTY-NOTICES.txt");
 
     // The sample is the operator's tool with a role of its own: plots and their drawing library included.
     // Compiling it takes as long as the agent: ./test long publish-profiles has this done.
