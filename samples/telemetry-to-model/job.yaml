@@ -13,6 +13,7 @@ topology:
       pair: [trainer, aggregator]
 
 # Only named: the rows are collected where the agent's telemetry says (telemetry.json).
+# 'local' scores a little better here than 'pooled', but each caller of the model must then pass mean and deviation (docs/predict.md).
 datasets:
   - { name: press-1, standardize: local }
   - { name: press-2, standardize: local }

@@ -12,6 +12,9 @@ public sealed class FlameEdgeModel : IDisposable
 {
     // Enough that switching threads costs nothing beside predicting.
     private const int RowsAtOnce = 1024;
+    private const string NeedsFigures = "The model was learned with 'standardize: local' and needs 'mean' and 'deviation' of the machine, "
+        + "so one row is not enough: give PredictAsync a file of the same machine";
+
     private readonly Predictor _predictor;
 
     private FlameEdgeModel(Predictor predictor) => _predictor = predictor;
@@ -51,7 +54,7 @@ public sealed class FlameEdgeModel : IDisposable
     {
         ArgumentNullException.ThrowIfNull(row);
         return _predictor.Description.Shape is not null ? throw new InvalidOperationException("The model takes images or values without names. Use FlameEdge.Onnx.Predicting.Predictor")
-            : IsStandardizedLocally ? throw new InvalidOperationException("The model was learned with 'standardize: local', so one row is not enough: give PredictAsync a file of the same machine")
+            : IsStandardizedLocally ? throw new InvalidOperationException(NeedsFigures)
             : Prediction.Of(_predictor, NamedRow.Of(_predictor.Description, row));
     }
 

@@ -151,6 +151,7 @@ public class ModelPredictTests : Tool
         // Mean 40, deviation √(200/3): 44 is above; alone it is its own mean, and the model is in doubt.
         Assert.EndsWith("44,2,worn,0.7271\n", (await RunAsync("model", "predict", local, rows, "--like", known)).Output, StringComparison.Ordinal);
         Assert.EndsWith("44,2,healthy,0.5000\n", (await RunAsync("model", "predict", local, rows)).Output, StringComparison.Ordinal);
+        Assert.Contains("needs 'mean' and 'deviation'", (await RunAsync("model", "predict", local, rows)).Error, StringComparison.Ordinal);
         (await Outcome.OfAsync("model", "predict", PredictorOf(Press), rows, "--like", known)).IsRefusal(ExitCode.BadData, "--like");
     }
 

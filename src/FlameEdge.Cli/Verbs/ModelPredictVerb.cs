@@ -34,7 +34,7 @@ internal static class ModelPredictVerb
             var prediction = new FilePrediction(predictor, file);
             prediction.Standardize(parsed.GetValue(like), decimalMark);
             var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
-            WriteLines(error, file.Warnings);
+            WriteLines(error, file.Warnings.Append(prediction.FewRows).OfType<string>());
             (parsed.GetValue(format) == "json" ? (Action<TextWriter, FilePrediction>)PredictedJson.Write : PredictedCsv.Write)(output, prediction);
             WriteLines(error, prediction.Gaps is { } gaps ? [gaps] : []);
             if (prediction.Matrix is { } matrix)

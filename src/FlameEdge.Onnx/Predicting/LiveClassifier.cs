@@ -71,7 +71,8 @@ public sealed class LiveClassifier : IWindowClassifier
             _row[column] = window[_places[column]];
         }
 
-        return _predictor.Predict(new(1, _row, []))[0] is { Index: >= 0 } found ? (found.Class, found.Confidence) : null;
+        var found = _predictor.ForMeasuredRows().Predict(new(1, _row, []))[0];
+        return found.Index >= 0 ? (found.Class, found.Confidence) : null;
     }
 
     /// <inheritdoc/>

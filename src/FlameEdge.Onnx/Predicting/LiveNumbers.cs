@@ -50,7 +50,7 @@ internal sealed class LiveNumbers : INumberModel
     public void ScaleBy(IReadOnlyList<float[]> windows) => _predictor.StandardizeBy([RowsOf([.. windows.Select(window => (float[])[.. window, .. Older.Select(older => window[older.Place])])])]);
 
     /// <inheritdoc/>
-    public float[] Predict(IReadOnlyList<float[]> windows) => _predictor.PredictNumbers(RowsOf(windows));
+    public float[] Predict(IReadOnlyList<float[]> windows) => _predictor.ForMeasuredRows().PredictNumbers(RowsOf(windows));
 
     /// <inheritdoc/>
     public void Dispose() => _predictor.Dispose();

@@ -36,6 +36,9 @@ internal static class ModelMetadata
     /// <summary>JSON: the job's data description, with all preprocessing.</summary>
     public const string Data = "flameedge.data";
 
+    /// <summary>JSON list: the optional inputs that a caller must pass with measured rows. Runtimes do not list optional inputs.</summary>
+    public const string Needs = "flameedge.needs";
+
     /// <summary>The file takes rows as they are measured.</summary>
     public const string Measured = "measured";
 
@@ -50,6 +53,11 @@ internal static class ModelMetadata
         Set(model, Model, origin.Model);
         Set(model, Rows, rows);
         Set(model, Features, JsonOf(rows == Measured ? MeasuredColumns.Of(description).Numbers : FeatureNames.Of(description)));
+        if (rows == Measured)
+        {
+            Set(model, Needs, JsonOf(description.Standardize == "local" ? [Preparation.Mean, Preparation.Deviation] : []));
+        }
+
         if (description.Measured is { } labels)
         {
             Set(model, Labels, JsonOf([.. labels.Select(static label => label.Column)]));

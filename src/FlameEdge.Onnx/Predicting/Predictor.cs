@@ -42,6 +42,10 @@ public sealed class Predictor : IDisposable
     /// <summary>The columns that it reads.</summary>
     public MeasuredColumns Columns => field ??= MeasuredColumns.Of(Description);
 
+    /// <summary>True for a model that learned with <c>standardize: local</c>, until <see cref="StandardizeBy"/> is called.</summary>
+    /// <remarks>While it is true, the model takes rows as standardized already. Measured rows then get wrong predictions.</remarks>
+    public bool NeedsMeanAndDeviation => Description.Standardize == "local" && _figures is null;
+
     /// <summary>Opens a file.</summary>
     /// <exception cref="ModelMismatchException">There is no such file, or it is no predictor.</exception>
     public static Predictor Open(string path) => new(PredictorFile.Read(path), Path.GetFileName(path));
@@ -96,6 +100,12 @@ public sealed class Predictor : IDisposable
         _options.Dispose();
         _session.Dispose();
     }
+
+    /// <summary>This predictor, for callers whose rows are always as measured.</summary>
+    /// <exception cref="InvalidOperationException">It lacks mean and deviation.</exception>
+    internal Predictor ForMeasuredRows() => NeedsMeanAndDeviation
+        ? throw new InvalidOperationException("the model needs 'mean' and 'deviation' of this machine; call ScaleBy first")
+        : this;
 
     private float[] Run(MeasuredRows rows, string output, int width)
     {

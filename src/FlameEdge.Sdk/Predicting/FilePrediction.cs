@@ -13,6 +13,9 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     // Enough for the runtime to work without pauses; a row of ten columns takes some 100 bytes.
     private const int BatchRows = 4096;
 
+    // With fewer rows, the mean is typically wrong by more than a fifth of the deviation.
+    private const int LeastForFigures = 25;
+
     private readonly ClassCounter _score = new(Math.Max(1, predictor.Classes.Count));
     private readonly NumberCounter? _errors = file.Measured is { } measured ? new(measured) : null;
     private int _scored;
@@ -40,6 +43,9 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     /// <summary>Names of the columns that the prediction adds.</summary>
     public IReadOnlyList<string> Added => field ??= PredictedColumns.Beside(file.Columns, predictor);
 
+    /// <summary>A warning if mean and deviation come from too few rows.</summary>
+    public string? FewRows { get; private set; }
+
     /// <summary>Takes mean and deviation from a file where the model leaves them to each device.</summary>
     /// <exception cref="DatasetException">The file is missing or broken, or the model needs none.</exception>
     public void Standardize(string? like, char? decimalMark)
@@ -48,6 +54,10 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
         {
             var known = like is null ? file : MeasuredFile.Read(like, predictor.Description, decimalMark);
             predictor.StandardizeBy(Batches(known).Select(batch => known.Rows(batch.First, batch.Count)));
+            FewRows = like is null && file.Count is > 0 and < LeastForFigures
+                ? $"{file.Name}: the model needs 'mean' and 'deviation' of this machine, and the file has too few rows ({file.Count}). "
+                    + "The predictions may be wrong; name a longer file of the same machine with --like."
+                : null;
         }
         else if (like is not null)
         {

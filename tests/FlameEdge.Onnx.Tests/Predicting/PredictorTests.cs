@@ -112,7 +112,9 @@ public class PredictorTests
         MeasuredRows known = new(4, [10, 7, 20, 7, 30, 7, Missing, 7], [["zinc", "zinc", "brass", "steel"]]);
 
         // Mean 20 and population deviation √(200/3); a column that never changes has the deviation 1.
+        Assert.True(predictor.NeedsMeanAndDeviation);
         predictor.StandardizeBy([known with { Count = 0, Numbers = [], Texts = [[]] }, known]);
+        Assert.False(predictor.NeedsMeanAndDeviation);
         var prediction = predictor.Predict(new(1, [32, 9], [["steel"]]))[0];
 
         var logits = model.Logits([(float)(12 / Math.Sqrt(200.0 / 3)), 0, 1, 0, 2], 1, 5);

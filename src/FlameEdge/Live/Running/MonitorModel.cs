@@ -116,6 +116,11 @@ internal sealed class MonitorModel
     private async Task<string?> JudgeAsync(IWindowClassifier current, IWindowClassifier tried, CancellationToken cancellationToken)
     {
         var windows = await WindowsAsync(cancellationToken);
+        if (tried.NeedsScale && windows.Count == 0)
+        {
+            return "it needs 'mean' and 'deviation' of this machine, and there are no windows to take them from";
+        }
+
         foreach (var model in new[] { current, tried }.Where(model => model.NeedsScale && windows.Count > 0))
         {
             model.ScaleBy(windows);
