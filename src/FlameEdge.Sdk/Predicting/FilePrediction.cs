@@ -13,6 +13,9 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     // Enough for the runtime to work without pauses; a row of ten columns takes some 100 bytes.
     private const int BatchRows = 4096;
 
+    // The runtime holds a batch several times in double. Wide rows come in smaller batches, so that memory does not grow with the columns.
+    private const int BatchValues = 1 << 18;
+
     // With fewer rows, the mean is typically wrong by more than a fifth of the deviation.
     private const int LeastForFigures = 25;
 
@@ -155,11 +158,12 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
         return odd is null ? "the model gives no number for this row" : $"column '{odd}' is empty or too large";
     }
 
-    private static IEnumerable<(int First, int Count)> Batches(MeasuredFile file)
+    private IEnumerable<(int First, int Count)> Batches(MeasuredFile rows)
     {
-        for (var first = 0; first < file.Count; first += BatchRows)
+        var most = Math.Clamp(BatchValues / Math.Max(1, predictor.Description.Width), 1, BatchRows);
+        for (var first = 0; first < rows.Count; first += most)
         {
-            yield return (first, Math.Min(BatchRows, file.Count - first));
+            yield return (first, Math.Min(most, rows.Count - first));
         }
     }
 }

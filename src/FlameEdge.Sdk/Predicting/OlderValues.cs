@@ -9,7 +9,13 @@ internal sealed class OlderValues(Predictor predictor)
     private readonly IReadOnlyList<string> _numbers = predictor.Columns.Numbers;
 
     // Their places in a row.
-    private readonly int[] _places = [.. predictor.Columns.Numbers.Index().Where(input => predictor.Description.Features.Any(feature => feature.Kind == "lag" && feature.Input == input.Item)).Select(static input => input.Index)];
+    private readonly int[] _places =
+    [
+        .. predictor.Columns.Numbers.Index().IntersectBy(
+            predictor.Description.Features.Where(static feature => feature.Kind == "lag").Select(static feature => feature.Input),
+            static input => input.Item,
+            StringComparer.Ordinal).Select(static input => input.Index),
+    ];
 
     /// <summary>The first that a row lacks; null where it has all.</summary>
     public string? Lacking(MeasuredRows rows, int row)

@@ -23,6 +23,7 @@ internal sealed class CsvTable
     private readonly RequiredCells _required;
     private readonly List<DataText> _notes;
     private readonly MissingMarks _missing;
+    private readonly ColumnNames _names;
     private readonly bool _hasOtherForms;
 
     // Reads the cells of ascending rows again; null once the rows are in another order.
@@ -32,6 +33,7 @@ internal sealed class CsvTable
     {
         (Path, HasFormerRules, _notes, _missing) = (path, columns.HasFormerRules, [.. form.Notes], new MissingMarks(spec.Missing));
         Columns = HasFormerRules ? form.Names : Composed(form.Names);
+        _names = new(Columns, composes: !HasFormerRules);
         _hasOtherForms = !Columns.SequenceEqual(form.Names, StringComparer.Ordinal);
         var isAny = columns.Required is ["*"];
         string[] required = [.. columns.Required.Select(NameLike)];
@@ -42,7 +44,7 @@ internal sealed class CsvTable
     private CsvTable(CsvTable table, int[] rows)
     {
         (Path, Columns, HasFormerRules) = (table.Path, table.Columns, table.HasFormerRules);
-        (_notes, _missing, _hasOtherForms) = (table._notes, table._missing, table._hasOtherForms);
+        (_notes, _missing, _names, _hasOtherForms) = (table._notes, table._missing, table._names, table._hasOtherForms);
         _required = table._required.Reordered(rows);
         _numbers = table._numbers.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
         _texts = table._texts.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
@@ -126,13 +128,10 @@ internal sealed class CsvTable
     public TextColumn? Texts(string column) => _texts.GetValueOrDefault(column) ?? _texts.GetValueOrDefault(NameLike(column));
 
     /// <summary>True where the file has a column of this name.</summary>
-    public bool Has(string column) => Columns.Contains(NameLike(column));
+    public bool Has(string column) => _names.Has(column);
 
     /// <summary>The column of this file that a job's column is: of the same name, else the only one that differs in its capitals.</summary>
-    public string NameLike(string name) => NameLike(Columns, name, HasFormerRules ? static text => text : ComposedText.Of);
-
-    /// <summary>The same among the columns of a file that is not read yet.</summary>
-    public static string NameLike(IReadOnlyList<string> columns, string name) => NameLike(columns, name, ComposedText.Of);
+    public string NameLike(string name) => _names.Like(name);
 
     /// <summary>The table with some of its rows, in another order. Each row keeps its line.</summary>
     public CsvTable Reordered(int[] rows) => new(this, rows);
@@ -154,18 +153,6 @@ internal sealed class CsvTable
 
     /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
     public string Place(int row) => $"{Path}:{_lines[row]}";
-
-    private static string NameLike(IReadOnlyList<string> columns, string name, Func<string, string> form)
-    {
-        if (columns.Contains(name))
-        {
-            return name;
-        }
-
-        var wanted = form(name);
-        string[] alike = [.. columns.Where(column => form(column).Equals(wanted, StringComparison.OrdinalIgnoreCase))];
-        return alike is [var only] ? only : Array.Find(alike, column => form(column) == wanted) ?? name;
-    }
 
     // Two columns of one file stay two, even if their names look the same.
     private static IReadOnlyList<string> Composed(IReadOnlyList<string> names)

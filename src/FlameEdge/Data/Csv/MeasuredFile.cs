@@ -18,6 +18,7 @@ public sealed class MeasuredFile
     private readonly JsonRows? _json;
     private readonly DataDescription _description;
     private readonly MeasuredColumns _columns;
+    private readonly ILookup<string, DescribedFeature> _features;
     private readonly OtherSeries _others;
     private readonly FileLabels? _labels;
     private readonly Dictionary<string, (string Column, int[] Places)> _older;
@@ -26,11 +27,13 @@ public sealed class MeasuredFile
     private MeasuredFile(CsvTable table, CsvForm form, JsonRows? json, DataDescription description)
     {
         (_table, _form, _json, _description, _columns) = (table, form, json, description, MeasuredColumns.Of(description));
+        _features = description.Features.ToLookup(static feature => feature.Column, StringComparer.Ordinal);
         _others = new(description, table);
         var times = TimesOf(table, description, _others, _timeNotes);
         _older = description.Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input)).ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
         Measured = description.Measured is null ? null : FileNumbers.Of(table, description, times, _others);
         _labels = description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), description) : null;
+        DecimalMark = _columns.Numbers.Select(Numbers).Any(column => column?.Mark == ',') ? ',' : '.';
         if (_columns.Numbers.Select(Numbers).FirstOrDefault(column => column is { IsSettled: false }) is { } either)
         {
             throw SourceFile.Fault($"{table.Path}:{either.Ambiguous.Line}", $"column '{either.Name:shown}' holds \"{either.Ambiguous.First}\", which can be read in two ways; say which decimal mark the file has: --decimal , or --decimal .");
@@ -53,7 +56,7 @@ public sealed class MeasuredFile
     public char Separator => _form.Separator;
 
     /// <summary>The decimal mark of its numbers.</summary>
-    public char DecimalMark => _columns.Numbers.Select(Numbers).Any(column => column?.Mark == ',') ? ',' : '.';
+    public char DecimalMark { get; }
 
     /// <summary>What a reader should know of the file, a line each: columns that it lacks, cells that count as missing.</summary>
     public IReadOnlyList<string> Warnings => Count == 0 ? [$"{Name}: there are no rows below the column names."] :
@@ -79,7 +82,9 @@ public sealed class MeasuredFile
         var json = JsonRows.IsOne(path) ? JsonRows.Read(path) : null;
         var form = json?.Form ?? CsvTable.FormOf(DataFolder.Everywhere, path, spec);
         var columns = MeasuredColumns.Of(description);
-        RequireMostOf([.. description.Features.Select(feature => form.Names.Contains(CsvTable.NameLike(form.Names, feature.Input)) ? feature.Input : feature.Column).Distinct(StringComparer.Ordinal)], form.Names, path);
+        var present = new ColumnNames(form.Names);
+        var asked = description.Features.Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column);
+        RequireMostOf([.. asked.Distinct(StringComparer.Ordinal)], form.Names, present, path);
         List<string> numbers = [.. description.Features.Where(static feature => !MeasuredColumns.IsText(feature)).SelectMany(static feature => new[] { feature.Column, feature.Input }), .. (description.Measured ?? []).Select(static label => label.Column), .. description.Time ?? []];
         List<string> texts = [.. columns.Texts, .. description.Time ?? [], .. description.Series ?? []];
         if (description.Label is { } label)
@@ -90,7 +95,7 @@ public sealed class MeasuredFile
         var kept = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
         return new MeasuredFile(json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, spec) : CsvTable.Of(path, json, kept, spec), form, json, description);
 
-        string[] Own(List<string> names) => [.. names.Select(name => CsvTable.NameLike(form.Names, name))];
+        string[] Own(List<string> names) => [.. names.Select(present.Like)];
     }
 
     /// <summary>Some of the rows. In those of a series that the model is not for, all values are missing.</summary>
@@ -171,9 +176,9 @@ public sealed class MeasuredFile
         }
     }
 
-    private static void RequireMostOf(string[] asked, IReadOnlyList<string> names, string path)
+    private static void RequireMostOf(string[] asked, IReadOnlyList<string> names, ColumnNames present, string path)
     {
-        string[] absent = [.. asked.Where(column => !names.Contains(CsvTable.NameLike(names, column)))];
+        string[] absent = [.. asked.Where(column => !present.Has(column))];
         if (absent.Length * 2 > asked.Length)
         {
             throw SourceFile.Fault(path, $"it lacks {absent.Length} of the model's {asked.Length} columns; there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}");
@@ -188,10 +193,10 @@ public sealed class MeasuredFile
         }
 
         // Compass points count in small letters too.
-        var isCompass = _description.Features.Where(feature => feature.Column == name).All(feature => feature.Kind == "compass");
+        var isCompass = _features[name].All(feature => feature.Kind == "compass");
 
         // A model of version 59fe7813 may know a text in another form than the composed one.
-        var known = _description.Features.Where(feature => feature.Column == name).SelectMany(static feature => feature.Values ?? [])
+        var known = _features[name].SelectMany(static feature => feature.Values ?? [])
             .ToLookup(ComposedText.Of, StringComparer.Ordinal);
         string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : known[text].LastOrDefault(text))];
         return [.. Enumerable.Range(first, count).Select(row => _others.Contains(row) ? string.Empty : distinct[column.Code(row)])];

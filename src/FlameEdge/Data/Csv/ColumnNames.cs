@@ -1,0 +1,31 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Finds a job's columns among those of a file, in a time that does not grow with their number.</summary>
+/// <param name="columns">The file's columns.</param>
+/// <param name="composes">True to compare names in their composed form.</param>
+internal sealed class ColumnNames(IReadOnlyList<string> columns, bool composes = true)
+{
+    private readonly HashSet<string> _exact = new(columns, StringComparer.Ordinal);
+
+    private ILookup<string, string> Alike => field ??= columns.ToLookup(Form, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>True if the file has such a column.</summary>
+    public bool Has(string name) => _exact.Contains(Like(name));
+
+    /// <summary>The column of the same name, else the only one that differs in its capitals, else the name itself.</summary>
+    public string Like(string name)
+    {
+        if (_exact.Contains(name))
+        {
+            return name;
+        }
+
+        var wanted = Form(name);
+        string[] alike = [.. Alike[wanted]];
+        return alike is [var only] ? only : Array.Find(alike, column => Form(column) == wanted) ?? name;
+    }
+
+    private string Form(string name) => composes ? ComposedText.Of(name) : name;
+}
