@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;

@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Jobs;

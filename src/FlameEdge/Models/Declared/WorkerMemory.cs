@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Control.Fleet;
+namespace FlameEdge.Models.Declared;
 
 /// <summary>The memory that a worker needs at least, known from the job's text before anything is loaded: a lower bound, so that nothing is refused that could run.</summary>
 internal static class WorkerMemory
