@@ -51,6 +51,11 @@ internal sealed class CommandLine
             await error.WriteLineAsync(parsed.CommandResult.Command.Options.Any(static option => option.Name == "--resume") ? "interrupted; finished rounds are kept, continue with --resume" : "interrupted");
             return ExitCode.Interrupted;
         }
+        catch (OutOfMemoryException)
+        {
+            await error.WriteLineAsync("out of memory; make the model, the batch or the data smaller, or use more memory");
+            return ExitCode.JobFailed;
+        }
         catch (Exception exception)
         {
             var message = Passwords.Hide(exception.Message.ReplaceLineEndings(" "));

@@ -49,16 +49,19 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
 
     private FlameEdgeException? ModelFault(JobSpec job, DataCheck data)
     {
-        if (data is not { SampleShape: { } shape, ClassCount: { } classes })
-        {
-            // Without data the model's input is unknown, but its file travels with the job.
-            return job.Model?.Path is { } file && !File.Exists(file) ? new ModelMismatchException($"the model file '{file}' does not exist; correct 'path'") : null;
-        }
-
         try
         {
-            ModelFit.Require(job, engines, shape, classes);
-            return null;
+            if (data is { SampleShape: { } shape, ClassCount: { } classes })
+            {
+                ModelFit.Require(job, engines, shape, classes);
+                return null;
+            }
+
+            // Without data the model's input is unknown, but its file travels with the job.
+            ModelFit.RequirePossible(job);
+            return job.Model?.Path is { } file && !File.Exists(file)
+                ? new ModelMismatchException($"the model file '{file}' does not exist; correct 'path'")
+                : null;
         }
         catch (FlameEdgeException fault)
         {

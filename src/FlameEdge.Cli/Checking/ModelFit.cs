@@ -1,5 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Models.Declared;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Checking;
@@ -26,7 +28,22 @@ internal static class ModelFit
                 ? engines[0]
                 : engines.FirstOrDefault(engine => engine.Name == runtime)
                     ?? throw new TopologyException($"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", engines.Select(engine => engine.Name))}. Use a program that has it, or change training.runtime");
-            using var trainer = engine.Open(model, model.Input ?? sampleShape, model.Classes ?? classCount, training);
+            using var trainer = engine.OpenFor(role, model, model.Input ?? sampleShape, model.Classes ?? classCount, training);
+        }
+    }
+
+    /// <summary>Without data, returns unless the model is too large for every machine.</summary>
+    /// <exception cref="TopologyException">It is too large.</exception>
+    public static void RequirePossible(JobSpec job)
+    {
+        if (job.Model is not { } model)
+        {
+            return;
+        }
+
+        foreach (var role in job.Graph.Roles)
+        {
+            WorkerMemory.Require(model, role, job.TrainingOf(role.Name), availableBytes: null);
         }
     }
 }

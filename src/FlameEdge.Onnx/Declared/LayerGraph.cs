@@ -13,6 +13,9 @@ internal sealed class LayerGraph
     private const string InputName = "input";
     private const string LogitsName = "logits";
 
+    // A protobuf message has less than 2 GiB, and the nodes need some of it.
+    private const int MostValues = 530_000_000;
+
     private readonly DeclaredModel _model;
     private readonly ParameterSet _start;
     private readonly GraphProto _graph = new() { Name = "flame-edge" };
@@ -26,7 +29,11 @@ internal sealed class LayerGraph
     }
 
     /// <summary>Builds the graph of <paramref name="model"/>.</summary>
-    public static ClassifierModel Of(DeclaredModel model) => new LayerGraph(model).Build();
+    /// <exception cref="ModelMismatchException">It is too large for an ONNX file.</exception>
+    public static ClassifierModel Of(DeclaredModel model) => model.Tensors.Length <= MostValues
+        ? new LayerGraph(model).Build()
+        : throw new ModelMismatchException(
+            $"the model has {model.Tensors.Length} parameters, and an ONNX file holds at most {MostValues}; make it smaller");
 
     private ClassifierModel Build()
     {

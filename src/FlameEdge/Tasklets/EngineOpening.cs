@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;
@@ -11,10 +13,10 @@ internal static class EngineOpening
     private static readonly ConditionalWeakTable<IEngine, ConcurrentDictionary<string, bool>> s_reported = [];
 
     /// <summary>Opens a model with the worker's engine.</summary>
-    /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be built, trained or fed with such samples.</exception>
+    /// <exception cref="ModelMismatchException">The model cannot be built, trained or fed with such samples.</exception>
     public static ITrainer OpenModel(this RoleContext context, ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
     {
-        var trainer = context.Engine.Open(model, sampleShape, classCount, training);
+        var trainer = context.Engine.OpenFor(context.Role, model, sampleShape, classCount, training);
         var reported = s_reported.GetOrCreateValue(context.Engine);
         foreach (var notice in new[] { context.Engine.Notice, trainer.Notice }.OfType<string>().Where(notice => reported.TryAdd(notice, true)))
         {
@@ -22,5 +24,23 @@ internal static class EngineOpening
         }
 
         return trainer;
+    }
+
+    /// <summary>Opens a model for a role, if this process has the memory for it.</summary>
+    /// <exception cref="TopologyException">The model is too large.</exception>
+    /// <exception cref="ModelMismatchException">The model cannot be built, trained or fed with such samples.</exception>
+    public static ITrainer OpenFor(
+        this IEngine engine, RoleSpec role, ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
+    {
+        var available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+        WorkerMemory.Require(model with { Input = sampleShape, Classes = classCount }, role, training, available);
+        try
+        {
+            return engine.Open(model, sampleShape, classCount, training);
+        }
+        catch (OutOfMemoryException error)
+        {
+            throw new TopologyException($"the model of role '{role.Name}' does not fit the memory of this program; make it smaller", error);
+        }
     }
 }

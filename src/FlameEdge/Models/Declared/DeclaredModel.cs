@@ -7,6 +7,12 @@ namespace FlameEdge.Models.Declared;
 /// <summary>A model that a job declares by kind: its layers, its tensors and its start. Every engine builds the same one, so that their trainers meet in one job.</summary>
 public sealed class DeclaredModel
 {
+    /// <summary>Most parameters of one model: they are in one buffer.</summary>
+    internal const int MostValues = int.MaxValue;
+
+    // Counts end here, so that sums of their bytes fit a long.
+    private const long MostCounted = 1L << 44;
+
     // Frozen layers are the same on every device without ever being sent.
     private const ulong FrozenSeed = 0;
     private static readonly string[] s_activations = ["relu", "tanh", "sigmoid"];
@@ -45,28 +51,25 @@ public sealed class DeclaredModel
     /// <exception cref="ModelMismatchException">There is no such model, or it cannot take such samples.</exception>
     public static DeclaredModel Of(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
     {
-        if (classCount < 1 || sampleShape.Count == 0 || sampleShape.Any(size => size < 1))
-        {
-            throw new ModelMismatchException($"a model needs samples and classes, not [{string.Join(", ", sampleShape)}] and {classCount}");
-        }
+        var count = CountOf(spec, sampleShape, classCount);
+        return count <= MostValues
+            ? new DeclaredModel(spec, sampleShape, LayersOf(spec, sampleShape, classCount))
+            : throw new ModelMismatchException($"the model has {count} parameters, and at most {MostValues} are possible; make it smaller");
+    }
 
-        var stack = new LayerStack(sampleShape);
-        switch (spec.Kind)
+    /// <summary>The number of its parameters, also of a model that is too large to build.</summary>
+    /// <exception cref="ModelMismatchException">There is no such model, or it cannot take such samples.</exception>
+    internal static long CountOf(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
+    {
+        try
         {
-            case "softmax":
-                stack.Linear("layer1", classCount);
-                break;
-            case "mlp":
-                Mlp(stack, spec, classCount);
-                break;
-            case "lenet":
-                LeNet(stack, sampleShape, classCount);
-                break;
-            default:
-                throw new ModelMismatchException($"there is no declared model of kind '{spec.Kind}'; write softmax, mlp or lenet");
+            var tensors = LayersOf(spec, sampleShape, classCount).SelectMany(TensorsOf);
+            return (long)Math.Min(MostCounted, tensors.Sum(tensor => tensor.Shape.Aggregate(1.0, (product, size) => product * size)));
         }
-
-        return new DeclaredModel(spec, sampleShape, stack.Layers);
+        catch (OverflowException)
+        {
+            return MostValues + 1L; // One sample alone has more values.
+        }
     }
 
     /// <summary>Writes the first values of what is learned: zeros for a softmax regression, where the loss is convex; else weights normal with variance 2 / fan-in, biases zero.</summary>
@@ -99,6 +102,32 @@ public sealed class DeclaredModel
                 value = (float)(deviation * generator.Normal());
             }
         }
+    }
+
+    private static IReadOnlyList<Layer> LayersOf(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
+    {
+        if (classCount < 1 || sampleShape.Count == 0 || sampleShape.Any(size => size < 1))
+        {
+            throw new ModelMismatchException($"a model needs samples and classes, not [{string.Join(", ", sampleShape)}] and {classCount}");
+        }
+
+        var stack = new LayerStack(sampleShape);
+        switch (spec.Kind)
+        {
+            case "softmax":
+                stack.Linear("layer1", classCount);
+                break;
+            case "mlp":
+                Mlp(stack, spec, classCount);
+                break;
+            case "lenet":
+                LeNet(stack, sampleShape, classCount);
+                break;
+            default:
+                throw new ModelMismatchException($"there is no declared model of kind '{spec.Kind}'; write softmax, mlp or lenet");
+        }
+
+        return stack.Layers;
     }
 
     private static void Mlp(LayerStack stack, ModelSpec spec, int classCount)

@@ -12,24 +12,43 @@ internal static class WorkerMemory
     private const int TrainerCopies = 4;
     private const int AggregatorCopies = 4;
     private const int SumCopies = 2;
+    private const long Megabyte = 1_000_000;
 
     // Each job's text is read once, and asked about for every agent and every second.
     private static readonly ConditionalWeakTable<ModelSpec, ModelSize> Sizes = [];
 
     /// <summary>Bytes that a role's worker needs at least; 0 where the job's text does not tell.</summary>
-    public static long LeastOf(JobSpec job, RoleSpec role)
-    {
-        if (job.Model is not { } model || CopiesOf(role.Program, job.TrainingOf(role.Name)) is not (> 0 and var copies))
-        {
-            return 0;
-        }
-
-        var size = Sizes.GetValue(model, SizeOf);
-        return sizeof(float) * ((copies * size.Learned) + (role.Program == Programs.MiddleAggregator ? 0 : size.Frozen));
-    }
+    public static long LeastOf(JobSpec job, RoleSpec role) =>
+        job.Model is { } model ? BytesOf(Sizes.GetValue(model, SizeOf), role, job.TrainingOf(role.Name)) : 0;
 
     /// <summary>The same, or what the role asks for where that is more.</summary>
     public static long NeedOf(JobSpec job, RoleSpec role) => Math.Max(role.Needs.MemoryBytes ?? 0, LeastOf(job, role));
+
+    /// <summary>Refuses a model that a role's worker cannot hold, before anything is allocated.</summary>
+    /// <param name="model">The model. Its <c>Input</c> and <c>Classes</c> count if they are set.</param>
+    /// <param name="role">The role.</param>
+    /// <param name="training">How it trains.</param>
+    /// <param name="availableBytes">Memory of this process; null if the worker runs on another machine.</param>
+    /// <exception cref="TopologyException">It is too large.</exception>
+    public static void Require(ModelSpec model, RoleSpec role, TrainingSpec training, long? availableBytes)
+    {
+        var size = SizeOf(model);
+        var (count, least) = (size.Learned + size.Frozen, BytesOf(size, role, training));
+        if (least > availableBytes || (least > 0 && count > DeclaredModel.MostValues))
+        {
+            var limit = least > availableBytes
+                ? $"this program has {availableBytes / Megabyte} MB"
+                : $"at most {DeclaredModel.MostValues} parameters are possible";
+            throw new TopologyException(
+                $"the model has {count} parameters and needs at least {least / Megabyte} MB in role '{role.Name}', but {limit}; "
+                + "make it smaller, such as with fewer units in 'hidden'");
+        }
+    }
+
+    private static long BytesOf(ModelSize size, RoleSpec role, TrainingSpec training) =>
+        CopiesOf(role.Program, training) is > 0 and var copies
+            ? sizeof(float) * ((copies * size.Learned) + (role.Program == Programs.MiddleAggregator ? 0 : size.Frozen))
+            : 0;
 
     private static long CopiesOf(string program, TrainingSpec training) => program switch
     {
@@ -52,12 +71,14 @@ internal static class WorkerMemory
         try
         {
             // What only the data tells is taken as small as the model allows.
-            var declared = DeclaredModel.Of(model, model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]), model.Classes ?? 1);
+            var (input, classes) = (model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]), model.Classes ?? 1);
+            if (DeclaredModel.CountOf(model, input, classes) is > DeclaredModel.MostValues and var count)
+            {
+                return new(count, 0);
+            }
+
+            var declared = DeclaredModel.Of(model, input, classes);
             return new(declared.Layout.Length, declared.Tensors.Length - declared.Layout.Length);
-        }
-        catch (OverflowException)
-        {
-            return new(int.MaxValue, 0); // More values than one model can have.
         }
         catch (ModelMismatchException)
         {
