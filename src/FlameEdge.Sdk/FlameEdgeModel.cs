@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Onnx.Predicting;
@@ -76,7 +77,8 @@ public sealed class FlameEdgeModel : IDisposable
         // The file's own mean and deviation belong to this file alone.
         using var own = IsStandardizedLocally ? Predictor.Open(_predictor.Content.ToArray(), "the model") : null;
         var predictor = own ?? _predictor;
-        var prediction = await Task.Run(() => Read(predictor, path), cancellationToken).ConfigureAwait(false);
+        var reading = Task.Run(() => ReadingBudget.Within(null, () => Read(predictor, path), cancellationToken), cancellationToken);
+        var prediction = await reading.ConfigureAwait(false);
         using var parts = prediction.Rows().Select(row => Prediction.Of(predictor, row)).Chunk(RowsAtOnce).GetEnumerator();
         while (await Task.Run(parts.MoveNext, cancellationToken).ConfigureAwait(false))
         {

@@ -40,7 +40,7 @@ internal sealed class DataCheck
             }
             else
             {
-                check.Read(dataset);
+                check.Read(dataset, cancellationToken);
             }
         }
 
@@ -62,12 +62,12 @@ internal sealed class DataCheck
     private static IEnumerable<string> FilesOf(DatasetSpec dataset) =>
         dataset.Source is { } source ? source.Paths.Concat(source.LabelsPath is { } labels ? [labels] : []) : [];
 
-    private void Read(DatasetSpec dataset)
+    private void Read(DatasetSpec dataset, CancellationToken cancellationToken)
     {
         try
         {
-            _loader.Load(dataset);
-            _reports.Add(_loader.Survey(dataset));
+            _loader.Read(dataset, loader => loader.Load(dataset), cancellationToken);
+            _reports.Add(_loader.Read(dataset, loader => loader.Survey(dataset), cancellationToken));
         }
         catch (DatasetException fault)
         {

@@ -27,6 +27,7 @@ internal sealed record IdxFile(IReadOnlyList<int> Dimensions, byte[] Bytes)
             throw SourceFile.Fault(path, $"the header announces {Claim(dimensions)} bytes, more than the file can hold; it is truncated or not an IDX file");
         }
 
+        ReadingBudget.Current.Hold(path, "table", length);
         var bytes = new byte[length];
         var read = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
         if (read < bytes.Length)

@@ -4,6 +4,9 @@ namespace FlameEdge.Data;
 /// <remarks>Thread-safe: of callers with the same key one computes and the others wait. A failure is not kept: a repaired file loads.</remarks>
 internal sealed class SharedCache(long budgetBytes)
 {
+    // In an agent the cache takes at most a quarter of the memory.
+    private const int AgentShare = 4;
+
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
     private long _clock;
@@ -64,13 +67,14 @@ internal sealed class SharedCache(long budgetBytes)
 
     private void Settle(string key, Entry entry, long bytes)
     {
+        var most = Math.Min(budgetBytes, (ReadingBudget.Current.LimitBytes / AgentShare) ?? long.MaxValue);
         lock (_gate)
         {
             entry.Bytes = bytes;
             var total = _entries.Values.Sum(other => other.Bytes);
             foreach (var (oldKey, old) in _entries.Where(pair => pair.Key != key && pair.Value.Bytes > 0).OrderBy(pair => pair.Value.LastUsed).ToList())
             {
-                if (total <= budgetBytes)
+                if (total <= most)
                 {
                     return;
                 }

@@ -33,7 +33,7 @@ internal static class SourceFile
         using var file = folder.Open(path);
         if (!path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
         {
-            return read(file, file.Length);
+            return ReadUntilStopped(file, file.Length);
         }
 
         if (file.Length == 0)
@@ -42,7 +42,13 @@ internal static class SourceFile
         }
 
         using var unpacked = new CheckedGzipStream(file);
-        return read(unpacked, file.Length * MaxDeflateRatio);
+        return ReadUntilStopped(unpacked, file.Length * MaxDeflateRatio);
+
+        T ReadUntilStopped(Stream source, long capacity)
+        {
+            using var stream = new StoppableStream(source, ReadingBudget.Current);
+            return read(stream, capacity);
+        }
     });
 
     /// <summary>The error of a file: what, and what to do.</summary>
@@ -65,6 +71,10 @@ internal static class SourceFile
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {
             throw Fault(path, "the file does not exist; check the path", error);
+        }
+        catch (OutOfMemoryException error)
+        {
+            throw ReadingBudget.Current.TooLarge(path, error);
         }
         catch (RefusedFileException error)
         {

@@ -33,6 +33,9 @@ internal sealed record StreamPhase(int Batch, IReadOnlyList<int> Appear, IReadOn
 /// <summary>Reads and writes stored streams.</summary>
 internal static class StreamFiles
 {
+    // A list that grows holds its numbers twice.
+    private const int StreamCopies = 2;
+
     /// <summary>The workload of a file.</summary>
     /// <exception cref="DatasetException">The file is missing, broken or no stream.</exception>
     public static StreamWorkload Workload(string path) => Workload(DataFolder.Everywhere, path);
@@ -65,7 +68,10 @@ internal static class StreamFiles
     {
         try
         {
-            return JsonSerializer.Deserialize(stream, type) ?? throw SourceFile.Fault(path, "the file holds null, not a stream");
+            // A row's number takes about as many bytes in memory as in the text.
+            var budget = ReadingBudget.Current;
+            using var counted = new StoppableStream(stream, budget, bytes => budget.Hold(path, "stream", StreamCopies * bytes));
+            return JsonSerializer.Deserialize(counted, type) ?? throw SourceFile.Fault(path, "the file holds null, not a stream");
         }
         catch (JsonException error)
         {

@@ -32,6 +32,9 @@ internal sealed class CsvRecords : IDisposable
     /// <summary>Number of cells of the current record.</summary>
     public int Count { get; private set; }
 
+    /// <summary>Number of characters of all records so far.</summary>
+    public long Chars { get; private set; }
+
     /// <summary>A cell without quotes and blanks around it; empty behind the end of the record. Valid until the next <see cref="Read"/>.</summary>
     public ReadOnlySpan<char> this[int column]
     {
@@ -74,6 +77,7 @@ internal sealed class CsvRecords : IDisposable
 
         var row = _reader.Current;
         (Count, _nextLine) = (row.ColCount, row.LineNumberToExcl);
+        Chars += row.Span.Length + 1;
         return row.Span.Length <= MaxRecordChars ? true : throw TooLong();
     }
 

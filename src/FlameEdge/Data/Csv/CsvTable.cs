@@ -11,6 +11,12 @@ internal sealed class CsvTable
     /// <summary>Most bytes of numbers and text indices one file may keep.</summary>
     private const long MaxBytes = 1L << 33;
 
+    // Their classes and numbers alone fill MaxBytes. Arrays that double end at 2^30 items.
+    private const int MaxRows = 1_000_000_000;
+
+    // Memory is counted after so many characters. They add a few megabytes at most.
+    private const int CheckedChars = 1 << 18;
+
     // One reading is the rule; another one where cells far down settle what the first ones left open.
     private const int MaxReadings = 3;
 
@@ -80,7 +86,7 @@ internal sealed class CsvTable
     public IReadOnlyList<DataText> Notes => _notes;
 
     /// <summary>Roughly the memory this holds.</summary>
-    public long Bytes => _numbers.Values.Sum(column => column.Values.Bytes) + _texts.Values.Sum(column => column.Bytes);
+    public long Bytes => _numbers.Values.Sum(column => column.Values.Bytes) + _texts.Values.Sum(column => column.Bytes) + _lines.Bytes;
 
     /// <summary>Reads a file from front to back.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
@@ -104,7 +110,7 @@ internal sealed class CsvTable
     /// <summary>Takes the rows of a JSON file.</summary>
     public static CsvTable Of(string path, JsonRows rows, CsvColumns columns, CsvSpec spec)
     {
-        using var records = rows.Open();
+        using var records = SourceFile.Guarded(path, rows.Open);
         var table = new CsvTable(path, columns, rows.Form, spec);
         table.ReadRows(records, rows.Form);
         table._cells = wanted => rows.Cells.Where((_, row) => Array.BinarySearch(wanted, row) >= 0);
@@ -218,6 +224,7 @@ internal sealed class CsvTable
         NumberColumn[] numbers = [.. _numbers.Values];
         TextColumn[] texts = [.. _texts.Values];
         var repeated = new OddCells();
+        var (budget, nextCheck) = (ReadingBudget.Current, 0L);
         while (records.Read())
         {
             if (!form.IsFilled(records))
@@ -236,6 +243,12 @@ internal sealed class CsvTable
                 RequireWidth(records);
             }
 
+            if (records.Chars >= nextCheck || NumberValues.GrowsAfter(Count))
+            {
+                nextCheck = records.Chars + CheckedChars;
+                RequireRoom(budget, numbers.Sum(static column => column.Values.GrowthBytes));
+            }
+
             _required.Add(records, Count);
             foreach (var column in numbers)
             {
@@ -248,11 +261,9 @@ internal sealed class CsvTable
             }
 
             _lines.Add(records.Line);
-            if ((Count & 0xFFFF) == 0 && Bytes > MaxBytes)
-            {
-                throw SourceFile.Fault(Path, $"the columns in use need more than {MaxBytes >> 30} GiB; split the file or name fewer features");
-            }
         }
+
+        RequireRoom(budget, growthBytes: 0);
 
         foreach (var column in HasFormerRules ? [] : numbers)
         {
@@ -262,6 +273,16 @@ internal sealed class CsvTable
         if (repeated.Count > 0)
         {
             _notes.Add($"{Name:shown}:{repeated.Line}: this line repeats the header, as in files that were joined; {repeated.Count} such {(repeated.Count == 1 ? "line is" : "lines are"):shown} skipped.");
+        }
+    }
+
+    private void RequireRoom(ReadingBudget budget, long growthBytes)
+    {
+        budget.Hold(Path, "table", Bytes + growthBytes + ((long)Count * ReadingBudget.RowBytes));
+        budget.CollectBefore(growthBytes);
+        if (Bytes > MaxBytes || Count > MaxRows)
+        {
+            throw SourceFile.Fault(Path, $"the columns in use need more than {MaxBytes >> 30} GiB; split the file or name fewer features");
         }
     }
 

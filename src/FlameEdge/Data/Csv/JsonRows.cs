@@ -14,6 +14,10 @@ internal sealed class JsonRows
     // Rows are held as texts, which take several times the file's size.
     private const int MaxBytes = 1 << 28;
 
+    // A cell is at least a reference, and three characters twice in the text that Open makes.
+    private const int CellBytes = 20;
+    private const int CheckedCells = 1 << 12;
+
     private readonly List<string> _names = [];
     private readonly Dictionary<string, int> _places = new(StringComparer.Ordinal);
     private readonly List<string[]> _rows = [];
@@ -39,8 +43,7 @@ internal sealed class JsonRows
     /// <exception cref="DatasetException">It is missing, too large or malformed, or holds something else than rows of numbers and texts.</exception>
     public static JsonRows Read(string path)
     {
-        var rows = new JsonRows(path);
-        rows.Parse(JsonFile.ToUtf8(SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => BytesOf(stream, path))));
+        var rows = SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => Parsed(JsonFile.ToUtf8(BytesOf(stream, path)), path));
         return rows._rows.Count > 0 ? rows : throw SourceFile.Fault(path, "the file holds no rows; write a list of objects, such as [{\"temperature\": 61.5}]");
     }
 
@@ -54,6 +57,13 @@ internal sealed class JsonRows
         }
 
         return new CsvRecords(new StringReader(text.ToString()), ',', _path) { Lines = _lines };
+    }
+
+    private static JsonRows Parsed(byte[] utf8, string path)
+    {
+        var rows = new JsonRows(path);
+        rows.Parse(utf8);
+        return rows;
     }
 
     private static byte[] BytesOf(Stream stream, string path)
@@ -80,6 +90,7 @@ internal sealed class JsonRows
         }
 
         var cursor = new JsonCursor(utf8, _path, hasManyValues: true);
+        var (budget, checkedCells) = (ReadingBudget.Current, 0L);
         try
         {
             while (cursor.MoveNext())
@@ -87,6 +98,13 @@ internal sealed class JsonRows
                 if (cursor.TokenType == JsonTokenType.StartObject)
                 {
                     ReadRow(ref cursor);
+
+                    // Each row counts with a cell for each key of any row.
+                    if ((long)_rows.Count * _names.Count is var cells && cells >= checkedCells + CheckedCells)
+                    {
+                        checkedCells = cells;
+                        budget.Hold(_path, "rows", utf8.Length + (cells * CellBytes));
+                    }
                 }
                 else if (cursor.TokenType is not (JsonTokenType.StartArray or JsonTokenType.EndArray))
                 {

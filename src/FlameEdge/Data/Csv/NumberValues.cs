@@ -25,8 +25,14 @@ internal sealed class NumberValues
     /// <summary>Memory of the values.</summary>
     public long Bytes => _chunks.Sum(chunk => chunk.Bytes);
 
+    /// <summary>The memory that the next value allocates: the first chunk doubles, and the others are as large as it.</summary>
+    public long GrowthBytes => !GrowsAfter(Count) ? 0 : Count < ChunkRows ? 2 * _last.Bytes : _last.Bytes;
+
     /// <summary>The value of a row, NaN where it is missing.</summary>
     public double this[int row] => _chunks[row >> Shift][row & (ChunkRows - 1)];
+
+    /// <summary>True if a column of so many rows is full. All columns of a table then grow at once.</summary>
+    public static bool GrowsAfter(int rows) => rows >= FirstRows && (int.IsPow2(rows) || (rows & (ChunkRows - 1)) == 0);
 
     /// <summary>Appends <paramref name="digits"/> / 10^<paramref name="decimals"/>: below 2^53, at most 15 decimals.</summary>
     public void Add(long digits, int decimals)

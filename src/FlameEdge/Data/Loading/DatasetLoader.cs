@@ -22,6 +22,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// <summary>Memory for shared sources where nothing is said: MNIST needs 52 MiB, nine stations of four hourly years 33 MiB.</summary>
     public const long DefaultCacheBytes = 256L << 20;
 
+    // Each further attempt needs another worker that shares the file and is stopped.
+    private const int MostAttempts = 16;
+
     private static readonly string[] Formats = ["csv", "idx", "vibration"];
 
     private static readonly string[] StandardizeKinds = ["none", "local", "pooled", "given"];
@@ -128,8 +131,38 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         }
 
         // A format of a user's own may never end: its worker stops all the same.
-        var reading = Task.Run(() => read(loader), cancellationToken);
+        var reading = Task.Run(() => loader.Read(dataset, read, cancellationToken), cancellationToken);
         return await (dataset.Source?.Own is null ? reading : reading.WaitAsync(cancellationToken));
+    }
+
+    /// <summary>Runs <paramref name="read"/> within a budget of its own, until it is cancelled.</summary>
+    internal T Read<T>(DatasetSpec dataset, Func<DatasetLoader, T> read, CancellationToken cancellationToken)
+    {
+        var outer = ReadingBudget.Current;
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return ReadingBudget.Within(outer.LimitBytes, () => read(this), cancellationToken);
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested && attempt < MostAttempts)
+            {
+                // This call waited for another worker's reading of the same file, and that worker was stopped.
+            }
+            catch (OutOfMemoryException error)
+            {
+                throw outer.TooLarge(dataset.Source?.Paths is [var first, ..] ? first : $"dataset '{dataset.Id}'", error);
+            }
+        }
+    }
+
+    // What another call has read takes memory too.
+    private T Cached<T>(string key, string path, Func<T> read, Func<T, long> bytes, string what = "table")
+        where T : class
+    {
+        var value = _cache.Get(key, read, bytes);
+        ReadingBudget.Current.Hold(path, what, bytes(value));
+        return value;
     }
 
     private static string KeyOf(OwnKind kind, SourceSpec source) => $"own {kind} {SourceKey.Of(source)}";
@@ -195,10 +228,12 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             : OpenReleased(source, partColumn);
 
     // The parts of a file share its order. The key names the table, because the file may have changed since it was read.
-    private TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn) => _cache.Get(
-        $"order {table.Reading} {partColumn} {SourceKey.Of(source with { Paths = [] })}",
-        () => TimedFile.Of(source, table, partColumn),
-        static file => file.Bytes);
+    private TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn)
+    {
+        ReadingBudget.Current.Hold(table.Path, "order", (long)table.Count * (sizeof(long) + ReadingBudget.RowBytes));
+        var key = $"order {table.Reading} {partColumn} {SourceKey.Of(source with { Paths = [] })}";
+        return Cached(key, table.Path, () => TimedFile.Of(source, table, partColumn), static file => file.Bytes, "order");
+    }
 
     private RowTable OpenReleased(SourceSpec source, string? partColumn) => Checked(source).Format switch
     {
@@ -213,15 +248,15 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         double.IsFinite(source.Scale) ? source : throw new DatasetException($"the scale {source.Scale} is not valid; give a finite number");
 
     private Data.Csv.CsvTable ReadCsv(DataFolder folder, string path, Data.Csv.CsvColumns columns, CsvSpec spec) =>
-        _cache.Get($"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}",
+        Cached($"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}", path,
             () => Data.Csv.CsvTable.Read(folder, path, columns, spec), table => table.Bytes);
 
     private Data.Released.CsvTable ReadReleasedCsv(DataFolder folder, string path, Data.Released.CsvColumns columns) =>
-        _cache.Get($"csv {columns.Key} {SourceFile.Stamp(folder, path)}", () => Data.Released.CsvTable.Read(folder, path, columns),
+        Cached($"csv {columns.Key} {SourceFile.Stamp(folder, path)}", path, () => Data.Released.CsvTable.Read(folder, path, columns),
             table => table.Bytes);
 
     private IdxFile ReadIdx(DataFolder folder, string path) =>
-        _cache.Get($"idx {SourceFile.Stamp(folder, path)}", () => IdxFile.Read(folder, path), file => file.Bytes.Length);
+        Cached($"idx {SourceFile.Stamp(folder, path)}", path, () => IdxFile.Read(folder, path), file => file.Bytes.Length);
 
     // Parts of one dataset share one reading. A folder does not show that a file in it has changed: it is read each time.
     private RowTable ReadOwn(OwnKind kind, SourceSpec source) => source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
@@ -230,8 +265,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     // By site, whoever asks: the pooled rows and a site's own share one making.
     private VibrationSample[] GenerateSite(VibrationSettings settings, int site) =>
-        _cache.Get(
+        Cached(
             $"vibration {settings with { Site = site, Sites = 0 }}",
+            $"vibration of site {site}",
             () => VibrationGenerator.OfSite(settings, site),
             samples => samples.Length * 8L * (VibrationFeatures.Count + 4));
 
@@ -317,10 +353,15 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             throw Fault(dataset, $"{rows.Length} rows of {count} features are too many for one dataset; choose fewer rows or more parts");
         }
 
+        var budget = ReadingBudget.Current;
+        var path = dataset.Source is { Own: not null, Paths: [var first, ..] } ? first : table.Name;
+        budget.Hold(path, "features", rows.Length * ((sizeof(float) * (long)count) + ReadingBudget.RowBytes));
+        budget.CollectBefore(sizeof(float) * (long)rows.Length * count);
         var features = new float[rows.Length * count];
         var block = new double[table.RowsAtOnce * count];
         for (var start = 0; start < rows.Length; start += table.RowsAtOnce)
         {
+            budget.ThrowIfStopped();
             var some = rows.AsSpan(start, Math.Min(table.RowsAtOnce, rows.Length - start));
             var values = block.AsSpan(0, some.Length * count);
             table.Read(some, values);

@@ -27,6 +27,9 @@ internal sealed class CsvTable
     /// <summary>Most bytes of numbers and text indices one file may keep.</summary>
     private const long MaxBytes = 1L << 31;
 
+    // Memory is counted after so many rows.
+    private const int CheckedRows = 64;
+
     private readonly Dictionary<string, NumberColumn> _numbers = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TextColumn> _texts = new(StringComparer.Ordinal);
     private readonly List<int> _lines = [];
@@ -98,9 +101,14 @@ internal sealed class CsvTable
         }
 
         int[] required = columns.Required is ["*"] ? [.. Enumerable.Range(0, Columns.Count)] : [.. columns.Required.Select(Find)];
-        while (reader.Read())
+        var budget = ReadingBudget.Current;
+        for (var read = 1L; reader.Read(); read++)
         {
             ReadRow(reader, required);
+            if (read % CheckedRows == 0)
+            {
+                budget.Hold(Path, "table", 2 * Bytes); // Each column is copied once when it is complete.
+            }
         }
 
         foreach (var column in _numbers.Values)

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Federated.Exchange;
@@ -162,7 +163,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(stopping.Token);
             var runner = new JobRunner(SetupOf(plan, started, backends, log, watch) with { Start = start });
             Tell(WorkPhase.Running, null);
-            var run = runner.RunAsync(stop.Token);
+            var run = ReadingBudget.Within(core.Facts.Birth.Limits.MemoryBytes, () => runner.RunAsync(stop.Token), stop.Token);
             await GuardAsync(run, runner, plan, stop);
             return await OutcomeAsync(run, watch, stop.Token);
         }

@@ -410,6 +410,16 @@ public sealed class FleetAgentTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Workers_read_data_within_the_memory_of_the_agent()
+    {
+        bench.Facts = bench.Facts with { Birth = bench.Facts.Birth with { Limits = new AgentLimits { MemoryBytes = 600_000_000 } } };
+
+        await RunBothAsync();
+
+        Assert.Equal(600_000_000, bench.Runs.ReadingLimit);
+    }
+
+    [Fact]
     public async Task A_model_file_larger_than_the_memory_is_refused_before_it_is_read()
     {
         bench.Facts = bench.Facts with { Birth = bench.Facts.Birth with { Limits = new AgentLimits { MemoryBytes = 600_000_000 } } };

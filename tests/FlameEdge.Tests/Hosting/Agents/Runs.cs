@@ -16,6 +16,9 @@ internal sealed class Runs
     /// <summary>True once two runs of a job's worker overlapped; two jobs may each have a worker of a name.</summary>
     public bool HasOverlapped { get; private set; }
 
+    /// <summary>The limit for reading data that the last run had.</summary>
+    public long? ReadingLimit { get; private set; }
+
     public int Started(string worker) => started.GetValueOrDefault(worker);
 
     public bool IsRunning(string worker) => present.GetValueOrDefault(worker) > 0;
@@ -52,6 +55,7 @@ internal sealed class Runs
     {
         public Step Compose() => new Tasklet("wait", async cancellationToken =>
         {
+            runs.ReadingLimit = FlameEdge.Data.ReadingBudget.Current.LimitBytes;
             runs.started.AddOrUpdate(worker, 1, (_, count) => count + 1);
             runs.present.AddOrUpdate(worker, 1, (_, count) => count + 1);
             runs.HasOverlapped |= runs.inPlace.AddOrUpdate((job, worker), 1, (_, count) => count + 1) > 1;

@@ -1,0 +1,97 @@
+using System.Collections.Concurrent;
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Data;
+
+/// <summary>The memory that reading data may take, and the token that stops it.</summary>
+/// <remarks>
+/// It flows with the calls, as <c>Activity.Current</c> does, so it also holds for files that a role opens itself.
+/// Readers count what they keep. What other workers use is the business of the agent's memory gate.
+/// </remarks>
+internal sealed class ReadingBudget
+{
+    /// <summary>What each row takes beside its cells: its class, and its number in the dataset.</summary>
+    public const int RowBytes = 2 * sizeof(int);
+
+    private const long Megabyte = 1_000_000;
+
+    // The agent without workers (docs/fleet.md). Of a small limit, a quarter is set aside.
+    private const long AgentBytes = 70 * Megabyte;
+    private const int AgentShare = 4;
+
+    // An allocation of more than a quarter of the room is large. Only few of these fit.
+    private const int LargeShare = 4;
+
+    private static readonly AsyncLocal<ReadingBudget?> s_current = new();
+
+    private readonly ConcurrentDictionary<string, long> _held = new(StringComparer.Ordinal);
+    private readonly CancellationToken _cancellationToken;
+    private readonly long _heapBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
+    private ReadingBudget(long? limitBytes, CancellationToken cancellationToken) =>
+        (LimitBytes, _cancellationToken) = (limitBytes, cancellationToken);
+
+    /// <summary>The budget of this call. Outside of <see cref="Within"/> it is the memory of the process.</summary>
+    public static ReadingBudget Current => s_current.Value ?? new(null, CancellationToken.None);
+
+    /// <summary>The agent's <c>limits.memoryBytes</c>; null outside of an agent.</summary>
+    public long? LimitBytes { get; }
+
+    private long RoomBytes =>
+        Math.Min(_heapBytes, LimitBytes is { } limit ? limit - Math.Min(AgentBytes, limit / AgentShare) : long.MaxValue);
+
+    /// <summary>Runs <paramref name="work"/> with a new budget, which the tasks that it starts keep.</summary>
+    public static T Within<T>(long? limitBytes, Func<T> work, CancellationToken cancellationToken)
+    {
+        var outer = s_current.Value;
+        s_current.Value = new(limitBytes, cancellationToken);
+        try
+        {
+            return work();
+        }
+        finally
+        {
+            s_current.Value = outer;
+        }
+    }
+
+    /// <summary>Counts memory, before it is allocated if possible.</summary>
+    /// <param name="path">The file, for the message.</param>
+    /// <param name="what">What is made of the file. A later figure for the same file and thing replaces this one.</param>
+    /// <param name="bytes">Its size.</param>
+    /// <exception cref="DatasetException">With all that is counted already, it does not fit.</exception>
+    /// <exception cref="OperationCanceledException">The reading is stopped.</exception>
+    public void Hold(string path, string what, long bytes)
+    {
+        ThrowIfStopped();
+        _held[$"{what} {path}"] = bytes;
+        if (_held.Sum(static held => held.Value) > RoomBytes)
+        {
+            throw TooLarge(path);
+        }
+    }
+
+    /// <summary>Frees waste before a large allocation. The runtime does not know the agent's limit, and would free it too late.</summary>
+    public void CollectBefore(long bytes)
+    {
+        if (LimitBytes is not null && bytes > RoomBytes / LargeShare)
+        {
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        }
+    }
+
+    /// <summary>Ends a reading that is stopped.</summary>
+    public void ThrowIfStopped() => _cancellationToken.ThrowIfCancellationRequested();
+
+    /// <summary>The error of a file whose data do not fit.</summary>
+    public DatasetException TooLarge(string path, Exception? inner = null)
+    {
+        var (whose, remedy) = LimitBytes is { } limit
+            ? ($"the agent has for data with limits.memoryBytes of {limit / Megabyte} MB", "raise the limit")
+            : ("this program has", "give it more memory");
+        return SourceFile.Fault(
+            path,
+            $"the data need more than the {RoomBytes / Megabyte} MB that {whose:shown}; use fewer rows or features, or {remedy:shown}",
+            inner);
+    }
+}
