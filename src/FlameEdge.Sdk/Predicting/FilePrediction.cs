@@ -92,7 +92,7 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                     Array.Fill(own, float.NaN);
                     _gaps++;
                     _lacksOlder |= _firstGap is null;
-                    _firstGap ??= $"{file.Place(first + at)}: the file does not say '{lacking}'";
+                    _firstGap ??= $"{file.Place(first + at)}: the file does not say '{Excerpt.Of(lacking)}'";
                 }
                 else if (Array.Exists(own, float.IsNaN))
                 {
@@ -155,7 +155,7 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
         var (numbers, texts) = (predictor.Columns.Numbers, predictor.Columns.Texts);
         var odd = numbers.Where((_, at) => !float.IsFinite(rows.Numbers[(row * numbers.Count) + at]))
             .Concat(texts.Where((_, at) => rows.Texts[at][row].Length == 0)).FirstOrDefault();
-        return odd is null ? "the model gives no number for this row" : $"column '{odd}' is empty or too large";
+        return odd is null ? "the model gives no number for this row" : $"column '{Excerpt.Of(odd)}' is empty or too large";
     }
 
     private IEnumerable<(int First, int Count)> Batches(MeasuredFile rows)

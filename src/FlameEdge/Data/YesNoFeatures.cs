@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -22,7 +23,8 @@ internal static class YesNoFeatures
         var advice = isFixed
             ? "the job fixes the number of features. To learn from it, list all 'features'"
             : "some cells are empty. To learn from it, add 'standardize' or 'require'";
-        string[] warnings = [.. unfit.Select(column => $"{report.Source}: column '{column}' of yes and no is left out, because {advice}.")];
+        string[] warnings =
+            [.. unfit.Select(column => $"{report.Source}: column '{Excerpt.Of(column)}' of yes and no is left out, because {advice}.")];
         return report with
         {
             Columns = [.. report.Columns.Where(column => !unfit.Contains(column.Input))],

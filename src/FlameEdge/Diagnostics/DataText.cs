@@ -8,6 +8,7 @@ namespace FlameEdge.Diagnostics;
 /// <remarks>
 /// Written as an interpolated string. Whole numbers, such as lines and counts, stand in both forms. Everything else stands in the first form only,
 /// unless its format is <c>shown</c>: names that the job or the data description has. So a forgotten word hides too much, never too little.
+/// A value in quotation marks is shortened to an <see cref="Excerpt"/>.
 /// </remarks>
 [InterpolatedStringHandler]
 internal sealed class DataText
@@ -56,11 +57,14 @@ internal sealed class DataText
     public void AppendFormatted<T>(T value, string? format = null)
     {
         var text = value?.ToString();
+        text = text is not null && HasOpenedQuote() ? Excerpt.Of(text) : text;
         Append(text, format == Shown ? text : Hidden);
     }
 
     /// <inheritdoc/>
     public override string ToString() => Whole;
+
+    private bool HasOpenedQuote() => _whole.Length > 0 && _whole[^1] is '\'' or '"' && (_whole.Length == 1 || _whole[^2] is ' ' or '(');
 
     private void Append(string? whole, string? forOthers)
     {

@@ -7,7 +7,8 @@ public abstract class FlameEdgeException(string message, Exception? inner = null
 public sealed class TopologyException(string message, Exception? inner = null) : FlameEdgeException(message, inner);
 
 /// <summary>A data file is missing, damaged, or not what the job describes.</summary>
-public sealed class DatasetException(string message, Exception? inner = null) : FlameEdgeException(message, inner)
+public sealed class DatasetException(string message, Exception? inner = null)
+    : FlameEdgeException(Excerpt.InQuotes(Passwords.Hide(message)), inner)
 {
     /// <summary>The message for other machines: without what the data hold. The same where nothing else is said.</summary>
     internal string ForOthers { get => field ?? Message; init => field = Passwords.Hide(value); }
@@ -20,7 +21,8 @@ public sealed class DatasetException(string message, Exception? inner = null) : 
 }
 
 /// <summary>Two models do not fit each other, or a model does not fit the data.</summary>
-public sealed class ModelMismatchException(string message, Exception? inner = null) : FlameEdgeException(message, inner);
+public sealed class ModelMismatchException(string message, Exception? inner = null)
+    : FlameEdgeException(Excerpt.InQuotes(Passwords.Hide(message)), inner);
 
 /// <summary>Received bytes are damaged or not valid.</summary>
 public sealed class PayloadException(string message, Exception? inner = null) : FlameEdgeException(message, inner);

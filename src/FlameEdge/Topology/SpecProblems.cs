@@ -43,7 +43,7 @@ public sealed class SpecProblems
     /// <summary>Reports a problem at a place; the same one again adds nothing.</summary>
     public void Add(SpecPosition at, string message)
     {
-        var problem = new SpecProblem(at with { File = Plain(at.File) }, Plain(message));
+        var problem = new SpecProblem(at with { File = Plain(at.File) }, Excerpt.InQuotes(Plain(message)));
         if (!known.Add(problem))
         {
             return;
@@ -61,7 +61,7 @@ public sealed class SpecProblems
     {
         if (NoteCount < Kept)
         {
-            notes.Add(message);
+            notes.Add(Excerpt.InQuotes(message));
         }
 
         NoteCount++;

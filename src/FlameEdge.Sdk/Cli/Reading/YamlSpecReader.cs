@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
@@ -104,7 +105,7 @@ public static class YamlSpecReader
 
             if (!next.Tag.IsEmpty && !next.Tag.IsNonSpecific)
             {
-                return Refuse(next, $"tags such as {next.Tag.Value} are not read; write the plain value");
+                return Refuse(next, $"tags such as {Excerpt.Of(next.Tag.Value)} are not read; write the plain value");
             }
 
             if (depth == JsonSpecReader.MaxDepth)

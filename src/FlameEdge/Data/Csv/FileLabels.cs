@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
@@ -26,7 +27,8 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
 
         string[] names = [.. column.Distinct.Select(text => description.Labels == LabelKind.Numbers ? Whole(text) : text)];
         var places = ClassPlaces.Of(LabelKind.Names, names, description with { Labels = LabelKind.Names, Rules = DataRules.Current });
-        var known = string.Join(", ", description.Classes.Take(NamesShown)) + (description.Classes.Count > NamesShown ? ", …" : string.Empty);
+        var known = string.Join(", ", description.Classes.Take(NamesShown).Select(Excerpt.Of))
+            + (description.Classes.Count > NamesShown ? ", …" : string.Empty);
         var unknown = names.Zip(places, column.Counts()).Where(found => found.First.Length > 0 && found.Second < 0)
             .Select(found => $"{table.Name}: {found.Third} rows of '{FaultText.Short(found.First)}' are not scored; the model's classes are {known}.");
         return new([.. Enumerable.Range(0, table.Count).Select(row => places[column.Code(row)])], [.. unknown.Take(NamesShown)]);

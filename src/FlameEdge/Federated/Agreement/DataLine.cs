@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Federated.Agreement;
@@ -14,17 +15,17 @@ internal static class DataLine
         List<string> parts = [$"{source.From}: {report.Rows} rows{(report.HeldOut > 0 ? $" to learn from, {report.HeldOut} held out" : string.Empty)}"];
         if (report.Classes.Any(static found => found.Rows > 0))
         {
-            parts.Add(Listed(report.Classes.Where(found => found.Rows > 0), found => $"{found.Name} {found.Rows}"));
+            parts.Add(Listed(report.Classes.Where(found => found.Rows > 0), found => $"{Excerpt.Of(found.Name)} {found.Rows}"));
         }
 
         if ((description?.Features ?? report.Columns) is { Count: > 0 } features)
         {
-            parts.Add($"features {Listed(features, feature => feature.Input)}");
+            parts.Add($"features {Listed(features, feature => Excerpt.Of(feature.Input))}");
         }
 
         if (report.LeftOut.Count > 0)
         {
-            parts.Add($"left out {Listed(report.LeftOut, column => $"{column.Key} ({column.Value})")}");
+            parts.Add($"left out {Listed(report.LeftOut, column => $"{Excerpt.Of(column.Key)} ({column.Value})")}");
         }
 
         return string.Join("; ", parts);

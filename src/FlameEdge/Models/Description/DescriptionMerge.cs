@@ -22,7 +22,7 @@ internal static class DescriptionMerge
         var columns = first.Shape is null ? ColumnMerge.Of(taken) : new ColumnMerge([], []);
         if (first.Shape is null && columns.Features.Count == 0)
         {
-            throw new DatasetException($"{first.Source}: no column holds numbers that most files have; name the features{(first.LeftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", first.LeftOut.Take(8).Select(column => $"{column.Key}: {column.Value}"))})")}");
+            throw new DatasetException($"{first.Source}: no column holds numbers that most files have; name the features{(first.LeftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", first.LeftOut.Take(8).Select(column => $"{Excerpt.Of(column.Key)}: {column.Value}"))})")}");
         }
 
         string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MostSeries)];
@@ -75,7 +75,7 @@ internal static class DescriptionMerge
 
     private static string Holds(DataReport report)
     {
-        var examples = string.Join(", ", report.Classes.Take(3).Select(found => found.Name));
+        var examples = string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)));
         return $"{report.Labels switch { LabelKind.Names => "names", LabelKind.Numbers => "numbers", _ => "a measured value" }}{(examples.Length == 0 ? string.Empty : $" ({examples}{(report.Classes.Count > 3 ? ", …" : string.Empty)})")}";
     }
 

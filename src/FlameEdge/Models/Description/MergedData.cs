@@ -1,7 +1,13 @@
+using FlameEdge.Diagnostics;
+
 namespace FlameEdge.Models.Description;
 
 /// <summary>What the reports of a job come to.</summary>
 /// <param name="Description">The common description.</param>
 /// <param name="Refused">Datasets that cannot take part, with the reason.</param>
 /// <param name="Warnings">What a person should look at, a line each.</param>
-internal sealed record MergedData(DataDescription Description, IReadOnlyDictionary<string, string> Refused, IReadOnlyList<string> Warnings);
+internal sealed record MergedData(DataDescription Description, IReadOnlyDictionary<string, string> Refused, IReadOnlyList<string> Warnings)
+{
+    /// <summary>What a person should look at, with short quotes.</summary>
+    public IReadOnlyList<string> Warnings { get; } = [.. Warnings.Select(Excerpt.InQuotes)];
+}

@@ -27,7 +27,7 @@ internal static class TimeColumn
             return (only.Name, looksCloser);
         }
 
-        var names = string.Join(", ", found.Select(static column => column.Name));
+        var names = string.Join(", ", found.Select(static column => Excerpt.Of(column.Name)));
         throw SourceFile.Fault(table.Path, found.Length == 0
             ? DataText.Of("no column holds time stamps, and 'ahead' and 'lags' need them; "
                 + "name the columns, such as time: at, or time: [year, month, day, hour]")

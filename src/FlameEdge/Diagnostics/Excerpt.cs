@@ -1,0 +1,55 @@
+using System.Text;
+
+namespace FlameEdge.Diagnostics;
+
+/// <summary>Shortens what a message quotes of a file, so that the remedy at its end stays in sight.</summary>
+internal static class Excerpt
+{
+    /// <summary>Most characters of a quote.</summary>
+    public const int Longest = 60;
+
+    // A longer text with a slash is taken for content, not for a path or a topic.
+    private const int LongestPath = 400;
+
+    /// <summary>The text, or its start and an ellipsis.</summary>
+    public static string Of(string text) =>
+        text.Length <= Longest ? text : $"{text.AsSpan(0, char.IsHighSurrogate(text[Longest - 2]) ? Longest - 2 : Longest - 1)}…";
+
+    /// <summary>The message with each quote shortened. Paths stay whole, because they show where the fault is.</summary>
+    public static string InQuotes(string message)
+    {
+        var (shown, copied) = (new StringBuilder(), 0);
+        for (var open = 0; open < message.Length - Longest; open++)
+        {
+            // A quote begins and ends with a word. An apostrophe within a word does neither.
+            if (message[open] is not ('\'' or '"') || (open > 0 && message[open - 1] is not (' ' or '(')))
+            {
+                continue;
+            }
+
+            var close = EndOf(message, open);
+            if (close < 0)
+            {
+                break;
+            }
+
+            var text = message[(open + 1)..close];
+            var isPath = text.Length <= LongestPath && text.AsSpan().ContainsAny('/', '\\');
+            shown.Append(message, copied, open + 1 - copied).Append(isPath ? text : Of(text));
+            copied = open = close;
+        }
+
+        return shown.Append(message, copied, message.Length - copied).ToString();
+    }
+
+    private static int EndOf(string message, int open)
+    {
+        var close = message.IndexOf(message[open], open + 1);
+        while (close >= 0 && close + 1 < message.Length && char.IsLetterOrDigit(message[close + 1]))
+        {
+            close = message.IndexOf(message[open], close + 1);
+        }
+
+        return close;
+    }
+}
