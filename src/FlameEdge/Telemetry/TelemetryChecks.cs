@@ -118,7 +118,12 @@ internal static class TelemetryChecks
         var label = settings.Label;
         var isUnlabelled = settings.Classes.Count == 0 && !label.IsGiven && label.Otherwise is null;
         var sources = new[] { label.Topic is not null, label.Field is not null, label.Rules.Count > 0 }.Count(static isGiven => isGiven);
-        yield return ("classes", isUnlabelled || (settings.Classes.Count is >= 2 and <= 1000 && settings.Classes.TrueForAll(IsName) && settings.Classes.Distinct().Count() == settings.Classes.Count), "name two or more different classes, or leave out classes and label: then monitors watch the dataset, and no job learns from it");
+        yield return ("classes", isUnlabelled || (settings.Classes.Count is >= 2 and <= 1000 && settings.Classes.Distinct().Count() == settings.Classes.Count), "name two or more different classes, or leave out classes and label: then monitors watch the dataset, and no job learns from it");
+        yield return (
+            "classes",
+            settings.Classes.TrueForAll(IsName),
+            $"class {settings.Classes.FindIndex(static name => !IsName(name)) + 1} needs a name of 1 to {LongestName} characters, "
+                + "without control characters such as a tab");
         yield return ("label", sources == 1 || (sources == 0 && label.Otherwise is null), "give a topic, a field of the messages, or rules");
         yield return ("label.field", label.Field is null || IsName(label.Field), "name a field of the messages, such as status");
         yield return ("label.topic", label.Topic is null || TopicFilter.Problem(label.Topic) is null, label.Topic is null ? string.Empty : TopicFilter.Problem(label.Topic) ?? string.Empty);

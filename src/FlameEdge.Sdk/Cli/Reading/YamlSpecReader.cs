@@ -79,9 +79,13 @@ public static class YamlSpecReader
             }
 
             parser.Consume<DocumentStart>();
-            var root = Node(0);
+            if (Node(0) is not { } root)
+            {
+                return null; // The parser is in the middle of the document, which is no further fault.
+            }
+
             parser.Consume<DocumentEnd>();
-            if (root is not null && !parser.Accept<StreamEnd>(out _))
+            if (!parser.Accept<StreamEnd>(out _))
             {
                 problems.Add(At(file, parser.Current!.Start), "a second document begins here; a job file is one document");
             }

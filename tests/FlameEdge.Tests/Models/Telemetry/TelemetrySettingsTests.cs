@@ -35,6 +35,19 @@ public sealed class TelemetrySettingsTests
         Assert.Equal(512, Assert.Single(reading.Sources).RateHz);
     }
 
+    [Theory]
+    [InlineData("b\\tad")]
+    [InlineData("")]
+    public void A_class_without_a_usable_name_is_refused_for_that(string name)
+    {
+        var text = Sound.Replace("bad", name, StringComparison.Ordinal);
+
+        var refusal = Assert.Single(TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{text}]")).Refused);
+
+        Assert.Equal("telemetry[0].classes", refusal.Key);
+        Assert.StartsWith("class 2 needs a name of 1 to 100 characters, without control", refusal.Why, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_value_of_the_wrong_kind_is_shown() =>
         Assert.Equal(new("telemetry[0].deviceLevel", "its value 1.5 is of the wrong kind"), Assert.Single(TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{Sound.Replace("\"deviceLevel\": 1", "\"deviceLevel\": 1.5", StringComparison.Ordinal)}]")).Refused));
