@@ -25,6 +25,13 @@ internal sealed class CommandLine
     /// <summary>The process's exit code (<see cref="ExitCode"/>).</summary>
     public async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error, CancellationToken cancellationToken)
     {
+        await using var plainOutput = new PlainWriter(output);
+        await using var plainError = new PlainWriter(error);
+        return await InvokeAsync(args, plainOutput, plainError, cancellationToken);
+    }
+
+    private async Task<int> InvokeAsync(string[] args, TextWriter output, TextWriter error, CancellationToken cancellationToken)
+    {
         var written = args.Select(WithHome).ToList();
         var parsed = verbs.Parse(written);
         try

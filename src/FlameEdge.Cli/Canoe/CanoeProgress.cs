@@ -1,5 +1,7 @@
 using System.Globalization;
+using FlameEdge.Cli.Output;
 using FlameEdge.Collaborative.Bench;
+using FlameEdge.Diagnostics;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Canoe;
@@ -17,7 +19,7 @@ internal sealed class CanoeProgress(TextWriter error, int total)
     /// <summary>Runs <paramref name="work"/> with the bar where there is a terminal.</summary>
     public async Task AroundAsync(Func<Task> work)
     {
-        if (error != Console.Error || Console.IsOutputRedirected || Console.IsErrorRedirected || !AnsiConsole.Profile.Capabilities.Interactive)
+        if (PlainWriter.Unwrapped(error) != Console.Error || Console.IsOutputRedirected || Console.IsErrorRedirected || !AnsiConsole.Profile.Capabilities.Interactive)
         {
             await work();
             Flush();
@@ -41,7 +43,7 @@ internal sealed class CanoeProgress(TextWriter error, int total)
             if (bar is not null)
             {
                 bar.Value = Math.Min(done, total);
-                bar.Description = Markup.Escape($"{step.Dataset} {step.Workload} {step.Method}");
+                bar.Description = Terminal.Cell($"{step.Dataset} {step.Workload} {step.Method}");
                 return;
             }
 

@@ -2,8 +2,10 @@ using System.CommandLine;
 using System.Text;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
+using FlameEdge.Cli.Output;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 using Spectre.Console;
@@ -31,7 +33,7 @@ internal static class JobWatch
     {
         // People at a terminal want to know how the job is. Scripts also read its events and rounds, as JSON.
         var state = BulletinTopic.OfJob(job, session.Controller, BulletinKind.State);
-        var isText = isLog || output != Console.Out || Console.IsOutputRedirected || !AnsiConsole.Profile.Capabilities.Interactive;
+        var isText = isLog || !Terminal.IsInteractive(output);
         BulletinTopic[] topics = isText ? [BulletinTopic.AnyOfJob(job, BulletinKind.Event), BulletinTopic.AnyOfJob(job, BulletinKind.Round), state] : [state];
         if (isText)
         {
@@ -39,7 +41,7 @@ internal static class JobWatch
         }
 
         return await AnsiConsole.Live(new Text("waiting for the job's state")).StartAsync(live =>
-            FollowAsync(session, topics, (status, line) => live.UpdateTarget(status is null ? new Text(line) : JobViews.Table([new(status)])), cancellationToken));
+            FollowAsync(session, topics, (status, line) => live.UpdateTarget(status is null ? new Text(PlainWriter.Plain(line)) : JobViews.Table([new(status)])), cancellationToken));
     }
 
     private static async Task<int> FollowAsync(OperatorSession session, BulletinTopic[] topics, Action<JobStatus?, string> show, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Diagnostics;
 using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Cli.Output;
@@ -7,17 +8,18 @@ namespace FlameEdge.Cli.Output;
 internal static class PipedOutput
 {
     private const int StandardOutput = 1;
+    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
     /// <summary>The same output, but a write fails when the reader of a pipe has ended. The console's own writer ignores that, and the program would run on.</summary>
     public static TextWriter Of(TextWriter output)
     {
-        if (output != Console.Out || !Console.IsOutputRedirected || OperatingSystem.IsWindows())
+        if (PlainWriter.Unwrapped(output) != Console.Out || !Console.IsOutputRedirected || OperatingSystem.IsWindows())
         {
             return output;
         }
 
         // A file has a position that this process shares with others, and always takes what is written.
         var stream = new FileStream(new SafeFileHandle(StandardOutput, ownsHandle: false), FileAccess.Write, bufferSize: 0);
-        return stream.CanSeek ? output : new StreamWriter(stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false));
+        return stream.CanSeek ? output : new PlainWriter(new StreamWriter(stream, Utf8));
     }
 }

@@ -1,3 +1,5 @@
+using FlameEdge.Cli.Live;
+using FlameEdge.Diagnostics;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
@@ -19,6 +21,15 @@ internal static class Terminal
         Fit(console, table);
         console.Write(table);
     }
+
+    /// <summary>A text as markup that shows it. Tables and live displays need it: they bypass <see cref="PlainWriter"/>.</summary>
+    public static string Cell(string text) => Markup.Escape(PlainText.Of(text));
+
+    /// <summary>True if the output goes to a terminal, not to a file or a pipe.</summary>
+    public static bool Is(TextWriter output) => PlainWriter.Unwrapped(output) == Console.Out && !Console.IsOutputRedirected;
+
+    /// <summary>True if the output goes to a terminal that can show a live display.</summary>
+    public static bool IsInteractive(TextWriter output) => Is(output) && AnsiConsole.Profile.Capabilities.Interactive;
 
     /// <summary>True where the table's lines are no longer than the terminal's.</summary>
     public static bool Fits(TextWriter output, Table table) => ConsoleOf(output) is var console && WidthOf(console, table) <= console.Profile.Width;
@@ -65,8 +76,8 @@ internal static class Terminal
 
     private static IAnsiConsole ConsoleOf(TextWriter output)
     {
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(output) });
-        if (output != Console.Out || Console.IsOutputRedirected)
+        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(PlainWriter.Unwrapped(output)) });
+        if (!Is(output))
         {
             console.Profile.Width = PipeWidth;
         }

@@ -1,4 +1,5 @@
 using FlameEdge.Agent.Running;
+using FlameEdge.Cli.Output;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -17,7 +18,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 
     /// <summary>Progress of a job where <paramref name="talk"/> is a terminal; null where lines will do.</summary>
     public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter talk, JobPlan plan) =>
-        talk == Console.Out && !Console.IsOutputRedirected && AnsiConsole.Profile.Capabilities.Interactive ? new LiveProgress(plan).RunAsync : null;
+        Terminal.IsInteractive(talk) ? new LiveProgress(plan).RunAsync : null;
 
     private Task RunAsync(Func<IJobObserver, Task> work) => AnsiConsole.Progress()
         .AutoClear(true)
@@ -32,6 +33,8 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 
             return work(this);
         });
+
+    private static void Write(string colour, string line) => AnsiConsole.MarkupLine($"[{colour}]{Terminal.Cell(line)}[/]");
 
     private string Name(WorkerId worker) => plan.Servers.Count > 1 ? $"{worker}: " : string.Empty;
 
@@ -54,22 +57,22 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
         }
     }
 
-    public void Say(WorkerId worker, string line) => AnsiConsole.MarkupLineInterpolated($"[grey]{worker}: {line}[/]");
+    public void Say(WorkerId worker, string line) => Say($"{worker}: {line}");
 
-    public void Say(string line) => AnsiConsole.MarkupLineInterpolated($"[grey]{line}[/]");
+    public void Say(string line) => Write("grey", line);
 
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
         var (all, _) = BarsOf(worker);
         all.Value = round.Round;
-        all.Description = Text(worker, round);
+        all.Description = Terminal.Cell(Text(worker, round));
         foreach (var other in round.Verdicts.Where(verdict => verdict.Verdict is not Verdict.Counted).Take(5))
         {
-            AnsiConsole.MarkupLineInterpolated($"[yellow]round {round.Round}: {other.Worker} {other.Verdict}: {other.Reason}[/]");
+            Write("yellow", $"round {round.Round}: {other.Worker} {other.Verdict}: {other.Reason}");
         }
     }
 
-    public void RoundScored(WorkerId worker, RoundResult round) => BarsOf(worker).All.Description = Text(worker, round);
+    public void RoundScored(WorkerId worker, RoundResult round) => BarsOf(worker).All.Description = Terminal.Cell(Text(worker, round));
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
@@ -83,7 +86,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     {
         if (end.Reason is not null)
         {
-            AnsiConsole.MarkupLineInterpolated($"[red]{end.State}: {end.Reason}[/]");
+            Write("red", $"{end.State}: {end.Reason}");
         }
     }
 }

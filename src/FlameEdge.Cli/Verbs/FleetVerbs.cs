@@ -64,7 +64,7 @@ internal static class FleetVerbs
         {
             await using var session = await asking.ConnectAsync(parsed, cancellationToken);
             var output = parsed.InvocationConfiguration.Output;
-            if (output == Console.Out && !Console.IsOutputRedirected && AnsiConsole.Profile.Capabilities.Interactive)
+            if (Terminal.IsInteractive(output))
             {
                 await AnsiConsole.Live(new Text("waiting for news of the fleet")).StartAsync(live => FollowAsync(session, (fleet, _) => live.UpdateTarget(Table(fleet)), cancellationToken));
             }
@@ -148,15 +148,15 @@ internal static class FleetVerbs
         {
             var (birth, hardware) = (agent.Birth, agent.Birth.Hardware);
             table.AddRow(
-                Markup.Escape(birth.Agent),
+                Terminal.Cell(birth.Agent),
                 agent.IsDrained ? $"{agent.Condition}, drained" : agent.Condition,
-                Markup.Escape(birth.Profile ?? "-"),
-                Markup.Escape($"{hardware.Architecture}, {hardware.Cores} cores"),
+                Terminal.Cell(birth.Profile ?? "-"),
+                Terminal.Cell($"{hardware.Architecture}, {hardware.Cores} cores"),
                 $"{(birth.Limits.MemoryBytes ?? hardware.MemoryBytes) / 1e6:0} MB",
-                Markup.Escape(string.Join(", ", birth.Runtimes.Keys)),
-                Markup.Escape(birth.DatasetCount > 3 ? $"{birth.DatasetCount}" : string.Join(", ", birth.Datasets.Select(dataset => dataset.Name))),
-                Markup.Escape(Work(agent)),
-                Markup.Escape(agent.State?.Reason ?? ""));
+                Terminal.Cell(string.Join(", ", birth.Runtimes.Keys)),
+                Terminal.Cell(birth.DatasetCount > 3 ? $"{birth.DatasetCount}" : string.Join(", ", birth.Datasets.Select(dataset => dataset.Name))),
+                Terminal.Cell(Work(agent)),
+                Terminal.Cell(agent.State?.Reason ?? ""));
         }
 
         return table;

@@ -91,7 +91,7 @@ internal static class IdentityVerbs
                     : CertificateLife.EndsSoon(identity.Issued, identity.Expires, TimeProvider.System.GetUtcNow()) ? "ends soon: rotate it"
                     : string.Empty;
                 var use = identity.IsServer ? $"broker at {string.Join(", ", identity.Hosts)}" : "client";
-                table.AddRow(Markup.Escape(identity.Name), Markup.Escape(use), identity.Serial, $"{identity.Expires.UtcDateTime:u}", state);
+                table.AddRow(Terminal.Cell(identity.Name), Terminal.Cell(use), identity.Serial, $"{identity.Expires.UtcDateTime:u}", state);
             }
 
             Terminal.Show(parsed.InvocationConfiguration.Output, table);

@@ -60,10 +60,10 @@ internal static class JobValidateVerb
         {
             var channels = plan.Job.Graph.Channels.Where(channel => channel.Pair.First == role.Name || channel.Pair.Second == role.Name);
             table.AddRow(
-                Markup.Escape(role.Name.Value),
-                Markup.Escape(role.Program),
+                Terminal.Cell(role.Name.Value),
+                Terminal.Cell(role.Program),
                 $"{Expansion.CountOf(role)}",
-                Markup.Escape(string.Join(", ", channels.Select(channel => channel.Name))));
+                Terminal.Cell(string.Join(", ", channels.Select(channel => channel.Name))));
         }
 
         Terminal.Show(output, table);

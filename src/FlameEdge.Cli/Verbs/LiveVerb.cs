@@ -3,6 +3,7 @@ using System.IO.Enumeration;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Cli.Output;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -33,7 +34,7 @@ internal static class LiveVerb
                 },
             };
             var streams = parsed.InvocationConfiguration;
-            if (!asking.IsJson(parsed) && !parsed.GetValue(list) && streams.Output == Console.Out && !Console.IsOutputRedirected && AnsiConsole.Profile.Capabilities.Interactive)
+            if (!asking.IsJson(parsed) && !parsed.GetValue(list) && Terminal.IsInteractive(streams.Output))
             {
                 await ShowAsync(session, feed, cancellationToken);
             }

@@ -29,10 +29,10 @@ internal static class ModelInspectVerb
         foreach (var node in report.Nodes)
         {
             table.AddRow(
-                Markup.Escape(node.Name),
-                Markup.Escape(node.Operator),
-                Markup.Escape(node.Shape is null ? "?" : ModelText.Shape(node.Shape)),
-                Markup.Escape(string.Join("\n", node.Tensors.Select(tensor => $"{tensor.Name} {ModelText.Shape(tensor.Shape)}"))),
+                Terminal.Cell(node.Name),
+                Terminal.Cell(node.Operator),
+                Terminal.Cell(node.Shape is null ? "?" : ModelText.Shape(node.Shape)),
+                string.Join("\n", node.Tensors.Select(tensor => Terminal.Cell($"{tensor.Name} {ModelText.Shape(tensor.Shape)}"))),
                 string.Join("\n", node.Tensors.Select(tensor => $"{ModelText.Count(tensor):N0} {ModelText.Use(tensor.Use)}")),
                 ModelText.Gradient(node.Gradient));
         }

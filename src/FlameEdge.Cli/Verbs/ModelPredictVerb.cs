@@ -2,6 +2,7 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
@@ -35,7 +36,10 @@ internal static class ModelPredictVerb
             prediction.Standardize(parsed.GetValue(like), decimalMark);
             var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
             WriteLines(error, file.Warnings.Append(prediction.FewRows).OfType<string>());
-            (parsed.GetValue(format) == "json" ? (Action<TextWriter, FilePrediction>)PredictedJson.Write : PredictedCsv.Write)(output, prediction);
+
+            // In a file or a pipe the cells are data, and keep all their characters.
+            Action<TextWriter, FilePrediction> write = parsed.GetValue(format) == "json" ? PredictedJson.Write : PredictedCsv.Write;
+            write(Terminal.Is(output) ? output : PlainWriter.Unwrapped(output), prediction);
             WriteLines(error, prediction.Gaps is { } gaps ? [gaps] : []);
             if (prediction.Matrix is { } matrix)
             {

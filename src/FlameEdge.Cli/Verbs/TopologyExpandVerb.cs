@@ -61,11 +61,11 @@ internal static class TopologyExpandVerb
         {
             table.AddRow(
                 (at + 1).ToString(CultureInfo.InvariantCulture),
-                Markup.Escape(worker.Id.Value),
-                Markup.Escape(worker.Role.Value),
-                Markup.Escape(worker.Dataset?.Value ?? "-"),
-                Markup.Escape(worker.Agent?.Value ?? "-"),
-                Markup.Escape(string.Join(", ", worker.Groups.Select(pair => $"{pair.Key}: {pair.Value}"))));
+                Terminal.Cell(worker.Id.Value),
+                Terminal.Cell(worker.Role.Value),
+                Terminal.Cell(worker.Dataset?.Value ?? "-"),
+                Terminal.Cell(worker.Agent?.Value ?? "-"),
+                Terminal.Cell(string.Join(", ", worker.Groups.Select(pair => $"{pair.Key}: {pair.Value}"))));
         }
 
         Terminal.Show(output, table);

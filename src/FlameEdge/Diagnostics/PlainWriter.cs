@@ -1,0 +1,66 @@
+using System.Buffers;
+using System.Text;
+
+namespace FlameEdge.Diagnostics;
+
+/// <summary>Writes text that a terminal shows and does not obey. Names in files, jobs and messages may hold anything.</summary>
+/// <remarks>Each call is one call of the inner writer, so lines of several threads stay whole. The inner writer stays open.</remarks>
+internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatProvider)
+{
+    private const char Shown = '·';
+
+    // Control codes but tab and line feed, line separators, and marks that turn the direction of writing.
+    // Joiners stay: several scripts need them.
+    private static readonly SearchValues<char> s_obeyed = SearchValues.Create(
+    [
+        .. Enumerable.Range(0, '\u00a0').Select(static code => (char)code)
+            .Where(static code => char.IsControl(code) && code is not ('\t' or '\n')),
+        .. "\u2028\u2029\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069",
+    ]);
+
+    /// <inheritdoc/>
+    public override Encoding Encoding => inner.Encoding;
+
+    private TextWriter Inner => inner;
+
+    /// <summary>The writer behind <paramref name="writer"/>, for our own colours and for data that go to a file.</summary>
+    public static TextWriter Unwrapped(TextWriter writer) => writer is PlainWriter plain ? plain.Inner : writer;
+
+    /// <summary>The text with a dot in place of each character that a terminal would obey. Tabs and line ends stay.</summary>
+    public static string Plain(string text) => !text.AsSpan().ContainsAny(s_obeyed) ? text : string.Create(text.Length, text, Replace);
+
+    /// <inheritdoc/>
+    public override void Write(char value) => Write(value.ToString());
+
+    /// <inheritdoc/>
+    public override void Write(char[] buffer, int index, int count) => Write(new string(buffer, index, count));
+
+    /// <inheritdoc/>
+    public override void Write(string? value) => inner.Write(Plain(value ?? string.Empty));
+
+    /// <inheritdoc/>
+    public override void WriteLine() => inner.WriteLine();
+
+    /// <inheritdoc/>
+    public override void WriteLine(string? value) => inner.WriteLine(Plain(value ?? string.Empty));
+
+    /// <inheritdoc/>
+    public override Task WriteAsync(string? value) => inner.WriteAsync(Plain(value ?? string.Empty));
+
+    /// <inheritdoc/>
+    public override Task WriteLineAsync(string? value) => inner.WriteLineAsync(Plain(value ?? string.Empty));
+
+    /// <inheritdoc/>
+    public override void Flush() => inner.Flush();
+
+    /// <inheritdoc/>
+    public override Task FlushAsync() => inner.FlushAsync();
+
+    private static void Replace(Span<char> plain, string text)
+    {
+        for (var at = 0; at < text.Length; at++)
+        {
+            plain[at] = s_obeyed.Contains(text[at]) && text.AsSpan(at) is not ['\r', '\n', ..] ? Shown : text[at];
+        }
+    }
+}
