@@ -1,22 +1,47 @@
 using System.Buffers;
+using System.Text;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Cli.Predicting;
 
 /// <summary>A text as a cell of a CSV file that stays this text in every program.</summary>
+/// <remarks>The rule is that of the page's export, in <c>charts/table.js</c>: change both together.</remarks>
 internal static class CsvCell
 {
-    private static readonly SearchValues<char> Special = SearchValues.Create("\"\r\n");
-    private static readonly SearchValues<char> InNumbers = SearchValues.Create("0123456789.,+-eE ");
+    private static readonly SearchValues<char> Signs = SearchValues.Create("=+-@＝＋－＠");
+    private static readonly SearchValues<char> Separators = SearchValues.Create(",;\t\r\n");
 
-    /// <summary>The cell, quoted where it must be. A text that a spreadsheet would compute gets an apostrophe before it.</summary>
+    /// <summary>The cell, quoted if it must be. What a spreadsheet would compute gets an apostrophe before it.</summary>
     public static string Of(string text, char separator)
     {
-        var safe = IsFormula(text) ? $"'{text}" : text;
-        var isPlain = !safe.Contains(separator) && !safe.AsSpan().ContainsAny(Special) && safe.Length == safe.AsSpan().Trim().Length;
-        return isPlain ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        var isPlain = !text.Contains(separator) && !text.Contains('"') && text.Length == text.AsSpan().Trim().Length;
+        var hasParts = text.AsSpan().ContainsAny(Separators);
+        if (isPlain && ((!hasParts && (text.Length == 0 || !Signs.Contains(text[0]))) || IsValue(text)))
+        {
+            return text;
+        }
+
+        var safe = IsValue(text) ? text : Harmless(text, separator);
+        return isPlain && !hasParts ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
 
-    // A minus or plus may begin a number, and numbers stay what they are.
-    private static bool IsFormula(string text) =>
-        text.Length > 1 && (text[0] is '=' or '@' or '\t' or '\r' || (text[0] is '+' or '-' && text.AsSpan().ContainsAnyExcept(InNumbers)));
+    // A number, also with its unit, or a dash for a missing one.
+    private static bool IsValue(string text) =>
+        text is "-" or "+"
+        || (!text.AsSpan().ContainsAny("\t\r\n;")
+            && (NumberText.TryRead(text, '.', out _, out _) || NumberText.TryRead(text, ',', out _, out _)));
+
+    // A spreadsheet that expects another separator ignores our quotes, and begins a cell behind its own.
+    private static string Harmless(string text, char separator)
+    {
+        var safe = new StringBuilder(text.Length + 1);
+        var isStart = true;
+        foreach (var next in text)
+        {
+            safe.Append(isStart && Signs.Contains(next) ? "'" : string.Empty).Append(next);
+            isStart = (Separators.Contains(next) && !(next == ',' && separator == ',')) || (isStart && char.IsWhiteSpace(next));
+        }
+
+        return safe.ToString();
+    }
 }
