@@ -133,6 +133,11 @@ public sealed class PrivateAuthority
         }
     }
 
+    // RFC 5280, 4.2.1.1. Strict clients, such as Python 3.13, refuse a certificate without it.
+    private static X509AuthorityKeyIdentifierExtension KeyIdentifierOf(X509Certificate2 authority) =>
+        X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(
+            authority.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() ?? new(authority.PublicKey, critical: false));
+
     private IssuedIdentity Write(IdentityRequest wanted)
     {
         if (wanted.Lifetime <= TimeSpan.Zero || wanted.Lifetime > Longest)
@@ -153,7 +158,9 @@ public sealed class PrivateAuthority
 
         var from = now - ClockSlack < first ? first : now - ClockSlack;
         var until = now + wanted.Lifetime < last ? now + wanted.Lifetime : last;
-        using var certificate = wanted.ToRequest(key).Create(authority, from, until, RandomNumberGenerator.GetBytes(16));
+        var request = wanted.ToRequest(key);
+        request.CertificateExtensions.Add(KeyIdentifierOf(authority));
+        using var certificate = request.Create(authority, from, until, RandomNumberGenerator.GetBytes(16));
         folder.Write(wanted.Name, certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
         return folder.Find(wanted.Name)!; // It has just been written.
     }
