@@ -1,4 +1,6 @@
 using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using FlameEdge.Mqtt.Identity;
 using FlameEdge.Topology;
 using MQTTnet;
 using MQTTnet.Formatter;
@@ -15,6 +17,9 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
 
     /// <summary>The files this agent shows and trusts.</summary>
     public Credentials Credentials => credentials;
+
+    /// <summary>The life of the broker's certificate at the last connect; null unless it has the issuer of this agent's.</summary>
+    public CertificateLife? BrokerLife { get; private set; }
 
     /// <summary>A connection whose session the broker forgets with it.</summary>
     /// <param name="clientId">The MQTT client id.</param>
@@ -78,11 +83,16 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     {
         var trust = new BrokerTrust(credentials.Authorities(), options, time);
         var certificate = credentials.Certificate();
+        var issuer = certificate?.Issuer;
         builder.WithTlsOptions(tls =>
         {
             // None leaves the version to the system, which knows what is still safe.
             tls.UseTls().WithSslProtocols(SslProtocols.None).WithTargetHost(options.Host)
-                .WithCertificateValidationHandler(shown => trust.Accepts(shown.Certificate, shown.Chain, shown.SslPolicyErrors));
+                .WithCertificateValidationHandler(shown =>
+                {
+                    BrokerLife = shown.Certificate is X509Certificate2 own && own.Issuer == issuer ? CertificateLife.Of(own) : null;
+                    return trust.Accepts(shown.Certificate, shown.Chain, shown.SslPolicyErrors);
+                });
             if (certificate is not null)
             {
                 tls.WithClientCertificates([certificate]);

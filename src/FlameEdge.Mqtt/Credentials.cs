@@ -1,12 +1,18 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using FlameEdge.Mqtt.Identity;
+using FlameEdge.Mqtt.Renewal;
 
 namespace FlameEdge.Mqtt;
 
 /// <summary>What an agent shows the broker and what it trusts, read from its files anew at every connect.</summary>
 internal sealed class Credentials(MqttOptions options, TimeProvider time)
 {
+    /// <summary>Where renewed certificates are stored; null for a program that does not renew its own.</summary>
+    public RenewedFiles? Renewed { get; } =
+        options is { RenewalFolder: { } folder, CertificateFile: not null, CaFile: not null } ? new(folder) : null;
+
     /// <summary>The authorities trusted for the broker's certificate; null for those of the system.</summary>
     /// <exception cref="CredentialsException">The file cannot be read or holds no certificate.</exception>
     public X509Certificate2Collection? Authorities()
@@ -25,41 +31,31 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
 
     /// <summary>This agent's certificate with its key; null where it has none.</summary>
     /// <exception cref="CredentialsException">A file cannot be read, the key belongs to another certificate, or the certificate is not valid now.</exception>
-    public X509Certificate2? Certificate()
-    {
-        if (options is not { CertificateFile: { } file, KeyFile: { } keyFile })
-        {
-            return null;
-        }
+    public X509Certificate2? Certificate() => Choose()?.Certificate;
 
-        Reading("certificate", file, () => X509CertificateLoader.LoadCertificateFromFile(file).Dispose());
-        Reading("key", keyFile, () => File.OpenRead(keyFile).Dispose());
-        var certificate = Joined(file, keyFile);
-        var (now, from, until) = (time.GetUtcNow().UtcDateTime, certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
-        if (now > until || now < from)
-        {
-            certificate.Dispose();
-            throw new CredentialsException(now > until
-                ? $"the certificate {file} expired on {until:u}; have a new one issued and put it in its place"
-                : $"the certificate {file} is not valid before {from:u}; check the clock of this device");
-        }
-
-        return certificate;
-    }
-
-    /// <summary>From when until when this agent's certificate is valid; null where it has none that can be read.</summary>
-    public (DateTimeOffset From, DateTimeOffset Until)? Life()
+    /// <summary>The file of the certificate in use, its life, and why a newer one is not used; null if none can be used.</summary>
+    public (string File, CertificateLife Life, string? Skipped)? InUse()
     {
         try
         {
-            using var certificate = options.CertificateFile is { } file ? X509CertificateLoader.LoadCertificateFromFile(file) : null;
-            return certificate is null ? null : (new(certificate.NotBefore.ToUniversalTime(), TimeSpan.Zero), new(certificate.NotAfter.ToUniversalTime(), TimeSpan.Zero));
+            if (Choose() is not var (certificate, file, skipped))
+            {
+                return null;
+            }
+
+            using (certificate)
+            {
+                return (file, CertificateLife.Of(certificate), skipped);
+            }
         }
-        catch (Exception exception) when (exception is CryptographicException or IOException or UnauthorizedAccessException)
+        catch (CredentialsException)
         {
-            return null; // Whoever connects with it says why.
+            return null; // The connection reports the reason.
         }
     }
+
+    /// <summary>How long the certificate in use is valid; null if none can be used.</summary>
+    public CertificateLife? Life() => InUse()?.Life;
 
     /// <summary>The first line of the password file; null where there is none.</summary>
     /// <exception cref="CredentialsException">The file cannot be read.</exception>
@@ -86,7 +82,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
     public string Stamp()
     {
         var stamp = new StringBuilder();
-        foreach (var file in new[] { options.CaFile, options.CertificateFile, options.KeyFile, options.PasswordFile })
+        foreach (var file in new[] { options.CaFile, options.CertificateFile, options.KeyFile, options.PasswordFile, Renewed?.Pair })
         {
             stamp.Append(file is null ? 0 : File.GetLastWriteTimeUtc(file).Ticks).Append(' ');
         }
@@ -94,12 +90,67 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         return stamp.ToString();
     }
 
+    // Of the configured pair and the renewed one, the newest that is valid.
+    private (X509Certificate2 Certificate, string File, string? Skipped)? Choose()
+    {
+        CredentialsException? first = null;
+        foreach (var (file, keyFile) in NewestFirst())
+        {
+            try
+            {
+                return (Load(file, keyFile), file, first?.Message);
+            }
+            catch (CredentialsException exception)
+            {
+                first ??= exception;
+            }
+        }
+
+        return first is null ? null : throw first;
+    }
+
+    private (string File, string KeyFile)[] NewestFirst()
+    {
+        if (options is not { CertificateFile: { } file, KeyFile: { } keyFile })
+        {
+            return [];
+        }
+
+        if (Renewed is not { Pair: var pair } || !File.Exists(pair))
+        {
+            return [(file, keyFile)];
+        }
+
+        using var configured = FleetCertificates.TryLoad(file);
+        return Renewed.Beginning(configured, Authorities()!) is not { } from ? [(file, keyFile)] // Renewal needs a file of authorities.
+            : configured is null || CertificateLife.Of(configured).From > from ? [(file, keyFile), (pair, pair)]
+            : [(pair, pair), (file, keyFile)];
+    }
+
+    private X509Certificate2 Load(string file, string keyFile)
+    {
+        Reading("certificate", file, () => X509CertificateLoader.LoadCertificateFromFile(file).Dispose());
+        Reading("key", keyFile, () => File.OpenRead(keyFile).Dispose());
+        var certificate = Joined(file, keyFile);
+        var now = time.GetUtcNow().UtcDateTime;
+        var (from, until) = (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
+        if (now > until || now < from)
+        {
+            certificate.Dispose();
+            throw new CredentialsException(now > until
+                ? $"the certificate {file} expired on {until:u}; have a new one issued and put it in its place"
+                : $"the certificate {file} is not valid before {from:u}; check the clock of this device");
+        }
+
+        return certificate;
+    }
+
     private static X509Certificate2 Joined(string file, string keyFile)
     {
         try
         {
             // By way of PKCS#12: TLS on Windows cannot use a key that exists in memory alone.
-            using var pem = X509Certificate2.CreateFromPemFile(file, keyFile);
+            using var pem = X509Certificate2.CreateFromPemFile(file, keyFile == file ? null : keyFile);
             return X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null);
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)

@@ -9,7 +9,7 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
 {
     private static readonly TimeSpan BetweenWarnings = TimeSpan.FromDays(1);
 
-    private (DateTimeOffset From, DateTimeOffset Until)? life;
+    private (string File, CertificateLife Life, string? Skipped)? used;
     private DateTimeOffset nextWarning;
     private string? seen;
 
@@ -19,7 +19,7 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
     private async Task RunAsync(TaskGroup tasks, CancellationToken stopping)
     {
         seen = credentials.Stamp();
-        life = credentials.Life();
+        Look();
         while (true)
         {
             WarnOfEnd();
@@ -35,20 +35,29 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
         if (credentials.Stamp() is var found && found != seen && AreUsable())
         {
             seen = found;
-            life = credentials.Life();
+            Look();
             nextWarning = default;
             LogRenewing(options.Host, options.Port);
             await renew(stopping);
         }
     }
 
+    private void Look()
+    {
+        used = credentials.InUse();
+        if (used is { Skipped: { } cause, File: var file })
+        {
+            LogSkipped(cause, file);
+        }
+    }
+
     private void WarnOfEnd()
     {
         var now = time.GetUtcNow();
-        if (life is { } valid && now >= nextWarning && now < valid.Until && CertificateLife.EndsSoon(valid.From, valid.Until, now))
+        if (used is var (file, life, _) && now >= nextWarning && now < life.Until && life.EndsSoon(now))
         {
             nextWarning = now + BetweenWarnings;
-            LogEnding(options.CertificateFile!, valid.Until.UtcDateTime); // not null: it has been read
+            LogEnding(file, life.Until.UtcDateTime);
         }
     }
 
@@ -67,7 +76,12 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The certificate {File} ends at {Until:u}: have it renewed and put the new files in its place, no restart is needed.")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A certificate cannot be used: {Cause}. The one in {File} is used instead.")]
+    private partial void LogSkipped(string cause, string file);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The certificate {File} ends at {Until:u}: call 'flame-edge identity renew', or put new files in the configured place.")]
     private partial void LogEnding(string file, DateTime until);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Certificate or password for the broker at {Host}:{Port} changed: the connections are renewed.")]

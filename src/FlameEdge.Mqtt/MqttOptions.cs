@@ -86,6 +86,9 @@ public sealed class MqttOptions
     /// <summary>Where answers and commands for this agent are stored until they have taken effect; null for nowhere.</summary>
     internal string? RequestFolder { get; set; }
 
+    /// <summary>Where this member stores the certificates that it has asked for; null if it does not ask.</summary>
+    internal string? RenewalFolder { get; set; }
+
     /// <summary>True for a short visit: nothing of this client stays at the broker.</summary>
     public bool IsVisit { get; set; }
 

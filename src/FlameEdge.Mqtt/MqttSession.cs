@@ -4,6 +4,7 @@ using FlameEdge.Channels.Presence;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Mqtt.Direct;
+using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Mqtt.Signing;
 using FlameEdge.Topology;
@@ -53,7 +54,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         Topics = new TopicScheme(options.Prefix);
         aliveTopic = Topics.Alive(agent);
         SessionId = Guid.NewGuid().ToString("N")[..12];
-        var connects = new ClientOptionsBuilder(options, agent, time);
+        var connects = Connects = new ClientOptionsBuilder(options, agent, time);
         name = new NameClaim(time);
         var runs = new RunSigns(options.Run);
         poster = new RetainedPoster(
@@ -158,6 +159,8 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     internal ShortConnections Short { get; }
 
+    internal ClientOptionsBuilder Connects { get; }
+
     /// <summary>This agent among its peers; made when first asked for.</summary>
     internal PeerNode Direct
     {
@@ -216,6 +219,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             session.poster.Start();
             session.watch.Start(session.tasks);
             await session.Control.SubscribeAsync([session.aliveTopic], cancellationToken);
+            session.StartRenewal();
             return session;
         }
         catch
@@ -283,6 +287,15 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     {
         book.Drop(topic);
         return Control.PublishAsync(topic, ReadOnlyMemory<byte>.Empty, retain: true, cancellationToken);
+    }
+
+    private void StartRenewal()
+    {
+        if (Connects.Credentials.Renewed is { } files)
+        {
+            var renewal = new CertificateRenewal(this, Connects.Credentials, signer, files);
+            tasks.StartAndRestart(options.CredentialsCheck, time, renewal.RunAsync);
+        }
     }
 
     /// <summary>One after the other: while one is away the other is heard.</summary>

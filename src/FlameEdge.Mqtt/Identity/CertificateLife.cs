@@ -1,11 +1,35 @@
+using System.Security.Cryptography.X509Certificates;
+
 namespace FlameEdge.Mqtt.Identity;
 
-/// <summary>When a certificate should be replaced.</summary>
-internal static class CertificateLife
+/// <summary>How long a certificate is valid, and when it should be replaced.</summary>
+/// <param name="From">Its first moment.</param>
+/// <param name="Until">Its last moment.</param>
+internal sealed record CertificateLife(DateTimeOffset From, DateTimeOffset Until)
 {
-    // A week of the usual 30 days; a shorter life leaves less, but never nothing.
+    /// <summary>A certificate begins so long before it is issued: a device whose clock is a little behind can use it at once.</summary>
+    public static readonly TimeSpan ClockSlack = TimeSpan.FromMinutes(5);
+
+    // Of the usual 30 days, an operator has 15 to answer, and is warned in the last 7.
+    private const double RenewedPart = 0.5;
     private const double LastPart = 0.25;
 
+    /// <summary>The time for which it was issued, without the slack.</summary>
+    public TimeSpan Length => Until - From > ClockSlack ? Until - From - ClockSlack : Until - From;
+
+    public static CertificateLife Of(X509Certificate2 certificate) =>
+        new(certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
+
     /// <summary>True in the last quarter of its life.</summary>
-    public static bool EndsSoon(DateTimeOffset from, DateTimeOffset until, DateTimeOffset now) => until - now < (until - from) * LastPart;
+    public static bool EndsSoon(DateTimeOffset from, DateTimeOffset until, DateTimeOffset now) =>
+        new CertificateLife(from, until).EndsSoon(now);
+
+    /// <inheritdoc cref="EndsSoon(DateTimeOffset, DateTimeOffset, DateTimeOffset)"/>
+    public bool EndsSoon(DateTimeOffset now) => Until - now < Length * LastPart;
+
+    /// <summary>True in the first quarter of its life.</summary>
+    public bool IsFresh(DateTimeOffset now) => Until - now > Length * (1 - LastPart);
+
+    /// <summary>The time until half of its life is over; zero or less from then on.</summary>
+    public TimeSpan UntilRenewal(DateTimeOffset now) => Until - now - (Length * RenewedPart);
 }

@@ -12,15 +12,38 @@ internal static class FleetCertificates
     public static X509ChainPolicy Offline() => new() { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true, TrustMode = X509ChainTrustMode.CustomRootTrust };
 
     /// <summary>True where one of these authorities has issued it, for a client, and it is valid now.</summary>
-    public static bool IsIssued(X509Certificate2 shown, X509Certificate2Collection authorities, TimeProvider time)
+    public static bool IsIssued(X509Certificate2 shown, X509Certificate2Collection authorities, TimeProvider time) =>
+        IsIssued(shown, authorities, time.GetUtcNow());
+
+    /// <summary>The same at another time.</summary>
+    public static bool IsIssued(X509Certificate2 shown, X509Certificate2Collection authorities, DateTimeOffset at)
     {
         using var chain = new X509Chain { ChainPolicy = Offline() };
         chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
         chain.ChainPolicy.ApplicationPolicy.Add(ClientAuthentication);
-        chain.ChainPolicy.VerificationTime = time.GetUtcNow().UtcDateTime;
+        chain.ChainPolicy.VerificationTime = at.UtcDateTime;
         return chain.Build(shown);
     }
 
     /// <summary>The name in a certificate.</summary>
     public static string NameIn(X509Certificate2 certificate) => certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false);
+
+    /// <summary>The host names and addresses in a certificate.</summary>
+    public static IReadOnlyList<string> HostsIn(X509Certificate2 certificate) =>
+        certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().FirstOrDefault() is { } hosts
+            ? [.. hosts.EnumerateDnsNames(), .. hosts.EnumerateIPAddresses().Select(address => address.ToString())]
+            : [];
+
+    /// <summary>The first certificate in a file; null if it cannot be read.</summary>
+    public static X509Certificate2? TryLoad(string file)
+    {
+        try
+        {
+            return File.Exists(file) ? X509CertificateLoader.LoadCertificateFromFile(file) : null;
+        }
+        catch (Exception exception) when (exception is CryptographicException or IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
 }

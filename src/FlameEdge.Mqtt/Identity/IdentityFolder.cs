@@ -7,8 +7,8 @@ namespace FlameEdge.Mqtt.Identity;
 /// <summary>The files of an authority: written whole or not at all, keys for their owner alone.</summary>
 internal sealed class IdentityFolder(string path)
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const UnixFileMode Readable = OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+    public const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    public const UnixFileMode Readable = OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
 
     /// <summary>The authority's certificate, which everybody may read.</summary>
@@ -43,7 +43,10 @@ internal sealed class IdentityFolder(string path)
     }
 
     /// <summary>Puts a certificate and its key in the place of the former, whose certificate is set aside.</summary>
-    public void Write(string name, string certificate, string key)
+    /// <param name="name">The member.</param>
+    /// <param name="certificate">The certificate in PEM form.</param>
+    /// <param name="key">Its key; null if the key stays the same, or is on the device alone.</param>
+    public void Write(string name, string certificate, string? key)
     {
         MakeFolder(Issued);
         MakeFolder(Former);
@@ -52,9 +55,24 @@ internal sealed class IdentityFolder(string path)
             Put(Path.Combine(Former, $"{name}.{present.Serial}.pem"), File.ReadAllText(present.CertificateFile), Readable, overwrite: true);
         }
 
-        Put(Path.Combine(Issued, $"{name}.key"), key, OwnerOnly, overwrite: true);
+        if (key is not null)
+        {
+            Put(Path.Combine(Issued, $"{name}.key"), key, OwnerOnly, overwrite: true);
+        }
+
         Put(Path.Combine(Issued, $"{name}.pem"), certificate, Readable, overwrite: true);
     }
+
+    /// <summary>Deletes a name's key, which its next certificate does not fit.</summary>
+    public void DeleteKey(string name) => Delete(Path.Combine(Issued, $"{name}.key"));
+
+    /// <summary>Deletes a name's former certificates that have expired: renewals would add to them without end.</summary>
+    public void DeleteExpired(string name, DateTimeOffset now) =>
+        FormerOf(name).Where(former => former.Expires < now).ToList().ForEach(former => Delete(former.CertificateFile));
+
+    /// <summary>The certificates of a name that were replaced or set aside.</summary>
+    public IEnumerable<IssuedIdentity> FormerOf(string name) =>
+        Files(Former, $"{name}.*.pem").Select(file => Read(file, name, keyFile: null)).OfType<IssuedIdentity>();
 
     /// <summary>Sets a certificate aside and deletes its key.</summary>
     public void SetAside(string name)
@@ -102,7 +120,27 @@ internal sealed class IdentityFolder(string path)
         }
     }
 
-    private static IEnumerable<string> Files(string folder) => Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*.pem") : [];
+    /// <summary>The certificate in a file.</summary>
+    public static X509Certificate2 Load(string file) =>
+        FleetCertificates.TryLoad(file) ?? throw new StateException($"{file} is no certificate, or cannot be read; move it away");
+
+    public static void Delete(string file)
+    {
+        try
+        {
+            if (File.Exists(file))
+            {
+                File.Delete(file);
+            }
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new StateException($"{file} cannot be deleted: {exception.Message}", exception);
+        }
+    }
+
+    private static IEnumerable<string> Files(string folder, string pattern = "*.pem") =>
+        Directory.Exists(folder) ? Directory.EnumerateFiles(folder, pattern) : [];
 
     private static IssuedIdentity? Read(string file, string name, string? keyFile)
     {
@@ -114,7 +152,6 @@ internal sealed class IdentityFolder(string path)
         try
         {
             using var certificate = X509CertificateLoader.LoadCertificateFromFile(file);
-            var hosts = certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().FirstOrDefault();
             var uses = certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().SelectMany(extension => extension.EnhancedKeyUsages.Cast<Oid>());
             return new IssuedIdentity(
                 name,
@@ -122,7 +159,7 @@ internal sealed class IdentityFolder(string path)
                 new DateTimeOffset(certificate.NotBefore.ToUniversalTime(), TimeSpan.Zero),
                 new DateTimeOffset(certificate.NotAfter.ToUniversalTime(), TimeSpan.Zero),
                 uses.Any(use => use.Value == ServerAuthentication),
-                hosts is null ? [] : [.. hosts.EnumerateDnsNames(), .. hosts.EnumerateIPAddresses().Select(address => address.ToString())],
+                FleetCertificates.HostsIn(certificate),
                 file,
                 keyFile);
         }
@@ -144,7 +181,7 @@ internal sealed class IdentityFolder(string path)
         }
     }
 
-    private static void MakeFolder(string folder)
+    public static void MakeFolder(string folder)
     {
         try
         {
@@ -179,7 +216,7 @@ internal sealed class IdentityFolder(string path)
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            File.Delete(passing);
+            Delete(passing);
             throw new StateException($"{file} cannot be written: {exception.Message}", exception);
         }
     }

@@ -22,9 +22,9 @@ public sealed record IdentityRequest(string Name)
     public TimeSpan Lifetime { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>The request an authority signs.</summary>
-    internal CertificateRequest ToRequest(ECDsa key)
+    internal CertificateRequest ToRequest(PublicKey key)
     {
-        var request = new CertificateRequest($"CN={Name}", key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(new X500DistinguishedName($"CN={Name}"), key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: false, hasPathLengthConstraint: false, pathLengthConstraint: 0, critical: true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true));
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([IsServer ? ServerAuthentication : ClientAuthentication], critical: false));

@@ -16,9 +16,6 @@ public sealed class PrivateAuthority
     /// <summary>The longest life of a certificate; the authority's own.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromDays(3650);
 
-    // A device whose clock is a little behind must be able to use its certificate at once.
-    private static readonly TimeSpan ClockSlack = TimeSpan.FromMinutes(5);
-
     private readonly IdentityFolder folder;
     private readonly TimeProvider time;
 
@@ -27,6 +24,9 @@ public sealed class PrivateAuthority
         this.folder = folder;
         this.time = time;
     }
+
+    /// <summary>Its files.</summary>
+    internal IdentityFolder Folder => folder;
 
     /// <summary>Makes an authority in a folder that has none.</summary>
     /// <exception cref="StateException">There is one already: it is never overwritten, every certificate of the fleet hangs on it. Or the folder cannot be written.</exception>
@@ -45,7 +45,7 @@ public sealed class PrivateAuthority
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         var now = time.GetUtcNow();
-        using var certificate = request.CreateSelfSigned(now - ClockSlack, now + Longest);
+        using var certificate = request.CreateSelfSigned(now - CertificateLife.ClockSlack, now + Longest);
         folder.WriteAuthority(certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
         return new PrivateAuthority(folder, time);
     }
@@ -90,7 +90,7 @@ public sealed class PrivateAuthority
     }
 
     /// <summary>True where the name had a certificate and has none now.</summary>
-    internal bool IsRetired(string name) => folder.Find(name) is null && folder.All().Any(former => former.Name == name);
+    internal bool IsRetired(string name) => folder.Find(name) is null && folder.FormerOf(name).Any();
 
     /// <summary>Retires a device: its key is deleted, and its name gets no new certificate before the present one has expired.</summary>
     /// <returns>When the name is free again; null where it has no certificate here.</returns>
@@ -124,6 +124,46 @@ public sealed class PrivateAuthority
     /// <summary>Every certificate issued, the former ones too, by name and then the newest first.</summary>
     public IReadOnlyList<IssuedIdentity> List() => [.. folder.All().OrderBy(identity => identity.Name, StringComparer.Ordinal).ThenByDescending(identity => identity.Expires)];
 
+    /// <summary>Approves a signing request: the key stays on the device.</summary>
+    /// <param name="wanted">The name that the operator expects, and the length of life.</param>
+    /// <param name="request">The device's request.</param>
+    /// <param name="isReplacing">True if the name may have a valid certificate.</param>
+    /// <exception cref="TopologyException">The request is for another name.</exception>
+    /// <exception cref="StateException">The name has a valid certificate, or was retired.</exception>
+    internal IssuedIdentity Approve(IdentityRequest wanted, SigningRequest request, bool isReplacing)
+    {
+        RequireSafe(wanted.Name);
+        if (!request.IsFor(wanted.Name))
+        {
+            throw new TopologyException($"the request is not for 'CN={wanted.Name}'; make it again with this name and no other field");
+        }
+
+        if (folder.Find(wanted.Name) is { } present && (present.IsServer || (!isReplacing && present.Expires > time.GetUtcNow())))
+        {
+            var remedy = present.IsServer ? "it is a broker's, so choose another name" : "add --replace if this device takes its place";
+            throw new StateException($"{wanted.Name} has a certificate until {present.Expires.UtcDateTime:u}; {remedy}");
+        }
+
+        RequireNotRetired(wanted.Name);
+        return Certify(wanted, request.Key);
+    }
+
+    /// <summary>Issues a certificate for a key that exists. The caller has decided that the name may have it.</summary>
+    internal IssuedIdentity Certify(IdentityRequest wanted, PublicKey key)
+    {
+        RequireSafe(wanted.Name);
+        var certificate = Sign(wanted, key);
+        var present = folder.Find(wanted.Name);
+        if (present is null || SigningRequest.FingerprintIn(present.CertificateFile) != SigningRequest.FingerprintOf(key))
+        {
+            folder.DeleteKey(wanted.Name);
+        }
+
+        folder.Write(wanted.Name, certificate, key: null);
+        folder.DeleteExpired(wanted.Name, time.GetUtcNow());
+        return folder.Find(wanted.Name)!; // It has just been written.
+    }
+
     private static void RequireSafe(string name)
     {
         if (!SafeName.IsSafe(name))
@@ -140,13 +180,19 @@ public sealed class PrivateAuthority
 
     private IssuedIdentity Write(IdentityRequest wanted)
     {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        folder.Write(wanted.Name, Sign(wanted, new PublicKey(key)), key.ExportPkcs8PrivateKeyPem());
+        return folder.Find(wanted.Name)!; // It has just been written.
+    }
+
+    private string Sign(IdentityRequest wanted, PublicKey key)
+    {
         if (wanted.Lifetime <= TimeSpan.Zero || wanted.Lifetime > Longest)
         {
             throw new TopologyException($"a certificate is valid for at most {Longest.TotalDays:0} days, not {wanted.Lifetime.TotalDays:0.##} days");
         }
 
         using var authority = folder.ReadAuthority();
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var now = time.GetUtcNow();
 
         // Never outside the authority's own life, which the slack may be.
@@ -156,12 +202,11 @@ public sealed class PrivateAuthority
             throw new StateException($"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u}, which is not now: check this machine's clock, or make a new authority in another folder");
         }
 
-        var from = now - ClockSlack < first ? first : now - ClockSlack;
+        var from = now - CertificateLife.ClockSlack < first ? first : now - CertificateLife.ClockSlack;
         var until = now + wanted.Lifetime < last ? now + wanted.Lifetime : last;
         var request = wanted.ToRequest(key);
         request.CertificateExtensions.Add(KeyIdentifierOf(authority));
         using var certificate = request.Create(authority, from, until, RandomNumberGenerator.GetBytes(16));
-        folder.Write(wanted.Name, certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
-        return folder.Find(wanted.Name)!; // It has just been written.
+        return certificate.ExportCertificatePem();
     }
 }

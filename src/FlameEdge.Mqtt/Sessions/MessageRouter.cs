@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
+using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Topology;
 using MQTTnet;
 
@@ -32,6 +33,8 @@ internal sealed class MessageRouter(
                     channel.Take(data, message.Payload);
                 }
 
+                break;
+            case HereTopic { Job.Value: CertificateTopics.Job }:
                 break;
             case HereTopic here:
                 TakeNote(here, message);

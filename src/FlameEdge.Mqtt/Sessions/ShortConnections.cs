@@ -52,9 +52,17 @@ internal sealed class ShortConnections(
         IReadOnlyList<string> filters,
         Action<TopicMessage> received,
         Func<CancellationToken, Task> wait,
+        CancellationToken cancellationToken) => ListenAsync("look", filters, received, wait, cancellationToken);
+
+    /// <summary>The same with another end of the client id, for a connection that may be open at the same time.</summary>
+    public Task ListenAsync(
+        string use,
+        IReadOnlyList<string> filters,
+        Action<TopicMessage> received,
+        Func<CancellationToken, Task> wait,
         CancellationToken cancellationToken)
     {
-        return UseAsync(() => connects.Passing($"{controlId}_look", version()), Take, SubscribeAsync, Longest, cancellationToken);
+        return UseAsync(() => connects.Passing($"{controlId}_{use}", version()), Take, SubscribeAsync, Longest, cancellationToken);
 
         void Take(MqttApplicationMessage message) =>
             received(new(message.Topic, message.Payload.ToArray()) { IsRetained = message.Retain });

@@ -72,7 +72,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         }
 
         string? signer = null;
-        var fault = signature is null ? "its signature cannot be read" : Fault(place, body, signature, trusted, out signer);
+        var fault = signature is null ? "its signature cannot be read" : Fault(place, body, signature, trusted, time, out signer);
         if (fault is not null)
         {
             Report(place, fault);
@@ -81,29 +81,16 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         return new(topic, body) { Signature = new(fault is null ? signer : null, signature?.Header.Number ?? 0, Convert.ToHexStringLower(SHA256.HashData(message)), fault) };
     }
 
-    /// <inheritdoc/>
-    public void Dispose() => own?.Dispose();
-
-    private void Report(string place, string fault)
+    /// <summary>True if a certificate's key can sign.</summary>
+    public static bool CanSign(X509Certificate2 certificate)
     {
-        lock (gate)
-        {
-            if (reported.Count < MostReports && reported.Add((place, fault)))
-            {
-                LogFault(place, fault);
-            }
-        }
+        using var key = certificate.GetECDsaPublicKey();
+        return key is { KeySize: 256 };
     }
 
-    // Of births only a controller's: they claim an epoch, and an agent's needs all its room.
-    private static bool IsSigned(BulletinTopic topic, ReadOnlySpan<byte> json) => topic.Kind switch
-    {
-        BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config => true,
-        BulletinKind.Birth => FleetJson.Read(json, FleetJson.Default.ControllerBirth) is not null,
-        _ => false,
-    };
-
-    private string? Fault(string place, byte[] body, SignedMember signature, X509Certificate2Collection trusted, out string? signer)
+    /// <summary>What is wrong with a signature; null if it is valid.</summary>
+    public static string? Fault(
+        string place, byte[] body, SignedMember signature, X509Certificate2Collection trusted, TimeProvider time, out string? signer)
     {
         signer = null;
         try
@@ -128,6 +115,28 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             return "its signature cannot be read";
         }
     }
+
+    /// <inheritdoc/>
+    public void Dispose() => own?.Dispose();
+
+    private void Report(string place, string fault)
+    {
+        lock (gate)
+        {
+            if (reported.Count < MostReports && reported.Add((place, fault)))
+            {
+                LogFault(place, fault);
+            }
+        }
+    }
+
+    // Of births only a controller's: they claim an epoch, and an agent's needs all its room.
+    private static bool IsSigned(BulletinTopic topic, ReadOnlySpan<byte> json) => topic.Kind switch
+    {
+        BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config => true,
+        BulletinKind.Birth => FleetJson.Read(json, FleetJson.Default.ControllerBirth) is not null,
+        _ => false,
+    };
 
     // Null where no file names them: then nobody's signature can be judged.
     private X509Certificate2Collection? Authorities()

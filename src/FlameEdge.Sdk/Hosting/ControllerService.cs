@@ -4,6 +4,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.LiteDb;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -19,6 +20,12 @@ namespace FlameEdge.Hosting;
 internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions options, ILoggerFactory loggers, TimeProvider time)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    // After a refusal of the broker, whose rights may be mended meanwhile.
+    private static readonly TimeSpan RenewalsAgain = TimeSpan.FromMinutes(10);
+
+    /// <summary>Answers requests for certificates; null if the operator does that.</summary>
+    public RenewalAuthority? Authority { get; init; }
 
     /// <summary>Runs jobs until it is told to stop. Jobs go on without it.</summary>
     /// <param name="started">Called once the controller is connected. What it returns is disposed with the connection.</param>
@@ -37,6 +44,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         var rules = new PolicyWatch(options.Policy, policy, time, loggers.CreateLogger<PolicyWatch>());
         await using var state = LiteDbStateStore.Open(folder, loggers.CreateLogger<LiteDbStateStore>());
         using var broker = new BrokerMetrics();
+        mqtt.RenewalFolder = Path.Combine(folder, RenewedFiles.FolderName);
         await using var session = await ConnectAsync(wait, cancellationToken);
         broker.IsConnected = () => session.IsConnected;
         await using var channels = new MqttChannelBackend(session);
@@ -50,6 +58,12 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             Live = session.Live,
         };
         await using var beside = await started(controller, session);
+        await using var tasks = new TaskGroup(FailureLog.Of(loggers.CreateLogger<FleetRenewals>(), "The renewal of certificates"));
+        if (mqtt.CertificateFile is not null || Authority is not null)
+        {
+            tasks.StartAndRestart(RenewalsAgain, time, new FleetRenewals(session, Authority, controller.IsRetiredAsync).RunAsync);
+        }
+
         try
         {
             await controller.RunAsync(cancellationToken);

@@ -84,7 +84,7 @@ public static partial class DurableFile
         new($"{path} cannot be written: {error.Message.TrimEnd('.')}. Free space or give the process write access to the folder; a run goes on with --resume.", error);
 
     // .NET cannot open a folder to flush it; without the flush a rename may be lost with the power.
-    private static void FlushFolderOf(string path)
+    internal static void FlushFolderOf(string path)
     {
         if (OperatingSystem.IsWindows())
         {

@@ -28,6 +28,10 @@ internal sealed class TestIdentities : IDisposable
 
     public string this[string file] => folder[file];
 
+    /// <summary>The same authority with a clock that stands in the past.</summary>
+    public PrivateAuthority AuthorityAt(double daysAgo) =>
+        PrivateAuthority.Open(folder["identity"], new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddDays(-daysAgo)));
+
     public TlsFiles FilesOf(string name) => new(CaFile, folder[$"identity/issued/{name}.pem"], folder[$"identity/issued/{name}.key"]);
 
     public TlsFiles Issue(string name)

@@ -163,7 +163,7 @@ public sealed class TlsTests : IAsyncLifetime
     public async Task An_agent_warns_of_its_certificate_before_it_ends()
     {
         using var log = new TestLog();
-        identities.Authority.Issue(new IdentityRequest("alpha") { Lifetime = TimeSpan.FromMinutes(1) });
+        identities.AuthorityAt(daysAgo: 25).Issue(new IdentityRequest("alpha"));
         await using var session = await MqttSession.ConnectAsync(identities.OptionsOf("alpha", Port), new AgentId("alpha"), loggers: log);
 
         await log.UntilAsync(line => line.Contains($"The certificate {identities.FilesOf("alpha").Certificate} ends at ", StringComparison.Ordinal));

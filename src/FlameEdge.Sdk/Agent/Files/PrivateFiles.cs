@@ -12,7 +12,8 @@ internal static partial class PrivateFiles
     private const UnixFileMode Passing = UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     // What agents and controllers write into their state folders, up to the first dot. A person may have named a folder that holds other things too.
-    private static readonly HashSet<string> Own = ["agent", "jobs", "results", "incoming", "config", "blobs", "manifests", "lock", "state", "state-log", "former"];
+    private static readonly HashSet<string> Own =
+        ["certificates", "agent", "jobs", "results", "incoming", "config", "blobs", "manifests", "lock", "state", "state-log", "former"];
 
     /// <summary>From here on this process creates files that only their owner can read, whatever umask it was started with; and a state folder that is there already is tightened.</summary>
     /// <param name="state">The service's state folder.</param>

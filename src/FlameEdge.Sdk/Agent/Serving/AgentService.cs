@@ -7,6 +7,7 @@ using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -58,6 +59,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             notifier.Ready();
             var mqtt = parts.MqttOf(present);
             mqtt.RequestFolder = Path.Combine(folder, "requests");
+            mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
             await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
             await using var datasets = new AgentDatasets(
                 session, state, settings.DataFolder, time, LogTelemetry, lastActive, sendsHistory: policy.History != false);

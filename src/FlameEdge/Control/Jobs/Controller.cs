@@ -68,4 +68,12 @@ public sealed class Controller(
         await _inbox.PostAsync(_ => turned.TrySetResult(), cancellationToken);
         await turned.Task.WaitAsync(cancellationToken);
     }
+
+    /// <summary>True if a device was retired or replaced. It waits until the controller has read its state.</summary>
+    internal async Task<bool> IsRetiredAsync(string name, CancellationToken cancellationToken)
+    {
+        var found = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _inbox.PostAsync(_ => found.TrySetResult(_core.Retired.Contains(name)), cancellationToken);
+        return await found.Task.WaitAsync(cancellationToken);
+    }
 }

@@ -1,0 +1,57 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace FlameEdge.Mqtt.Identity;
+
+/// <summary>A signing request (PKCS #10). Only its name and its key count: the authority decides all else.</summary>
+/// <param name="Subject">The name that it asks for, such as <c>CN=press-1</c>.</param>
+/// <param name="Key">The public key. The request proves that its sender has the private one.</param>
+internal sealed record SigningRequest(string Subject, PublicKey Key)
+{
+    /// <summary>Most characters of a request. Ours have about 350.</summary>
+    public const int MostLength = 4096;
+
+    /// <summary>What a text must be, for messages.</summary>
+    public const string Form = "a signing request in PEM form, for an ECDSA key on the curve P-256 and signed with that key";
+
+    /// <summary>The request of a member, in PEM form.</summary>
+    public static string Write(string name, ECDsa key) =>
+        new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256).CreateSigningRequestPem();
+
+    /// <summary>Reads a request; null if the text is not of the <see cref="Form"/>.</summary>
+    public static SigningRequest? Read(string text)
+    {
+        if (text.Length > MostLength)
+        {
+            return null;
+        }
+
+        try
+        {
+            var request = CertificateRequest.LoadSigningRequestPem(text, HashAlgorithmName.SHA256);
+            using var key = request.PublicKey.GetECDsaPublicKey();
+            var curve = key?.ExportParameters(includePrivateParameters: false).Curve;
+            return curve is { IsNamed: true } named && named.Oid.Value == ECCurve.NamedCurves.nistP256.Oid.Value
+                ? new(request.SubjectName.Name, request.PublicKey)
+                : null;
+        }
+        catch (Exception exception) when (exception is CryptographicException or ArgumentException or NotSupportedException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>SHA-256 of a public key, which tells keys apart.</summary>
+    public static string FingerprintOf(PublicKey key) => Convert.ToHexStringLower(SHA256.HashData(key.ExportSubjectPublicKeyInfo()));
+
+    /// <summary>The same for the key of the certificate in a file.</summary>
+    /// <exception cref="Diagnostics.StateException">The file holds no certificate.</exception>
+    public static string FingerprintIn(string file)
+    {
+        using var certificate = IdentityFolder.Load(file);
+        return FingerprintOf(certificate.PublicKey);
+    }
+
+    /// <summary>True if it asks for this name and nothing more.</summary>
+    public bool IsFor(string name) => Subject == $"CN={name}";
+}

@@ -1,0 +1,121 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Mqtt.Renewal;
+
+/// <summary>The notes of a fleet's members about their certificates, for controllers and operators. Thread-safe.</summary>
+internal sealed class CertificateBoard(MqttSession session)
+{
+    // Ten times the largest fleet that was measured.
+    private const int MostMembers = 10_000;
+
+    // Retained messages come in one go after a subscription; silence of this length is their end.
+    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+
+    private readonly CertificateTopics _topics = new(session.Options.Prefix);
+    private readonly ConcurrentDictionary<string, MemberCertificate> _members = new(StringComparer.Ordinal);
+
+    /// <summary>The members that have reported, the one whose certificate ends first at the top.</summary>
+    public IReadOnlyList<MemberCertificate> Members =>
+        [.. _members.Values.OrderBy(member => member.Life.Until).ThenBy(member => member.Name, StringComparer.Ordinal)];
+
+    /// <summary>Follows the notes until it is cancelled.</summary>
+    /// <param name="onRequest">Gets each note that asks for a certificate; null to only read.</param>
+    /// <param name="cancellationToken">Ends it.</param>
+    /// <exception cref="ChannelException">The broker refuses the subscription.</exception>
+    public async Task WatchAsync(Func<MemberCertificate, CancellationToken, Task>? onRequest, CancellationToken cancellationToken)
+    {
+        await foreach (var message in session.Own.WatchAsync([_topics.All], cancellationToken))
+        {
+            if (Take(message) is { IsAsking: true } member && onRequest is not null)
+            {
+                await onRequest(member, cancellationToken);
+            }
+        }
+    }
+
+    /// <summary>Reads the retained notes.</summary>
+    /// <param name="names">Members to ask for by name if the broker sends nothing retained for a wildcard.</param>
+    /// <param name="limit">The longest time for each of the two ways.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <exception cref="ChannelException">The broker refuses the subscription.</exception>
+    public async Task ReadAsync(IReadOnlyCollection<string> names, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        await ReadFiltersAsync([_topics.All], limit, cancellationToken);
+        if (_members.IsEmpty && names.Count > 0)
+        {
+            await ReadFiltersAsync([.. names.Select(name => _topics.Of(name, name))], limit, cancellationToken);
+        }
+    }
+
+    /// <summary>Leaves a retired member out, until its next note.</summary>
+    public void Forget(string member) => _members.TryRemove(member, out _);
+
+    /// <summary>Sends an answer. It is retained, for a member that is away.</summary>
+    /// <exception cref="ChannelException">The broker refuses it.</exception>
+    public Task SendAsync(string member, CertificateAnswer answer, CancellationToken cancellationToken) => session.PublishAsync(
+        _topics.Of(session.Agent.Value, member),
+        JsonSerializer.SerializeToUtf8Bytes(answer, RenewalJson.Default.CertificateAnswer),
+        retain: true,
+        cancellationToken);
+
+    private async Task ReadFiltersAsync(string[] filters, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var heard = new Wakeup();
+        await Deadline.TryAsync(limit, session.Time, token => TaskGroup.RunAsync(token, TakeAsync, UntilQuietAsync), cancellationToken);
+
+        async Task TakeAsync(CancellationToken token)
+        {
+            await foreach (var message in session.Own.WatchAsync(filters, token))
+            {
+                Take(message);
+                heard.Send();
+            }
+        }
+
+        async Task UntilQuietAsync(CancellationToken token)
+        {
+            // The silence counts once the broker has confirmed the subscription, however slow the line is.
+            await session.Bulk.RenewAsync(filters, token);
+            while (await heard.WaitAsync(Quiet, session.Time, token))
+            {
+                // More may follow.
+            }
+        }
+    }
+
+    private MemberCertificate? Take(TopicMessage message)
+    {
+        if (_topics.Read(message.Topic) is not var (sender, name) || sender != name)
+        {
+            return null;
+        }
+
+        if (message.Payload.IsEmpty)
+        {
+            _members.TryRemove(name, out _);
+            return null;
+        }
+
+        // A controller's answer to itself comes on this topic too.
+        if (RenewalJson.Read(message.Payload.Span, RenewalJson.Default.CertificateNote) is not { } note || note.From >= note.Until)
+        {
+            return null;
+        }
+
+        if (!_members.ContainsKey(name) && _members.Count >= MostMembers)
+        {
+            FlameEdgeMeter.Drop("too large");
+            return null;
+        }
+
+        return _members[name] = new(name, new(note.From, note.Until))
+        {
+            Request = note.Request is null ? default : message.Payload,
+            Problem = note.Problem is null ? null : RenewalJson.Plain(note.Problem),
+        };
+    }
+}

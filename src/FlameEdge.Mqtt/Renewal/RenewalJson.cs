@@ -1,0 +1,40 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Channels;
+
+namespace FlameEdge.Mqtt.Renewal;
+
+/// <summary>JSON of the messages about certificates, generated ahead of time.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    AllowDuplicateProperties = false,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(CertificateNote))]
+[JsonSerializable(typeof(CertificateAnswer))]
+internal sealed partial class RenewalJson : JsonSerializerContext
+{
+    // Room for our longest reason, and a note that quotes it stays a retained message of the usual size.
+    private const int MostTextLength = 400;
+
+    /// <summary>Reads a message; null if it is of another kind, malformed or too long.</summary>
+    public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> kind)
+        where T : class
+    {
+        try
+        {
+            return json.Length is 0 or > BulletinTopic.MaximumRetainedBytes ? null : JsonSerializer.Deserialize(json, kind);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A text from a message, cut and made safe for logs and terminals.</summary>
+    public static string Plain(string text) =>
+        string.Concat(text.Take(MostTextLength).Select(static letter => letter is >= ' ' and <= '~' ? letter : '?'));
+}
