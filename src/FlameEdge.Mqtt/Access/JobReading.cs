@@ -1,4 +1,5 @@
 using FlameEdge.Control.Content;
+using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Checks;
 
@@ -56,6 +57,7 @@ internal static class JobReading
             $"{prefix}/here/{content}/+/+",
             $"{prefix}/data/{content}/+/+/agent",
             $"{prefix}/data/{content}/+/+/{agent}_0",
+            new CertificateTopics(prefix).To(agent),
         ];
     }
 }
