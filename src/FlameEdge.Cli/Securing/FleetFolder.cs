@@ -178,7 +178,13 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
             : authority.Issue(new IdentityRequest(name) { IsServer = isServer, Hosts = isServer ? [broker.Host] : [], Lifetime = lifetime });
         MakeFolder(folder);
         Put(Path.Combine(folder, "ca.pem"), File.ReadAllText(Path.Combine(Of("identity"), "ca.pem")));
-        Put(Path.Combine(folder, $"{name}.pem"), File.ReadAllText(identity.CertificateFile));
+        var hasPair = File.Exists(Path.Combine(folder, $"{name}.pem")) && File.Exists(Path.Combine(folder, $"{name}.key"));
+
+        // A device that has renewed its certificate has another key than the one in its folder.
+        if (File.Exists(identity.KeyFile) || !hasPair)
+        {
+            Put(Path.Combine(folder, $"{name}.pem"), File.ReadAllText(identity.CertificateFile));
+        }
 
         // The key of a device that was taken back is on the device alone.
         if (File.Exists(identity.KeyFile))
