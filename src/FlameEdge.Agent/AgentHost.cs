@@ -27,5 +27,11 @@ public static class AgentHost
 
     /// <summary>All commands with their options; docs/reference/commands.md is made of them.</summary>
     internal static RootCommand Verbs(HostParts parts) =>
-        new RootCommand("FlameEdge on a device: takes part in jobs that edge devices learn together.") { RunVerb.Create(parts), ServeVerb.Create(parts), ConfigExplainVerb.Create(parts) };
+        new RootCommand("FlameEdge on a device: takes part in jobs that edge devices learn together.")
+        {
+            RunVerb.Create(parts),
+            ServeVerb.Create(parts),
+            ConfigExplainVerb.Create(parts),
+            EnrolVerb.Create(),
+        };
 }

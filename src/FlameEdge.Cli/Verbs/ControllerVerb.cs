@@ -8,6 +8,7 @@ using FlameEdge.Cli.Operating;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Hosting;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Operating;
 using FlameEdge.Topology.Reading;
 
@@ -30,15 +31,37 @@ internal static class ControllerVerb
             }
         });
         var policy = new Option<string?>("--policy") { Description = "the fleet's policy file, which lists its controllers and operators; without it, every sender counts", HelpName = "FILE" };
+        var authority = new Option<string?>("--authority")
+        {
+            Description = "folder of the certificate authority, with its key; the controller then answers requests for certificates",
+            HelpName = "DIR",
+        };
         verb.Add(name);
         verb.Add(folder);
         verb.Add(policy);
+        verb.Add(authority);
         var metrics = new MetricsArguments(verb);
-        verb.SetAction((parsed, cancellationToken) => RunAsync(broker.Read(parsed), parsed.GetValue(name)!, parsed.GetValue(folder)!, parsed.GetValue(policy), metrics.Read(parsed), parsed.InvocationConfiguration, cancellationToken)); // not null: they have defaults
+        verb.SetAction((parsed, cancellationToken) => RunAsync(
+            broker.Read(parsed),
+            parsed.GetRequiredValue(name),
+            parsed.GetRequiredValue(folder),
+            parsed.GetValue(policy),
+            parsed.GetValue(authority) is { } path ? new RenewalAuthority(path, TimeProvider.System) : null,
+            metrics.Read(parsed),
+            parsed.InvocationConfiguration,
+            cancellationToken));
         return verb;
     }
 
-    private static async Task<int> RunAsync(MqttOptions options, string name, string folder, string? policyFile, MetricsSettings metrics, InvocationConfiguration streams, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        MqttOptions options,
+        string name,
+        string folder,
+        string? policyFile,
+        RenewalAuthority? authority,
+        MetricsSettings metrics,
+        InvocationConfiguration streams,
+        CancellationToken cancellationToken)
     {
         PrivateFiles.Keep(folder);
         using var loggers = Loggers.ToError(streams.Error);
@@ -46,7 +69,8 @@ internal static class ControllerVerb
 
         // Before anything connects, so that all is measured.
         await using var server = metrics.Serve();
-        await new ControllerService(options, settings, loggers, TimeProvider.System).RunAsync(StartedAsync, streams.Error.WriteLineAsync, cancellationToken);
+        var service = new ControllerService(options, settings, loggers, TimeProvider.System) { Authority = authority };
+        await service.RunAsync(StartedAsync, streams.Error.WriteLineAsync, cancellationToken);
         return ExitCode.Ok;
 
         async Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)

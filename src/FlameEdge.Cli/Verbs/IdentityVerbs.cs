@@ -15,6 +15,8 @@ internal static class IdentityVerbs
     {
         Init(),
         Issue(),
+        IdentityApproveVerb.Create(Folder(), Days()),
+        IdentityRenewVerb.Create(Folder()),
         Rotate(),
         List(),
         Password(),
