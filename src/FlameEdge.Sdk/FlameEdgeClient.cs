@@ -186,6 +186,9 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         await _connection.DisposeAsync().ConfigureAwait(false);
     }
 
+    /// <summary>The connection itself, for the page.</summary>
+    internal ValueTask<Mqtt.MqttSession> OpenSessionAsync(CancellationToken cancellationToken) => _connection.OpenAsync(cancellationToken);
+
     private static JobId IdOf(string job)
     {
         ArgumentException.ThrowIfNullOrEmpty(job);

@@ -56,13 +56,19 @@ internal sealed class ViewServer : IAsyncDisposable
         builder.Services.AddSingleton(services => new DeviceBoard(services.GetRequiredService<FlameEdgeClient>(), log, time));
         builder.Services.AddHostedService(static services => services.GetRequiredService<DeviceBoard>());
         builder.Services.AddSingleton<JobBoard>().AddHostedService(static services => services.GetRequiredService<JobBoard>());
+        if (settings["FlameEdge:Mqtt:CertificateFile"] is { Length: > 0 })
+        {
+            builder.Services.AddSingleton<CertificateWarning>();
+            builder.Services.AddHostedService(static services => services.GetRequiredService<CertificateWarning>());
+        }
 
         var app = builder.Build();
         try
         {
             var (key, board, client) = (new PageKey(), app.Services.GetRequiredService<DeviceBoard>(), app.Services.GetRequiredService<FlameEdgeClient>());
             var requests = new PageRequests(client, time);
-            var beat = new StatusBeat(client, settings["FlameEdge:Mqtt:Broker"] ?? "mqtt://localhost:1883", time);
+            var certificates = app.Services.GetService<CertificateWarning>();
+            var beat = new StatusBeat(client, settings["FlameEdge:Mqtt:Broker"] ?? "mqtt://localhost:1883", certificates, time);
             var devices = new DeviceStreams(board, beat, new(app.Lifetime));
             var posts = new DevicePosts(board, client, requests);
             app.Use(new RequestGuard(key, entrance.Password).InvokeAsync);

@@ -13,7 +13,7 @@ import { JobView } from "./jobs/view.js";
 const part = id => document.getElementById(id);
 const fleet = new Fleet();
 const news = new News(part("news"));
-const connection = new Connection(part("connection"), part("trouble"));
+const connection = new Connection(part("connection"), part("trouble"), part("certificates"));
 
 // Each has `element`, `open(parts)` for what the address says, `close()`, and `changed()` for changed devices.
 // The first one whose name stands in the address is shown, such as `device` for #device=line-1/presses/press-1; without any, all devices are.

@@ -3,8 +3,9 @@ namespace FlameEdge.View.Serving;
 /// <summary>The steady part of every stream: it looks for changes four times a second, and tells a page of the broker so often that silence means a lost connection.</summary>
 /// <param name="client">Knows whether the broker is connected.</param>
 /// <param name="broker">The broker's address, for people.</param>
+/// <param name="certificates">Watches certificates; null in a fleet without them.</param>
 /// <param name="time">Clock and timers.</param>
-internal sealed class StatusBeat(FlameEdgeClient client, string broker, TimeProvider time)
+internal sealed class StatusBeat(FlameEdgeClient client, string broker, CertificateWarning? certificates, TimeProvider time)
 {
     private static readonly TimeSpan Beat = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(5);
@@ -24,7 +25,8 @@ internal sealed class StatusBeat(FlameEdgeClient client, string broker, TimeProv
             if (isConnected != wasConnected || time.GetElapsedTime(told) >= LongestSilence)
             {
                 (wasConnected, told) = (isConnected, time.GetTimestamp());
-                await page.SendAsync("status", new(isConnected, broker, time.GetUtcNow()), ViewJson.Default.StatusNote, cancellationToken);
+                var status = new StatusNote(isConnected, broker, time.GetUtcNow(), certificates?.Text);
+                await page.SendAsync("status", status, ViewJson.Default.StatusNote, cancellationToken);
             }
 
             await sendChangesAsync(cancellationToken);

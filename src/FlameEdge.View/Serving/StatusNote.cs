@@ -4,4 +4,5 @@ namespace FlameEdge.View.Serving;
 /// <param name="Connected">True while the broker is connected.</param>
 /// <param name="Broker">Its address.</param>
 /// <param name="Time">When this was so.</param>
-internal sealed record StatusNote(bool Connected, string Broker, DateTimeOffset Time);
+/// <param name="Certificates">A warning of certificates that end soon; null for none.</param>
+internal sealed record StatusNote(bool Connected, string Broker, DateTimeOffset Time, string? Certificates);

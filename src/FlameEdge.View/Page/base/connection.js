@@ -5,14 +5,17 @@ import { clock } from "./words.js";
 export class Connection {
   #lostAt = null;
 
-  /** @param line Element for the usual state. @param trouble Element for a lost connection. */
-  constructor(line, trouble) {
+  /** @param line Element for the usual state. @param trouble Element for a lost connection. @param warning Element for certificates. */
+  constructor(line, trouble, warning) {
     this.line = line;
     this.trouble = trouble;
+    this.warning = warning;
   }
 
   /** Shows what the server says of its broker. */
-  status({ connected, broker }) {
+  status({ connected, broker, certificates }) {
+    this.warning.hidden = !certificates;
+    write(this.warning, certificates ?? "");
     write(this.line, connected ? `Connected to ${broker}` : `Not connected to ${broker}`);
     this.#show(connected ? null : `The broker ${broker} cannot be reached. Check that it runs. The page tries again by itself.`);
   }

@@ -1,0 +1,67 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt.Renewal;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Hosting;
+
+namespace FlameEdge.View.Serving;
+
+/// <summary>Watches the fleet's certificates and the page's own, and has a sentence for the page if some end soon.</summary>
+internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider time) : BackgroundService
+{
+    private const int MostNames = 5;
+    private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(5);
+
+    private volatile string? _text;
+
+    /// <summary>The sentence; null if no certificate ends soon.</summary>
+    public string? Text => _text;
+
+    /// <summary>The sentence for some certificates.</summary>
+    public static string? Of(IEnumerable<MemberCertificate> members, DateTimeOffset now)
+    {
+        var ending = members.Where(member => member.Life.EndsSoon(now)).OrderBy(member => member.Life.Until).ToList();
+        if (ending is not [var first, ..])
+        {
+            return null;
+        }
+
+        var names = string.Join(", ", ending.Take(MostNames).Select(member => member.Name));
+        var more = ending.Count > MostNames ? $" and {ending.Count - MostNames} more" : string.Empty;
+        var verb = first.Life.Until < now ? "ended" : "ends";
+        return $"Certificates need renewing: {names}{more}. The first {verb} at {first.Life.Until.UtcDateTime:u}. "
+            + "flame-edge doctor shows what to do.";
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        // The page itself reports a broker that is away.
+        var retry = Retry.While<ChannelException>(static _ => true, BetweenLooks, time, static _ => Task.CompletedTask);
+        var session = await retry.ExecuteAsync(async token => await client.OpenSessionAsync(token), stoppingToken);
+        var board = new CertificateBoard(session);
+        await TaskGroup.RunAsync(stoppingToken, token => WatchAsync(board, token), LookAsync);
+
+        async Task LookAsync(CancellationToken token)
+        {
+            using var timer = new PeriodicTimer(BetweenLooks, time);
+            do
+            {
+                MemberCertificate[] own = session.Connects.Credentials.Life() is { } life ? [new(session.Agent.Value, life)] : [];
+                _text = Of([.. board.Members, .. own], time.GetUtcNow());
+            }
+            while (await timer.WaitForNextTickAsync(token));
+        }
+    }
+
+    private async Task WatchAsync(CertificateBoard board, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await board.WatchAsync(onRequest: null, cancellationToken);
+        }
+        catch (ChannelException)
+        {
+            // A person's login may read sensors only. Its own certificate is still watched.
+            await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        }
+    }
+}
