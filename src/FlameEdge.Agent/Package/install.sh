@@ -23,6 +23,7 @@ done
 [ -z "$root" ] || [ -d "$root" ] || { echo "$root is no folder: make it, or name the image's root" >&2; exit 1; }
 
 lib=$root/usr/lib/flameedge etc=$root/etc/flameedge state=$root/var/lib/flameedge unit=$root/usr/lib/systemd/system/flame-edge-agent.service
+watch=$root/usr/lib/systemd/system/flame-edge-credentials@
 # The service manager of this machine, where it runs and the root is its own.
 manager() { if [ -z "$root" ] && [ -d /run/systemd/system ]; then systemctl "$@"; fi; }
 # In an image the user is made at the first boot, by systemd-sysusers.
@@ -50,7 +51,7 @@ fi
 
 if [ "$action" != install ]; then
   manager disable --now flame-edge-agent.service 2>/dev/null || true
-  rm -rf "$lib" "$unit" "$dropin" "$root/usr/lib/sysusers.d/flameedge.conf" "$root/usr/bin/flame-edge-agent"
+  rm -rf "$lib" "$unit" "$watch.path" "$watch.service" "$dropin" "$root/usr/lib/sysusers.d/flameedge.conf" "$root/usr/bin/flame-edge-agent"
   if [ "$action" = purge ]; then
     rm -rf "$etc" "$state"
     if [ -z "$root" ] && getent passwd flameedge >/dev/null; then userdel flameedge; fi
@@ -80,6 +81,8 @@ mv "$lib.new" "$lib"
 rm -rf "$lib.old"
 ln -sf "/usr/lib/flameedge/$program" "$root/usr/bin/flame-edge-agent"
 install -m 644 "$here/flame-edge-agent.service" "$unit"
+install -m 644 "$here/flame-edge-credentials@.path" "$watch.path"
+install -m 644 "$here/flame-edge-credentials@.service" "$watch.service"
 
 mkdir -p "$etc/credentials" "$etc/agent.d" "$state"
 chmod 750 "$etc" "$etc/agent.d"; chmod 700 "$etc/credentials" "$state"
