@@ -296,3 +296,128 @@ start_traffic_agents() {
     dotnet "$agent" serve --config "$work/$name.json" --broker "$url" >"$work/$name.log" 2>&1 &
   done
 }
+
+# ./test long certificates [--minutes N] [--no-build]
+# A secured fleet whose certificates last two minutes runs a repeating job and a monitor for N minutes (20 by default, at least 3).
+# The controller has the authority. A timer calls `identity renew` for the broker and the operator.
+# A job repeats after an hour at the earliest, so this test starts each next run at once.
+# Fails if the job or the monitor stands still, or if a retired device or a member that asks for another's name gets a certificate.
+certificates() {
+  local minutes=20 no_build='' file end runs=0
+  read_options '--minutes' '--no-build' "$@"
+  [[ $minutes =~ ^[0-9]+$ && $minutes -ge 3 ]] || usage
+  require mosquitto mosquitto_pub jq openssl
+  [ -n "$no_build" ] || build src/FlameEdge.Cli
+  cd "$work" || exit 1
+  start_secured_fleet
+  operate fleet forget press-4 >>operator.log || fail 'press-4 cannot be retired.'
+  ask_for_another_name
+  feed_secured_sensor &
+  end=$((SECONDS + minutes * 60))
+  while [ "$SECONDS" -lt "$end" ]; do
+    case $(operate job list --format json | jq -r '.[0].state') in
+      null | completed)
+        operate job submit job.yaml >>operator.log || certificates_fail 'The job is not accepted.'
+        runs=$((runs + 1))
+        ;;
+      failed | refused | stopped) certificates_fail 'A run has failed.' ;;
+    esac
+    for file in fleet/*/*state/certificates/renewed.pem; do
+      [ ! -e "$file" ] || echo "$file $(openssl x509 -noout -serial -in "$file")" >>serials
+    done
+    sleep 10
+  done
+  check_secured_fleet
+}
+
+operate() {
+  dotnet "$root/$tool_dll" "$@" --config fleet/operator/flame-edge.json --timeout 60
+}
+
+certificates_fail() {
+  tail -n 15 ./*.log >&2
+  fail "$1"
+}
+
+# press-4 is retired and keeps its rights. The sensor is a client in the fleet's folder that cannot ask.
+start_secured_fleet() {
+  local days=0.00139 name
+  port=$(random_port)
+  dotnet "$root/$tool_dll" fleet init --agents press-1,press-2,press-3,press-4,sensor --broker "mqtts://localhost:$port" --days $days ||
+    exit 1
+  rm fleet/sensor/agent.json
+  printf '%s\n' '' 'user sensor' 'topic write plant/pump/data' 'user press-1' 'topic read plant/+/data' >>fleet/broker/acl
+  jq '.telemetry = [{name: "pumps", filter: "plant/+/data", deviceLevel: 1, fields: ["vibration"], window: {samples: 5}}]
+    | .monitors = [{dataset: "pumps", silentAfter: "30s"}]' fleet/press-1/agent.json >agent.json
+  mv agent.json fleet/press-1/agent.json
+  echo 'fleet: { repeat: 1h }' | cat "$root/samples/three-machines/job.yaml" - >job.yaml
+  keep_secured_broker >broker.log 2>&1 &
+  renew_by_timer &
+  (cd fleet/controller && exec dotnet "$root/$tool_dll" controller --authority ../identity) >controller.log 2>&1 &
+  for name in press-1 press-2 press-3 press-4; do
+    (cd "fleet/$name" && exec dotnet "$root/$agent_dll" serve --config agent.json --data "$root/samples/three-machines") >"$name.log" 2>&1 &
+  done
+  for _ in $(seq 40); do
+    grep -q 'has joined' press-4.log && break
+    sleep 1
+  done
+}
+
+# As a service manager would: mosquitto 2.0.11 can crash when it reads its files again.
+keep_secured_broker() {
+  cd fleet/broker || exit 1
+  trap 'kill $!; exit' TERM
+  while sleep 0.5; do
+    mosquitto -c mosquitto.conf &
+    wait $!
+  done
+}
+
+renew_by_timer() {
+  while sleep 10; do
+    if dotnet "$root/$tool_dll" identity renew --folder fleet/identity 2>&1 | tee -a timer.log | grep '^broker: renewed' >/dev/null; then
+      kill -HUP "$(cat fleet/broker/mosquitto.pid)"
+    fi
+  done
+}
+
+feed_secured_sensor() {
+  while sleep 1; do
+    mosquitto_pub -h localhost -p "$port" --cafile fleet/sensor/ca.pem --cert fleet/sensor/sensor.pem --key fleet/sensor/sensor.key \
+      -t plant/pump/data -m "{\"vibration\": 1.$((RANDOM % 10))}" 2>>sensor.log
+  done
+}
+
+# The sensor has an agent's rights. It signs a request for the name press-1 as docs/protocol.md describes it.
+ask_for_another_name() {
+  local place=here/_identity/spec/default/sensor/sensor header=eyJhbGciOiJFUzI1NiJ9 body signature certificate
+  openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout other.key -subj /CN=press-1 -out other.csr 2>/dev/null
+  body=$(jq -cn --rawfile request other.csr '{from: "2020-01-01T00:00:00Z", until: "2120-01-01T00:00:00Z", request: $request}')
+  signature=$(printf %s "$header.$(printf '%s\n1\n%s' "$place" "$body" | basenc --base64url -w0 | tr -d =)" |
+    openssl dgst -sha256 -sign fleet/sensor/sensor.key | openssl asn1parse -inform DER |
+    awk -F: '/INTEGER/ { printf "%64s", $NF }' | tr ' ' 0 | basenc --base16 -d | basenc --base64url -w0 | tr -d =)
+  certificate=$(openssl x509 -in fleet/sensor/sensor.pem -outform DER | base64 -w0)
+  jq -c --arg header $header --arg certificate "$certificate" --arg signature "$signature" \
+    '.signed = {protected: $header, header: {number: 1, x5c: [$certificate]}, signature: $signature}' <<<"$body" |
+    mosquitto_pub -h localhost -p "$port" --cafile fleet/sensor/ca.pem --cert fleet/sensor/sensor.pem --key fleet/sensor/sensor.key \
+      -q 1 -s -t "flameedge/$place"
+}
+
+check_secured_fleet() {
+  local name count
+  operate doctor | tee doctor.log | grep certificate
+  ! grep -q '^BAD' doctor.log || certificates_fail 'doctor has found a problem.'
+  for name in controller press-1 press-2 press-3; do
+    count=$(sort -u serials | grep -c "^fleet/$name/")
+    echo "$name: $count renewals"
+    [ "$count" -ge $((minutes / 2)) ] || certificates_fail "$name has not renewed its certificate in time."
+    openssl verify -x509_strict -CAfile fleet/identity/ca.pem "fleet/identity/issued/$name.pem" || certificates_fail 'It is not valid.'
+  done
+  echo "runs of the job: $runs; starts of the broker: $(grep -c 'mosquitto version .* running' broker.log)"
+  [ "$runs" -ge $((minutes / 2)) ] || certificates_fail 'The job has stood still.'
+  operate live --list | grep pump || certificates_fail 'The monitor shows no device.'
+  ! grep -i silent press-1.log || certificates_fail 'The monitor has lost its sensor.'
+  grep -m1 'press-4 gets no new certificate: press-4 was retired' controller.log || certificates_fail 'press-4 was not refused.'
+  ! openssl x509 -checkend 0 -in fleet/identity/issued/press-4.pem >/dev/null || certificates_fail 'press-4 has a valid certificate.'
+  grep -m1 "'sensor' asks for another name" controller.log || certificates_fail 'The request for another name was not refused.'
+}

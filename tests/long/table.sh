@@ -16,6 +16,7 @@ canoe-machines      learning   How well a live site names a fault that only a ne
 canoe-mixed         learning   Canoe with helper and target on different engines
 canoe-regression    learning   Canoe for a number in place of classes
 canoe-released      released   A released agent and a current one help each other in one live Canoe job
+certificates        fleet      A secured fleet whose certificates last two minutes runs for twenty
 codec-curves        learning   Accuracy against uploaded bytes for each codec
 dashboard           live       Tries every query of samples/monitoring with Prometheus
 docs                table      Runs the slow commands of the README, the docs and the samples
