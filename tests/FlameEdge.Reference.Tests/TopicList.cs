@@ -9,6 +9,7 @@ using FlameEdge.Hosting;
 using FlameEdge.Live;
 using FlameEdge.Live.Answers;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Reference.Tests;
@@ -33,6 +34,18 @@ internal static class TopicList
         OfFleet(new("{controller}"), BulletinKind.Config, "operators", "the controller", ("Controller configuration", typeof(ControllerConfig))),
         OfFleet(new("{controller}"), BulletinKind.Event, "the controller", "operators, the controller", ("Names", typeof(FleetListing))) with { Text = "also `echo` and `session`, with which the controller tests its own connection" },
         OfFleet(new("{operator}"), BulletinKind.Event, "an operator", "controllers", ("Question to controllers", typeof(FleetQuestion))),
+        new(
+            new CertificateTopics("flameedge").Of("{member}", "{member}"),
+            IsRetained: true,
+            "an agent or a controller",
+            "controller, operators",
+            ("Certificate", typeof(CertificateNote))),
+        new(
+            new CertificateTopics("flameedge").Of("{sender}", "{member}"),
+            IsRetained: true,
+            "an operator or a controller that has the authority",
+            "the member",
+            ("Renewed certificate", typeof(CertificateAnswer))),
     ];
 
     /// <summary>Topics of jobs, for people and tools.</summary>
