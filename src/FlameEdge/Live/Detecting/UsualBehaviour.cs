@@ -14,7 +14,7 @@ internal sealed class UsualBehaviour
     // Learning takes a moment however long the history is.
     private const int EnoughForFit = 2000;
 
-    // A window beyond so many times the limit is not learned. It comes before its alarm, and alone would widen a range for a week.
+    // Windows within so many times the limit hardly widen a range.
     private const double GrossLimits = 3;
 
     private readonly DetectorSettings _settings;
@@ -97,7 +97,7 @@ internal sealed class UsualBehaviour
         if (isEnough)
         {
             var step = (rows.Count / EnoughForFit) + 1;
-            Fit([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values).Where(values => !IsGross(values))]);
+            Fit(WithoutLoneFault([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values)]));
         }
 
         if (_limit.IsToSettle(age))
@@ -173,6 +173,14 @@ internal sealed class UsualBehaviour
         // In the history, one window stands for a minute, so a brief peak seems to last. The scores of all windows show that it did not,
         // if they have counted for most of the day.
         return ofDay >= 4 * FewestForRange && _limit.Highest is { } counted ? Math.Min(highest, counted) : highest;
+    }
+
+    // The first windows of a fault come before its alarm, and would widen a range for a week. What comes again may be a new mode.
+    private List<float[]> WithoutLoneFault(List<float[]> windows)
+    {
+        var isGross = windows.ConvertAll(IsGross);
+        var stretches = isGross.Where((gross, at) => gross && (at == 0 || !isGross[at - 1])).Count();
+        return stretches == 1 ? [.. windows.Where((_, at) => !isGross[at])] : windows;
     }
 
     private bool IsGross(float[] window) => IsSettled && Nearest(window)?.Score > GrossLimits * Limit;
