@@ -18,7 +18,7 @@ internal sealed record CertificateLife(DateTimeOffset From, DateTimeOffset Until
     public TimeSpan Length => Until - From > ClockSlack ? Until - From - ClockSlack : Until - From;
 
     public static CertificateLife Of(X509Certificate2 certificate) =>
-        new(certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
+        new(new DateTimeOffset(certificate.NotBefore.ToUniversalTime()), new DateTimeOffset(certificate.NotAfter.ToUniversalTime()));
 
     /// <summary>True in the last quarter of its life.</summary>
     public static bool EndsSoon(DateTimeOffset from, DateTimeOffset until, DateTimeOffset now) =>

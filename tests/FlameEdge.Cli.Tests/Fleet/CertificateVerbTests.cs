@@ -136,6 +136,6 @@ public sealed class CertificateVerbTests : Tool
     private int DaysLeft(string name)
     {
         using var pair = X509Certificate2.CreateFromPemFile(Of($"{name}/{name}.pem"), Of($"{name}/{name}.key"));
-        return (int)Math.Round((pair.NotAfter.ToUniversalTime() - TimeProvider.System.GetUtcNow()).TotalDays);
+        return (int)Math.Round((pair.NotAfter.ToUniversalTime() - TimeProvider.System.GetUtcNow().UtcDateTime).TotalDays);
     }
 }

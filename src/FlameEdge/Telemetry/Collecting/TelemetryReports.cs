@@ -59,6 +59,6 @@ internal static class TelemetryReports
         DataDescription.Of([Of(dataset with { IsScored = false, ReportsSums = true }, settings, rows)]);
 
     // Two fields of one dataset stay two, even if their names look the same.
-    private static bool HasLookalikes(IReadOnlyList<string> fields) =>
+    private static bool HasLookalikes(List<string> fields) =>
         fields.DistinctBy(ComposedText.Of, StringComparer.Ordinal).Count() < fields.Count;
 }
