@@ -260,7 +260,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
                 }
 
                 throw new ChannelException(
-                    $"the broker at {options.Host}:{options.Port} refuses client {clientId} {exception.Message}; {exception.Remedy}", exception);
+                    $"the broker at {options.Host}:{options.Port} refuses client {clientId} {exception.Message}; {exception.Remedy}",
+                    exception);
             }
             catch (Exception exception) when (either.IsCancellationRequested && ConnectionTrouble.Is(exception))
             {

@@ -19,7 +19,8 @@ internal sealed class CanoeProgress(TextWriter error, int total)
     /// <summary>Runs <paramref name="work"/> with the bar where there is a terminal.</summary>
     public async Task AroundAsync(Func<Task> work)
     {
-        if (PlainWriter.Unwrapped(error) != Console.Error || Console.IsOutputRedirected || Console.IsErrorRedirected || !AnsiConsole.Profile.Capabilities.Interactive)
+        if (PlainWriter.Unwrapped(error) != Console.Error || Console.IsOutputRedirected || Console.IsErrorRedirected
+            || !AnsiConsole.Profile.Capabilities.Interactive)
         {
             await work();
             Flush();

@@ -42,7 +42,15 @@ internal static class JobViews
         var table = Terminal.Table("job", "state", "round", jobs.Any(static job => job.Status.Numbers is not null) ? "score" : "accuracy", "workers", "why");
         foreach (var (status, doubt) in jobs)
         {
-            table.AddRow(Terminal.Cell(status.Job), doubt is null ? Word(status.State) : Unknown, $"{status.Round}/{status.Rounds}", Terminal.Cell(status.Numbers is null ? Figures.Score(status.Accuracy, status.EvaluationRows) : Figures.Score(null, status.Numbers, status.EvaluationRows)), Terminal.Cell(Workers(status)), Terminal.Cell(doubt ?? RunsText.WithReason(status)));
+            table.AddRow(
+                Terminal.Cell(status.Job),
+                doubt is null ? Word(status.State) : Unknown,
+                $"{status.Round}/{status.Rounds}",
+                Terminal.Cell(status.Numbers is null
+                    ? Figures.Score(status.Accuracy, status.EvaluationRows)
+                    : Figures.Score(null, status.Numbers, status.EvaluationRows)),
+                Terminal.Cell(Workers(status)),
+                Terminal.Cell(doubt ?? RunsText.WithReason(status)));
         }
 
         return table;

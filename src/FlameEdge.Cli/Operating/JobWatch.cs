@@ -41,7 +41,11 @@ internal static class JobWatch
         }
 
         return await AnsiConsole.Live(new Text("waiting for the job's state")).StartAsync(live =>
-            FollowAsync(session, topics, (status, line) => live.UpdateTarget(status is null ? new Text(PlainWriter.Plain(line)) : JobViews.Table([new(status)])), cancellationToken));
+            FollowAsync(
+                session,
+                topics,
+                (status, line) => live.UpdateTarget(status is null ? new Text(PlainWriter.Plain(line)) : JobViews.Table([new(status)])),
+                cancellationToken));
     }
 
     private static async Task<int> FollowAsync(OperatorSession session, BulletinTopic[] topics, Action<JobStatus?, string> show, CancellationToken cancellationToken)

@@ -44,5 +44,6 @@ internal static class ClassTable
         return table;
     }
 
-    private static string Name(ClassScore one, int index) => Terminal.Cell(one.Name.Length <= LongestName ? one.Name : $"{one.Name[..(LongestName - 1)]}…");
+    private static string Name(ClassScore one, int index) =>
+        Terminal.Cell(one.Name.Length <= LongestName ? one.Name : $"{one.Name[..(LongestName - 1)]}…");
 }

@@ -18,7 +18,15 @@ internal static class NumberTable
         var table = Terminal.Table("value", "unit", "rows", "mean error", "root mean square", "R²", "the mean's error", "the last value's");
         foreach (var number in numbers)
         {
-            table.AddRow(Terminal.Cell(number.Label), Terminal.Cell(number.Unit ?? "-"), $"{number.Rows}", Text(number.Mae), Text(number.Rmse), Text(number.R2), Text(number.Mean?.Mae), Text(number.Last?.Mae));
+            table.AddRow(
+                Terminal.Cell(number.Label),
+                Terminal.Cell(number.Unit ?? "-"),
+                $"{number.Rows}",
+                Text(number.Mae),
+                Text(number.Rmse),
+                Text(number.R2),
+                Text(number.Mean?.Mae),
+                Text(number.Last?.Mae));
         }
 
         Terminal.Show(output, table);

@@ -16,7 +16,15 @@ internal static class ResultTable
         foreach (var round in result.Rounds.TakeLast(Rows))
         {
             var counted = round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted);
-            table.AddRow($"{round.Round}", isNumber ? Terminal.Cell(NumberTable.Errors(round.Numbers)) : Figures.Score(round.Accuracy), Figures.Score(round.Loss), $"{round.EvaluationRows?.ToString() ?? "-"}", $"{counted}/{round.Verdicts.Count}", Figures.Bytes(round.BytesUp), Figures.Bytes(round.BytesDown), Figures.Seconds(round.Seconds));
+            table.AddRow(
+                $"{round.Round}",
+                isNumber ? Terminal.Cell(NumberTable.Errors(round.Numbers)) : Figures.Score(round.Accuracy),
+                Figures.Score(round.Loss),
+                $"{round.EvaluationRows?.ToString() ?? "-"}",
+                $"{counted}/{round.Verdicts.Count}",
+                Figures.Bytes(round.BytesUp),
+                Figures.Bytes(round.BytesDown),
+                Figures.Seconds(round.Seconds));
         }
 
         Terminal.Show(output, table);

@@ -40,7 +40,13 @@ internal static class CompareVerb
         foreach (var (name, result) in runs)
         {
             var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
-            table.AddRow(Terminal.Cell(name), last?.Numbers is { } numbers ? Terminal.Cell(NumberTable.Errors(numbers)) : Figures.Score(last?.Accuracy), Figures.Score(last?.Loss), $"{last?.EvaluationRows?.ToString() ?? "-"}", $"{result.Rounds.Count}", Figures.Bytes(result.Rounds.Sum(round => round.BytesUp)));
+            table.AddRow(
+                Terminal.Cell(name),
+                last?.Numbers is { } numbers ? Terminal.Cell(NumberTable.Errors(numbers)) : Figures.Score(last?.Accuracy),
+                Figures.Score(last?.Loss),
+                $"{last?.EvaluationRows?.ToString() ?? "-"}",
+                $"{result.Rounds.Count}",
+                Figures.Bytes(result.Rounds.Sum(round => round.BytesUp)));
         }
 
         return table;

@@ -16,7 +16,12 @@ internal static class FleetConfigVerb
     public static Command Create()
     {
         var pattern = new Argument<string>("AGENTS") { Description = "an agent's name, or a pattern with * in quotes, such as 'kitchen-*'" };
-        var set = new Option<string[]>("--set") { Description = "set a key, such as labels.room=kitchen or monitors.DATASET.model=JOB; write lists and mappings as JSON; can be given several times", HelpName = "KEY=VALUE" };
+        var set = new Option<string[]>("--set")
+        {
+            Description = "set a key, such as labels.room=kitchen or monitors.DATASET.model=JOB; "
+                + "write lists and mappings as JSON; can be given several times",
+            HelpName = "KEY=VALUE",
+        };
         var remove = new Option<string[]>("--remove") { Description = "remove a key, so that the device uses its own value again; can be given several times", HelpName = "KEY" };
         var replace = new Option<bool>("--replace") { Description = "remove all keys that --set does not name" };
         var from = new Option<string?>("--from") { Description = "start from the configurations in this file, which --format json wrote; use it to move a fleet to another broker", HelpName = "FILE" };

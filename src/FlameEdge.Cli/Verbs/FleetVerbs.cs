@@ -154,7 +154,9 @@ internal static class FleetVerbs
                 Terminal.Cell($"{hardware.Architecture}, {hardware.Cores} cores"),
                 $"{(birth.Limits.MemoryBytes ?? hardware.MemoryBytes) / 1e6:0} MB",
                 Terminal.Cell(string.Join(", ", birth.Runtimes.Keys)),
-                Terminal.Cell(birth.DatasetCount > 3 ? $"{birth.DatasetCount}" : string.Join(", ", birth.Datasets.Select(dataset => dataset.Name))),
+                Terminal.Cell(birth.DatasetCount > 3
+                    ? $"{birth.DatasetCount}"
+                    : string.Join(", ", birth.Datasets.Select(dataset => dataset.Name))),
                 Terminal.Cell(Work(agent)),
                 Terminal.Cell(agent.State?.Reason ?? ""));
         }

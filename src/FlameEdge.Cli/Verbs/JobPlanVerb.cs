@@ -75,7 +75,12 @@ internal static class JobPlanVerb
         foreach (var (worker, agent, why) in planned.Workers)
         {
             var groups = string.Join(", ", worker.Groups.Select(pair => $"{pair.Key}: {pair.Value}"));
-            table.AddRow(Terminal.Cell(worker.Id.Value), Terminal.Cell(worker.Dataset?.Value ?? "-"), Terminal.Cell(agent ?? "-"), Terminal.Cell(groups), Terminal.Cell(why ?? ""));
+            table.AddRow(
+                Terminal.Cell(worker.Id.Value),
+                Terminal.Cell(worker.Dataset?.Value ?? "-"),
+                Terminal.Cell(agent ?? "-"),
+                Terminal.Cell(groups),
+                Terminal.Cell(why ?? ""));
         }
 
         Terminal.Show(output, table);

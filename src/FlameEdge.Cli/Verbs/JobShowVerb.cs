@@ -72,7 +72,13 @@ internal static class JobShowVerb
         var table = Terminal.Table("worker", "agent", "attempt", "phase", "round", "why");
         foreach (var worker in workers)
         {
-            table.AddRow(Terminal.Cell(worker.Name), Terminal.Cell(worker.Agent ?? "-"), $"{worker.Attempt}", Terminal.Cell(worker.Condition), $"{worker.Round}", Terminal.Cell(Why(worker)));
+            table.AddRow(
+                Terminal.Cell(worker.Name),
+                Terminal.Cell(worker.Agent ?? "-"),
+                $"{worker.Attempt}",
+                Terminal.Cell(worker.Condition),
+                $"{worker.Round}",
+                Terminal.Cell(Why(worker)));
         }
 
         if (workers.Count > 0)

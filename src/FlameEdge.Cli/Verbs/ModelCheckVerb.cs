@@ -40,7 +40,12 @@ internal static class ModelCheckVerb
         foreach (var slope in slopes)
         {
             var words = slope is { Computed: 0, Measured: 0 } ? "no gradient reaches it" : slope.IsRight ? "right" : "WRONG";
-            table.AddRow(Terminal.Cell(slope.Name), Figure(slope.Computed), Figure(slope.Measured), slope.Error.ToString("P2", CultureInfo.InvariantCulture), words);
+            table.AddRow(
+                Terminal.Cell(slope.Name),
+                Figure(slope.Computed),
+                Figure(slope.Measured),
+                slope.Error.ToString("P2", CultureInfo.InvariantCulture),
+                words);
         }
 
         Terminal.Show(output, table);

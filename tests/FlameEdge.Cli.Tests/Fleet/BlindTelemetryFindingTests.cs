@@ -12,7 +12,7 @@ public sealed class BlindTelemetryFindingTests
     [InlineData("'messages':0,'rows':{'a':5},'dropped':{}", "no message since")]
     [InlineData("'messages':300,'rows':{},'dropped':{}", "no rows of 300 messages; check")]
     [InlineData("'messages':300,'rows':{},'windows':0,'dropped':{},'droppedPercent':0", "0 windows of 300 messages; check")]
-    [InlineData("'messages':90,'rows':{},'windows':2,'dropped':{'malformed bar':46}", "malformed: the message is unreadable, or the field has no number")]
+    [InlineData("'messages':90,'rows':{},'windows':2,'dropped':{'malformed bar':46}", "malformed: the message is unreadable")]
     [InlineData("'messages':9000,'rows':{'a':5},'dropped':{'too many devices':1}", "too many devices: the dataset is full")]
     [InlineData("'messages':9000,'rows':{'a':5},'dropped':{'failed IOException':1},'droppedPercent':0", "failed: the message caused")]
     [InlineData("'messages':9000,'rows':{'a':5},'dropped':{'gap':30},'droppedPercent':51", "gap: a gap in time")]

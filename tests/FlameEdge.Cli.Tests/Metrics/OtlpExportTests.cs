@@ -66,7 +66,10 @@ public sealed class OtlpExportTests
                     var context = await collector.GetContextAsync();
                     using var body = new MemoryStream();
                     await context.Request.InputStream.CopyToAsync(body);
-                    received.AddOrUpdate(context.Request.Url!.AbsolutePath + context.Request.Headers["hall"], _ => Encoding.Latin1.GetString(body.ToArray()), (_, before) => before + Encoding.Latin1.GetString(body.ToArray()));
+                    received.AddOrUpdate(
+                        context.Request.Url!.AbsolutePath + context.Request.Headers["hall"],
+                        _ => Encoding.Latin1.GetString(body.ToArray()),
+                        (_, before) => before + Encoding.Latin1.GetString(body.ToArray()));
                     context.Response.Close();
                 }
             }

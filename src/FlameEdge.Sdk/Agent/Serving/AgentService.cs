@@ -215,7 +215,9 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         }
     }
 
-    private FleetAgentSetup SetupOf(AgentParts parts, PolicyWatch rules, RemoteConfiguration config, MqttSession session, PatientStateStore state, AgentDatasets datasets, AgentGates gates, ByteBudget budget)
+    private FleetAgentSetup SetupOf(
+        AgentParts parts, PolicyWatch rules, RemoteConfiguration config, MqttSession session,
+        PatientStateStore state, AgentDatasets datasets, AgentGates gates, ByteBudget budget)
     {
         var settings = local.Settings;
         return new FleetAgentSetup

@@ -151,7 +151,11 @@ internal sealed class CsvLabels
         if (odd >= 0)
         {
             var table = tables.First(table => table.Texts(label)!.Distinct.Contains(texts[odd]));
-            throw SourceFile.Fault($"{table.Path}:{table.Texts(label)!.LineOf(table.Texts(label)!.Distinct.ToList().IndexOf(texts[odd]))}", $"label {FaultText.Short(texts[odd])} is outside 0..{numbers.Max()}; count classes from 0, or name them: classes: [{string.Join(", ", texts.Take(4).Select(Excerpt.Of))}]. To learn a measured value, add 'predict: number' to the job");
+            throw SourceFile.Fault(
+                $"{table.Path}:{table.Texts(label)!.LineOf(table.Texts(label)!.Distinct.ToList().IndexOf(texts[odd]))}",
+                $"label {FaultText.Short(texts[odd])} is outside 0..{numbers.Max()}; count classes from 0, or name them: "
+                + $"classes: [{string.Join(", ", texts.Take(4).Select(Excerpt.Of))}]. "
+                + $"To learn a measured value, add 'predict: number' to the job");
         }
 
         var count = LabelCount.Of(source, name, numbers.Max());

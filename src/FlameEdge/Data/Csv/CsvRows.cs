@@ -210,7 +210,10 @@ internal sealed class CsvRows : RowTable
 
         if (description.Labels == LabelKind.Numbers && _labels.Kind == LabelKind.Names)
         {
-            throw SourceFile.Fault(Name, $"column '{_source.Label:shown}' holds names ({string.Join(", ", _labels.Names.Take(3).Select(Excerpt.Of))}), the job's classes are numbers; write the same in all files, or correct 'label'");
+            throw SourceFile.Fault(
+                Name,
+                $"column '{_source.Label:shown}' holds names ({string.Join(", ", _labels.Names.Take(3).Select(Excerpt.Of))}), "
+                + $"the job's classes are numbers; write the same in all files, or correct 'label'");
         }
 
         var places = ClassPlaces.Of(_labels.Kind, _labels.Names, description);

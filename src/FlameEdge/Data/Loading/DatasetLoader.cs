@@ -73,7 +73,12 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         var report = chosen.Report(dataset);
         if (report is { Labels: LabelKind.Names, ClassCount: { } stated, NamedClasses: null } && stated != report.Classes.Count)
         {
-            throw SourceFile.Fault(chosen.Table.Name, $"label column '{report.Label:shown}' has {report.Classes.Count} class names, but the job says {stated} classes; names are numbered in their sorted order, so every part must see them all: name them (classes: [{string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)))}, …]), list all files, or write numbers");
+            throw SourceFile.Fault(
+                chosen.Table.Name,
+                $"label column '{report.Label:shown}' has {report.Classes.Count} class names, but the job says {stated} classes; "
+                + $"names are numbered in their sorted order, so every part must see them all: "
+                + $"name them (classes: [{string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)))}, …]), "
+                + $"list all files, or write numbers");
         }
 
         return Make(dataset, chosen, DescriptionMerge.Of([new SourceReport(dataset.Id.Value, report)]).Description, leftOut: null);

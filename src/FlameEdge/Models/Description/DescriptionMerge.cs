@@ -22,7 +22,9 @@ internal static class DescriptionMerge
         var columns = first.Shape is null ? ColumnMerge.Of(taken) : new ColumnMerge([], []);
         if (first.Shape is null && columns.Features.Count == 0)
         {
-            throw new DatasetException($"{first.Source}: no column holds numbers that most files have; name the features{(first.LeftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", first.LeftOut.Take(8).Select(column => $"{Excerpt.Of(column.Key)}: {column.Value}"))})")}");
+            var leftOut = string.Join(", ", first.LeftOut.Take(8).Select(column => $"{Excerpt.Of(column.Key)}: {column.Value}"));
+            throw new DatasetException($"{first.Source}: no column holds numbers that most files have; name the features"
+                + (leftOut.Length == 0 ? string.Empty : $" (left out: {leftOut})"));
         }
 
         string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MostSeries)];

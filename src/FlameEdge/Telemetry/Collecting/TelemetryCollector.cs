@@ -202,7 +202,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     private static string Advice(TelemetryStatus status, TelemetrySettings settings) => status switch
     {
-        { Messages: 0 } => $"no message has come on {string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: "
+        { Messages: 0 } => "no message has come on "
+            + $"{string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: "
             + "check the topic, the rights at the broker, and that the sensors send",
         { Waiting: { } waiting, DroppedPercent: 0 } => $"{waiting}: wait longer ('rounds.patience')",
         { DroppedByField.Count: > 0 } => $"{status.Messages} messages have come, of which were dropped: {string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
