@@ -131,7 +131,7 @@ internal sealed class SensorMessages(
         IsHolding |= device.Order?.IsHolding == true;
         foreach (var reading in _due)
         {
-            if (reading.Samples.Fields.All(static values => Array.TrueForAll(values, double.IsNaN)))
+            if (Array.TrueForAll(reading.Samples.Fields, static values => Array.TrueForAll(values, double.IsNaN)))
             {
                 health.Recent.TakeBack(DropReason.NoValues);
             }

@@ -284,7 +284,7 @@ internal sealed class TelemetryIntake
             faults.WithoutSamples.Add((message.Name, unreadable));
         }
 
-        if (faults.WithoutSamples.Count + faults.Offline.Count > 0 || faults.All.Any())
+        if (faults.WithoutSamples.Count + faults.Offline.Count > 0 || faults.HasAny)
         {
             TakeFaults(message, faults, isUsed);
         }
@@ -328,7 +328,8 @@ internal sealed class TelemetryIntake
     // Three values without a rate may as well be the phases or axes of one moment.
     private void NotePhases(IReadOnlyList<TelemetrySamples> samples, string topic)
     {
-        if (_settings is not { Format: "json", RateHz: null } || samples.FirstOrDefault(static one => one.Count == Phases) is not { } three)
+        if (samples is [{ Count: not Phases }] || _settings is not { Format: "json", RateHz: null }
+            || samples.FirstOrDefault(static one => one.Count == Phases) is not { } three)
         {
             return;
         }

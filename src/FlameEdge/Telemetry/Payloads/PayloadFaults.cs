@@ -13,6 +13,9 @@ internal sealed class PayloadFaults
     /// <summary>The reason under which the faults are counted.</summary>
     public DropReason Reason { get; set; } = DropReason.Malformed;
 
+    /// <summary>True if <see cref="All"/> has any.</summary>
+    public bool HasAny => found.Count > 0;
+
     /// <summary>Counts a fault.</summary>
     /// <param name="field">The field; empty for the message itself.</param>
     /// <param name="why">Explains it: what came, and what to do.</param>

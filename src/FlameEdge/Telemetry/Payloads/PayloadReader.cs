@@ -53,7 +53,7 @@ internal sealed class PayloadReader
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         var samples = format is SparkplugPayload ? format.Read(topic, payload, faults) : ReadText(topic, payload, faults);
-        if (samples.Count > 0 || !faults.All.Any())
+        if (samples.Count > 0 || !faults.HasAny)
         {
             return samples;
         }
