@@ -14,7 +14,9 @@ public class EngineAgreementTests
     private static readonly TrainingSpec s_plain = new() { LearningRate = 0.01, BatchSize = 16 };
 
     // An epsilon well above rounding: with 1e-8 Adam makes full steps out of gradients that are nothing but rounding.
-    private static readonly TrainingSpec s_adam = new() { Optimizer = OptimizerKind.Adam, LearningRate = 0.005, Epsilon = 1e-4, BatchSize = 16 };
+    // It multiplies the rounding of a small gradient by the learning rate over epsilon, and that rounding depends on the processor.
+    private static readonly TrainingSpec s_adam =
+        new() { Optimizer = OptimizerKind.Adam, LearningRate = 0.005, Epsilon = 1e-3, BatchSize = 16 };
 
     private static readonly Dictionary<string, TrainingSpec> s_settings = new(StringComparer.Ordinal)
     {
