@@ -186,7 +186,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
         catch (MqttRefusedException exception)
         {
-            // Whoever waits for an answer will hear from its own timeout. A part that is too large is sent again in smaller ones.
+            // A caller that waits for an answer has its own timeout. A part that is too large is sent again in smaller ones.
             if (!exception.IsTooLarge || payload.Length <= MaximumPacketBytes)
             {
                 TellOfRefusal(exception);

@@ -31,7 +31,7 @@ internal sealed record AgentPolicy
     /// <summary>Keys of the configuration that operators may set through the broker, such as <c>labels.*</c>.</summary>
     public IReadOnlyList<string>? ConfigKeys { get; init; }
 
-    /// <summary><c>false</c> refuses the command <c>history</c>, which sends a watched device's windows to whoever asks.</summary>
+    /// <summary><c>false</c> refuses the command <c>history</c>, which sends a watched device's windows through the broker.</summary>
     public bool? History { get; init; }
 
     /// <summary>Who may be what.</summary>

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Agent.Serving;
 
 /// <summary>The memory of a program that nobody starts again. Where its disk is full, read-only or without rights, whoever reads or writes waits until it is not.</summary>
-/// <param name="inner">The state; whoever opened it disposes it.</param>
+/// <param name="inner">The state. The caller disposes it.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">Gets a line when the waiting begins, and one when it ends.</param>
 /// <param name="isWaiting">Told before each further attempt, for a watchdog.</param>

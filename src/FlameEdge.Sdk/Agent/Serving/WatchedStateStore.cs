@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Agent.Serving;
 
 /// <summary>Notes when an agent's state cannot be written, so that the agent can report it. Thread-safe.</summary>
-/// <param name="inner">The state; whoever opened it disposes it.</param>
+/// <param name="inner">The state. The caller disposes it.</param>
 /// <param name="time">The clock.</param>
 internal sealed class WatchedStateStore(IStateStore inner, TimeProvider time) : IStateStore
 {
