@@ -214,6 +214,15 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
+    /// <summary>What a device shows at present; null for an unknown one.</summary>
+    public DeviceGlance? Glance(string device)
+    {
+        lock (gate)
+        {
+            return devices.Named(device) is { } one ? new(one.State(Now, time.GetUtcNow()).Unusual, one.Alarm, one.UntilDue(Now)) : null;
+        }
+    }
+
     private WatchedDevice? Meet(string name, TimeSpan now)
     {
         var device = devices.Meet(name, now, time.GetUtcNow());

@@ -66,6 +66,9 @@ internal sealed class SilenceWatch
     /// <summary>How long the agent has listened since the last value.</summary>
     public TimeSpan Lasted(TimeSpan now) => _quiet.Lasted(now);
 
+    /// <summary>The time until the device is silent, unless a value comes.</summary>
+    public TimeSpan Left(TimeSpan now) => IsSilent ? TimeSpan.MaxValue : _rule.Limit - Lasted(now);
+
     /// <summary>The text of the alarm.</summary>
     public string Words(TimeSpan now) => Cause switch
     {

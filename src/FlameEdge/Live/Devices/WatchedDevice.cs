@@ -101,6 +101,10 @@ internal sealed class WatchedDevice
     /// <summary>How long the agent has listened since its last value, earlier runs included.</summary>
     public TimeSpan SilentFor(TimeSpan now) => silence.Lasted(now);
 
+    /// <inheritdoc cref="DeviceGlance.UntilDue"/>
+    public TimeSpan UntilDue(TimeSpan now) =>
+        fits.SecondsLeft(now) is > 0 and var fit && fit < silence.Left(now).TotalSeconds ? TimeSpan.FromSeconds(fit) : silence.Left(now);
+
     /// <summary>The name in messages. A topic's level may be longer than a retained message.</summary>
     public string Shown => Name.Length == 0 ? terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];
 

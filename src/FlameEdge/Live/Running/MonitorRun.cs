@@ -92,6 +92,14 @@ internal sealed class MonitorRun
         await replies.SendAsync(cancellationToken);
     }
 
+    /// <summary>A turn of a replay: the same decisions, but it posts nothing and stores only the history.</summary>
+    public async Task ReplayTurnAsync(CancellationToken cancellationToken)
+    {
+        await answers.KeepAsync(cancellationToken);
+        await history.AddAsync(monitor.TakeDue().Rows, cancellationToken);
+        await LearnAsync(cancellationToken);
+    }
+
     /// <summary>Keeps what is known; what was posted of devices stays.</summary>
     /// <exception cref="StateException">The state cannot be written.</exception>
     public async Task EndAsync(CancellationToken cancellationToken)
