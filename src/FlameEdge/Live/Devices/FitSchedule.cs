@@ -1,12 +1,15 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>When a device learns anew what is usual: each hour, more often at first, and never without a new window.</summary>
+/// <summary>When a device learns anew what is usual: every 8 hours, more often at first, and never without a new window.</summary>
 /// <param name="secondsLeft">The time to the next fit when an earlier run stopped; null if it is not known.</param>
 /// <param name="now">The monitor's clock.</param>
 internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
 {
     // Below an hour's rows each few minutes add much.
     private const int EnoughRows = 60;
+
+    // A fit changes little before this part of the history is new: a mode needs a twentieth of the rows. Of a week it is 8 hours.
+    private const int PartsOfHistory = 21;
     private static readonly TimeSpan Fits = TimeSpan.FromHours(1);
     private static readonly TimeSpan FirstFits = TimeSpan.FromMinutes(5);
     private TimeSpan _dueAt = now + (secondsLeft is { } seconds ? TimeSpan.FromSeconds(seconds) : FirstFits);
@@ -27,10 +30,11 @@ internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
     /// <summary>The device has learned.</summary>
     /// <param name="at">The monitor's clock.</param>
     /// <param name="rows">From how many rows.</param>
+    /// <param name="span">From the first of them to the last.</param>
     /// <param name="latest">The next fit comes after this time at the latest; null for no such bound.</param>
-    public void NoteFit(TimeSpan at, int rows, TimeSpan? latest)
+    public void NoteFit(TimeSpan at, int rows, TimeSpan span, TimeSpan? latest)
     {
-        var wait = rows < EnoughRows ? FirstFits : Fits;
+        var wait = rows < EnoughRows ? FirstFits : span / PartsOfHistory > Fits ? span / PartsOfHistory : Fits;
         _dueAt = at + (latest < wait ? latest.Value : wait);
         _hasNews = false;
         _isUrgent = false;

@@ -192,7 +192,7 @@ internal sealed class WatchedDevice
     public bool Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
     {
         usual.Learn(rows, clock.Age(now));
-        fits.NoteFit(now, rows.Count, usual.UntilSettling(clock.Age(now)));
+        fits.NoteFit(now, rows.Count, rows.Count == 0 ? default : rows[^1].Time - rows[0].Time, usual.UntilSettling(clock.Age(now)));
         var wasForAnswer = isFitForAnswer;
         isFitForAnswer = false;
         lessons += wasForAnswer ? 1 : 0;
