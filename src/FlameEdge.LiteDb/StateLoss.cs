@@ -102,6 +102,7 @@ internal static class StateLoss
         "live" when hasCopies => "up to a day of what devices have learned without answers, and open questions",
         "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
         MonitorStore.Copies => "the devices that had no file yet",
+        MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
         "live_history" or "live_states" => "the history of devices",
         "live_questions" => "the record of questions",
         "live_models" => "the models of jobs, which the controller sends again",

@@ -90,14 +90,29 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
 
     /// <summary>Classes that can be answered to such an alarm.</summary>
     public IReadOnlyList<string>? Classes { get; init; }
+
+    /// <summary>When a further check has last posted the alarm anew, with its own text. Missing before that.</summary>
+    public DateTimeOffset? Renewed { get; init; }
+
+    /// <summary>In a test alarm, the checks that have learned enough to raise an alarm.</summary>
+    public IReadOnlyList<string>? Checks { get; init; }
 }
 
 /// <summary>A value that led to an alarm or a question.</summary>
 /// <param name="Value">Name of the value, such as <c>vibration.x std</c>.</param>
 /// <param name="Is">The value.</param>
-/// <param name="Usual">The usual range: lowest and highest.</param>
+/// <param name="Usual">The range that is usual for its check at present: lowest and highest.</param>
 public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> Usual)
 {
+    /// <summary>The check that has found it: <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> or <c>stuck</c>.</summary>
+    public string? Check { get; init; }
+
+    /// <summary>What the other values, the last hour or the time of day predict. Missing for other checks.</summary>
+    public double? Expected { get; init; }
+
+    /// <summary>The finding in words. Missing for <c>range</c>.</summary>
+    public string? Text { get; init; }
+
     /// <summary>A higher value raises an alarm.</summary>
     public double? AlarmAbove { get; init; }
 

@@ -1,17 +1,10 @@
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>The limit for alarms: the score that a day's highest one exceeds as rarely as the settings ask.</summary>
-/// <remarks>Windows follow from each other, so that their number says nothing about chance. Days depend on each other much less.</remarks>
-/// <seealso href="https://en.wikipedia.org/wiki/Gumbel_distribution">The distribution of highest values; its quantiles give the fit</seealso>
+/// <summary>The limit of <see cref="Check.Range"/>, from the highest score of each day.</summary>
 internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
 {
-    private const int MostDays = 28;
-
     // No limit lies within a usual range. It also gives a value that never changes a limit.
     private const double LeastScore = 1;
-
-    // How many days the settings' spread counts for beside those that were seen.
-    private const int AssumedDays = 4;
 
     private readonly List<double> _days = [.. memory.Days];
     private readonly TimeSpan _begun = TimeSpan.FromSeconds(memory.Begun);
@@ -21,6 +14,9 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
 
     /// <summary>The limit; null until a day is over.</summary>
     public double? Value { get; private set; } = Of([.. memory.Days], settings);
+
+    /// <summary>The highest score of a middle day.</summary>
+    public double Ordinary { get; private set; } = OrdinaryOf([.. memory.Days]);
 
     /// <summary>True once the first day's highest score has been found from the history.</summary>
     public bool IsSettled { get; private set; } = memory.Days.Length > 0 && !memory.IsProvisional;
@@ -46,11 +42,13 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
         Close();
     }
 
-    /// <summary>Counts a score for the day's highest. Only what lasts long enough for an alarm counts, and during an alarm it stops at the limit.</summary>
+    /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
+    /// <remarks>During an alarm it stops at the limit. A day that ends in an alarm does not count: a new limit could end the alarm.</remarks>
     public void Count(double score, TimeSpan age, bool isAlarm)
     {
         if (DayOf(age) is var day && day != _day)
         {
+            _highest = isAlarm && IsSettled ? 0 : _highest;
             Close();
             _day = day;
         }
@@ -70,31 +68,11 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
         IsProvisional = !IsSettled,
     };
 
-    // A Gumbel distribution through the middle and the lowest tenth of the days' logarithms. Days with faults are among the highest; they would lift the limit.
-    private static double? Of(List<double> days, DetectorSettings settings)
-    {
-        if (days.Count == 0)
-        {
-            return null;
-        }
+    private static double? Of(List<double> days, DetectorSettings settings) =>
+        days.Count == 0 ? null : LimitRule.Range.Of(days, days.Count, settings.FalseAlarmsPerWeek);
 
-        days.Sort();
-        var middle = At(days, 0.5);
-        var seen = (middle - At(days, 0.1)) / (Quantile(0.5) - Quantile(0.1));
-        var spread = ((seen * (days.Count - 1)) + (settings.AssumedSpread * AssumedDays)) / (days.Count - 1 + AssumedDays);
-        return Math.Exp(middle + (spread * (Quantile(1 - (settings.FalseAlarmsPerWeek / 7)) - Quantile(0.5))));
-    }
-
-    // Of the standard Gumbel distribution.
-    private static double Quantile(double part) => -Math.Log(-Math.Log(part));
-
-    // Between two numbers, in proportion.
-    private static double At(List<double> sorted, double part)
-    {
-        var place = part * (sorted.Count - 1);
-        var below = (int)place;
-        return sorted[below] + ((place - below) * (sorted[Math.Min(below + 1, sorted.Count - 1)] - sorted[below]));
-    }
+    private static double OrdinaryOf(List<double> days) =>
+        days.Count == 0 ? LeastScore : Math.Exp(Quantiles.At<double>([.. days.Order()], 0.5));
 
     private long DayOf(TimeSpan age) => (age.Ticks - _begun.Ticks) / settings.Day.Ticks;
 
@@ -104,8 +82,9 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
         if (_highest > 0)
         {
             _days.Add(Math.Log(_highest));
-            _days.RemoveRange(0, Math.Max(0, _days.Count - MostDays));
-            Value = Of([.. _days], settings);
+            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MostDays));
+            Value = Of(_days, settings);
+            Ordinary = OrdinaryOf(_days);
         }
 
         _highest = 0;

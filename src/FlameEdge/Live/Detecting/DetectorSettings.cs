@@ -15,6 +15,15 @@ internal sealed record DetectorSettings
     /// <summary>The part of a mode's windows that lies within each value's usual range. A smaller one lets faults of noisy values show less, those of steady values more.</summary>
     public double UsualPart { get; init; } = 0.94;
 
-    /// <summary>How much the logarithms of the days' highest scores are assumed to differ, as the scale of a Gumbel distribution, until there are days enough to tell.</summary>
-    public double AssumedSpread { get; init; } = 0.5;
+    /// <summary>The part of <see cref="Day"/> that counts as an hour.</summary>
+    public TimeSpan Hour => Day / TimeSpan.HoursPerDay;
+
+    /// <summary>How long a cause must be over before its check goes off; null to follow the time between windows.</summary>
+    public TimeSpan? ClearAfter { get; init; }
+
+    /// <summary>The checks that may raise an alarm.</summary>
+    public CheckSet Checks { get; init; } = CheckSet.All;
+
+    /// <summary>True if <see cref="Check.Relation"/> also compares a device with the others of its dataset.</summary>
+    public bool HasPeers { get; init; }
 }

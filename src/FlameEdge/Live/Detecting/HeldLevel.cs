@@ -21,7 +21,12 @@ internal sealed class HeldLevel(TimeSpan time, HeldScore[]? memory = null)
     /// <summary>Takes the score from now on and returns the level held until now; 0 where none has lasted long enough.</summary>
     public double Update(double score, TimeSpan now)
     {
-        var held = _levels.FindLastIndex(entry => now - entry.Since >= time);
+        var held = _levels.Count - 1;
+        while (held >= 0 && now - _levels[held].Since < time)
+        {
+            held--;
+        }
+
         var level = held < 0 ? 0 : _levels[held].Level;
         if (held > 0)
         {

@@ -8,6 +8,9 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
 {
     private TimeSpan? _changing;
 
+    /// <summary>How long it must not be so before the state is off.</summary>
+    public TimeSpan ClearAfter { get; set; } = clearAfter;
+
     /// <summary>True from <c>raiseAfter</c> after it began to be so until <c>clearAfter</c> after it ended.</summary>
     public bool IsOn { get; private set; } = onSince is not null;
 
@@ -40,7 +43,7 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
         }
 
         _changing ??= now;
-        if (now - _changing >= (isSo ? raiseAfter : clearAfter))
+        if (now - _changing >= (isSo ? raiseAfter : ClearAfter))
         {
             Since = isSo ? _changing : null;
             IsOn = isSo;

@@ -5,8 +5,8 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>Whether the rows of a history cover enough time to learn from. Rows come in the order of their times.</summary>
 internal static class HistorySpan
 {
-    // With fewer rows the range is so uncertain that false alarms come more often than once a week.
-    private const int FewestRows = 12;
+    /// <summary>With fewer rows the range is so uncertain that false alarms come more often than once a week.</summary>
+    public const int FewestRows = 12;
 
     // A device that sends only for minutes a day never fills a day. Rows of so many days show its habits too.
     private const int EnoughDays = 5;

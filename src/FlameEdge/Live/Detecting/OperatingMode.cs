@@ -89,20 +89,12 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
             return (float.NaN, float.NaN);
         }
 
-        var (low, high) = (At(column, outside), At(column, 1 - outside));
+        var (low, high) = (Quantiles.At<float>(column, outside), Quantiles.At<float>(column, 1 - outside));
         var middle = (low + high) / 2;
 
         // What is rare but comes every day, such as a door that opens, lies outside the range. A part of the deviation widens the range, or the scores of such events would hide all other values.
         var deviation = Math.Sqrt(column.Sum(number => (number - middle) * (number - middle)) / column.Length);
         var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), Math.Max(LeastPart * Math.Abs(middle), Least));
         return ((float)Math.Max(middle - half, float.MinValue), (float)Math.Min(middle + half, float.MaxValue));
-    }
-
-    // Between two numbers, in proportion.
-    private static double At(float[] column, double part)
-    {
-        var place = part * (column.Length - 1);
-        var below = (int)place;
-        return column[below] + ((place - below) * ((double)column[Math.Min(below + 1, column.Length - 1)] - column[below]));
     }
 }

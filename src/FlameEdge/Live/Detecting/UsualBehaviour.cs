@@ -38,6 +38,12 @@ internal sealed class UsualBehaviour
     /// <summary>The score above which a window is unusual; null on the first day: there is no such alarm then.</summary>
     public double? Limit => _limit.Value;
 
+    /// <inheritdoc cref="DailyLimit.Ordinary"/>
+    public double Ordinary => _limit.Ordinary;
+
+    /// <summary>True if it knows more than one mode.</summary>
+    public bool HasModes => _modes.Length > 1;
+
     /// <summary>The windows that the modes were made from.</summary>
     public int Windows => _modes.Sum(static mode => mode.Windows);
 
@@ -63,7 +69,19 @@ internal sealed class UsualBehaviour
 
     private OperatingMode? MostCommon => _modes.MaxBy(mode => mode.Windows);
 
-    private int Learned => _modes.Sum(static mode => mode.IsKept ? 0 : mode.Windows);
+    private int Learned
+    {
+        get
+        {
+            var windows = 0;
+            foreach (var mode in _modes)
+            {
+                windows += mode.IsKept ? 0 : mode.Windows;
+            }
+
+            return windows;
+        }
+    }
 
     /// <summary>Judges a window; null while nothing is known of the device, and for a window without values.</summary>
     public Judgement? Judge(ReadOnlySpan<float> window)

@@ -17,6 +17,9 @@ internal sealed record UsualMemory
     /// <summary>Values that are judged beside those of a window, the modes' last ones; null for none.</summary>
     public string[]? Differences { get; init; }
 
+    /// <summary>The names of a window's values, the modes' first ones; null in the state of a released agent.</summary>
+    public string[]? Values { get; init; }
+
     /// <summary>The number of the day that is not over.</summary>
     public long Day { get; init; }
 
@@ -28,6 +31,22 @@ internal sealed record UsualMemory
 
     /// <summary>True if <see cref="Days"/> come from ranges of the first hours, and the history has not confirmed them yet.</summary>
     public bool IsProvisional { get; init; }
+
+    /// <summary>The same for windows with these values. If one is new, the limit is learned anew from this age on.</summary>
+    public UsualMemory For(IReadOnlyList<string> values, TimeSpan age)
+    {
+        if (Values is not { } known || known.SequenceEqual(values))
+        {
+            return this;
+        }
+
+        var differences = Enumerable.Range(known.Length, Differences?.Length ?? 0);
+        int[] places = [.. values.Select(name => Array.IndexOf(known, name)), .. differences];
+        var limit = places.Contains(-1) ? new() { Begun = age.TotalSeconds, Differences = Differences } : this;
+        return limit with { Modes = [.. Modes.Select(mode => mode with { Lows = Pick(mode.Lows), Highs = Pick(mode.Highs) })] };
+
+        float[] Pick(float[] row) => Array.ConvertAll(places, place => place >= 0 && place < row.Length ? row[place] : float.NaN);
+    }
 }
 
 /// <summary>Since which age of the device, in seconds, its score has been at least so high.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
@@ -20,4 +21,7 @@ internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffse
     /// <summary>What answers call an alarm for a class or for unusual behaviour; null for other kinds.</summary>
     public static string? IdOf(LiveAlarm alarm) =>
         alarm.Kind is "class" or "unusual" ? string.Create(CultureInfo.InvariantCulture, $"a{alarm.Time.ToUnixTimeSeconds()}") : null;
+
+    /// <summary>Whether an answer is about a part of its time.</summary>
+    public bool Overlaps(GivenAnswer answer) => answer.From <= To && answer.To >= From;
 }

@@ -50,6 +50,11 @@ internal static class AlarmWords
     /// <summary>A value outside what is usual.</summary>
     public static string Reason(LiveReason reason)
     {
+        if (reason.Text is { } text)
+        {
+            return text;
+        }
+
         var digits = NumberWords.DigitsFor(FewestDigits, reason.Is, reason.Usual[0], reason.Usual[1]);
         var value = reason.Is is { } number ? NumberWords.Of(number, digits) : "missing";
         return $"{reason.Value} is {value}, usually {NumberWords.Of(reason.Usual[0], digits)} to {NumberWords.Of(reason.Usual[1], digits)}";

@@ -55,6 +55,9 @@ internal sealed class ClassWatch
     /// <summary>The class that has lasted and raises an alarm, the newest of several; null for none.</summary>
     public string? Alarmed => states.Where(state => state.Value.IsOn && state.Key != Corrected).OrderByDescending(static state => state.Value.Since).Select(static state => state.Key).FirstOrDefault();
 
+    /// <summary>True if the last window shows a class that raises an alarm, however briefly.</summary>
+    public bool ShowsFault => Class is { } name && name != Corrected && terms.AlarmClasses.Contains(name);
+
     /// <summary>How long that class has lasted.</summary>
     public TimeSpan Lasted(TimeSpan at) => Alarmed is { } name ? at - (states[name].Since ?? at) : TimeSpan.Zero;
 

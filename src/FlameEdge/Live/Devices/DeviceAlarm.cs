@@ -10,6 +10,11 @@ namespace FlameEdge.Live.Devices;
 /// <param name="usual">Whether it behaves as usual.</param>
 internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch silence, ClassWatch classes, UsualWatch usual)
 {
+    // A further check posts the alarm anew if the last post is at least so old.
+    private static readonly TimeSpan PostsApart = TimeSpan.FromHours(1);
+
+    // The alarm for unusual behaviour that a silence has interrupted.
+    private LiveAlarm? _interrupted;
     private DateTimeOffset? _judged;
     private TimeSpan? _testUntil;
     private Blindness? _blindness;
@@ -63,12 +68,12 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         }
     }
 
-    /// <summary>Takes an answer. One that names another class corrects an alarm for a class.</summary>
-    public void Judge(GivenAnswer answer)
+    /// <summary>Takes an answer; true if it is about the present alarm. One that names another class corrects an alarm for a class.</summary>
+    public bool Judge(GivenAnswer answer)
     {
-        if (Present is not { } alarm || alarm.Time > answer.To)
+        if ((_interrupted ?? Present) is not { } alarm || alarm.Time > answer.To)
         {
-            return;
+            return false;
         }
 
         _judged = alarm.Time;
@@ -76,13 +81,15 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         {
             classes.Correct();
         }
+
+        return alarm.Kind is "class" or "unusual";
     }
 
     /// <summary>The class of the last alarm, if an answer is about that time and is the first to contradict it; else null.</summary>
     public string? Contradict(GivenAnswer answer)
     {
         var isOther = answer.IsUsual == true || (answer.Class is not null && answer.Class != Period?.Class);
-        if (!isOther || Period is not { Class: { } name } || answer.From > Period.To || answer.To < Period.From)
+        if (!isOther || Period is not { Class: { } name } || !Period.Overlaps(answer))
         {
             return null;
         }
@@ -99,13 +106,28 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     {
         var named = classes.Alarmed;
         var kind = silence.IsOn ? "silent" : named is not null ? "class" : usual.IsOn ? "unusual" : _testUntil > now ? "test" : null;
+        _interrupted = kind == "class" || !(usual.IsOn || usual.IsSuspended) ? null : _interrupted;
         if (kind == Present?.Kind && (kind != "class" || named == Class))
         {
             Confirm(seen);
             NameCause(now);
-            return;
+            PostAnew(seen, utc);
         }
+        else if (kind == "unusual" && _interrupted is { } same)
+        {
+            Present = same;
+            _interrupted = null;
+        }
+        else
+        {
+            _interrupted = usual.IsSuspended && Present?.Kind == "unusual" ? Present : _interrupted;
+            Raise(kind, now, seen, utc);
+        }
+    }
 
+    private void Raise(string? kind, TimeSpan now, TimeSpan seen, DateTimeOffset utc)
+    {
+        var named = classes.Alarmed;
         var because = kind switch
         {
             "class" or "unusual" => usual.Reasons(),
@@ -119,10 +141,22 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
             "unusual" => AlarmWords.Unusual(usual.Lasted(seen), because, classes.Named?.Hint),
             _ => ("test alarm", AlarmWords.Warning),
         };
+        var ready = kind == "test" ? usual.ReadyChecks : null;
         Class = kind == "class" ? named : null;
-        Present = kind is null ? null : new($"{shown}: {text}", severity, utc, kind, because);
+        Present = kind is null ? null : new($"{shown}: {text}", severity, utc, kind, because) { Checks = ready };
         _blindness = silence.Cause;
         Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc) ?? Period;
+    }
+
+    // A further check has gone on, and may show another fault. It stays the same alarm.
+    private void PostAnew(TimeSpan seen, DateTimeOffset utc)
+    {
+        if (Present is { Kind: "unusual" } last && usual.Begun.Bits != 0 && (utc - (last.Renewed ?? last.Time)).Duration() >= PostsApart)
+        {
+            var because = usual.Reasons();
+            var (text, _) = AlarmWords.Unusual(usual.Lasted(seen), because, classes.Named?.Hint);
+            Present = last with { Text = $"{shown}: {text}", Renewed = utc, Because = because };
+        }
     }
 
     // Something else is missing, such as the probe of a device that has come back. It stays the same alarm.

@@ -42,6 +42,10 @@ internal sealed record DeviceMemory
     /// <summary>What is usual for it.</summary>
     public UsualMemory? Usual { get; init; }
 
+    /// <summary>The binary state of its daily checks. It is stored apart and more rarely: null leaves the stored one as it is.</summary>
+    [JsonIgnore]
+    public byte[]? Checks { get; init; }
+
     /// <summary>Counts the answers, and the times that it has learned anew because of one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Lessons { get; init; }
@@ -101,4 +105,5 @@ internal sealed record DeviceMemory
 /// <summary>JSON of what is kept, generated ahead of time.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(DeviceMemory))]
+[JsonSerializable(typeof(byte[]))]
 internal sealed partial class DeviceJson : JsonSerializerContext;

@@ -64,7 +64,7 @@ internal sealed class DeviceTurns(
         posts.Update(devices.All, now, utc);
         var isAll = isLast || now - _savedAt >= SavedEvery;
         _savedAt = isAll ? now : _savedAt;
-        return new(devices.TakeMemories(isAll, now, utc), rows, posts.TakeDue())
+        return new(devices.TakeMemories(isAll, isLast, now, utc), rows, posts.TakeDue())
         {
             Questions = questions.TakeMemory(),
             Causes = causes,

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
@@ -41,7 +42,8 @@ internal sealed record MonitorTerms
     /// <summary>How long unusual behaviour lasts before it becomes usual by itself.</summary>
     public TimeSpan AcceptAfter { get; init; } = TimeSpan.MaxValue;
 
-    public double FalseAlarmsPerWeek { get; init; } = 1;
+    /// <summary>What counts as unusual behaviour.</summary>
+    public DetectorSettings Detector { get; init; } = new();
 
     /// <summary>The file of the model that names classes; null for none.</summary>
     public string? Model { get; init; }
@@ -85,7 +87,14 @@ internal sealed record MonitorTerms
             ClearAfter = TimeOf(settings.Alarm.ClearAfter),
             AcceptAfter = TimeOf(settings.Alarm.AcceptAfter),
             IsAnnounced = settings.Discovery is not null,
-            FalseAlarmsPerWeek = settings.Alarm.FalseAlarmsPerWeek,
+            Detector = new()
+            {
+                FalseAlarmsPerWeek = settings.Alarm.FalseAlarmsPerWeek,
+                RaiseAfter = TimeOf(settings.Alarm.RaiseAfter),
+                ClearAfter = settings.Alarm.HasClearAfter ? TimeOf(settings.Alarm.ClearAfter) : null,
+                Checks = settings.Alarm.Checks is { } checks ? CheckSet.Of(checks) : CheckSet.All,
+                HasPeers = settings.Peers && dataset.HasDevices,
+            },
         };
     }
 

@@ -86,6 +86,9 @@ internal sealed class WatchedDevice
     /// <summary>True while people have paused it.</summary>
     public bool IsPaused => pausedUntil is not null;
 
+    /// <summary>The other devices of its dataset; null if it is not compared with them.</summary>
+    public PeerMeans? Peers { get; init; }
+
     /// <summary>Its condition in one word.</summary>
     public string Condition => IsPaused ? "paused" : IsSilent ? "silent" : Alarm is not null ? "alarm" : "normal";
 
@@ -164,7 +167,8 @@ internal sealed class WatchedDevice
             return null;
         }
 
-        usual.Take(compared, clock.Age(now), hasClassAlarm: Alarm?.Kind == "class");
+        var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, usual.Step);
+        usual.Take(compared, peers, clock.Age(now), utc, isKnownFault: Alarm?.Kind == "class" || classes.ShowsFault);
         minute.Offer(last);
         if (!last.IsUnusual)
         {
@@ -229,9 +233,17 @@ internal sealed class WatchedDevice
     /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
     {
-        alarm.Judge(answer);
+        var isPresent = alarm.Judge(answer);
         targets.Close(answer);
-        usual.Judge(windows, answer.IsUsual);
+        if (answer.IsUsual == true)
+        {
+            usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || alarm.Period?.Overlaps(answer) == true, isPresent);
+        }
+        else if (answer.IsUsual == false)
+        {
+            usual.Reject(answer, windows, isPresent);
+        }
+
         lessons++;
         if (isFitDue)
         {
@@ -269,13 +281,13 @@ internal sealed class WatchedDevice
         }
 
         silence.Tick(now, (int)(clock.Age(now) / Day), IsPaused);
+        var seen = clock.Seen(now);
         if (IsPaused || IsSilent || (silence.BlindFields & ~ticked.BlindFields) != 0)
         {
-            usual.Drop();
+            usual.Drop(IsPaused, seen);
             classes.Drop();
         }
 
-        var seen = clock.Seen(now);
         usual.Tick(seen);
         classes.Tick(seen);
         if (IsPaused)
@@ -291,7 +303,7 @@ internal sealed class WatchedDevice
         since = isOther || shownClass != classes.Class ? utc : since;
         shownClass = classes.Class;
         ticked = Essence;
-        return isOther || silence.IsSaveDue(now) || pending.IsSaveDue(seen);
+        return isOther || silence.IsSaveDue(now) || pending.IsSaveDue(seen) || usual.IsSaveDue;
     }
 
     /// <summary>What it shows, but for the time.</summary>
@@ -312,7 +324,7 @@ internal sealed class WatchedDevice
     };
 
     /// <summary>What must be known after a restart. From this call on it counts as stored.</summary>
-    public DeviceMemory Save(TimeSpan now, DateTimeOffset utc)
+    public DeviceMemory Save(TimeSpan now, DateTimeOffset utc, bool isLast)
     {
         var seen = clock.Seen(now);
         var (sight, habit) = silence.Save(now);
@@ -329,6 +341,7 @@ internal sealed class WatchedDevice
             Sight = sight,
             Silence = habit,
             Usual = learned,
+            Checks = isLast || usual.IsSaveDue ? usual.SaveChecks() : null,
             Lessons = lessons,
             FitSeconds = fits.SecondsLeft(now),
             Unusual = last with { Time = targets.NewestTime },

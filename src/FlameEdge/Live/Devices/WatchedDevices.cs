@@ -19,6 +19,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     private readonly Dictionary<string, WatchedDevice> byLevel = new(StringComparer.Ordinal);
     private readonly HashSet<string> unsaved = new(StringComparer.Ordinal);
     private readonly HashSet<string> forgotten = new(StringComparer.Ordinal);
+    private readonly PeerMeans? peers = terms.Detector.HasPeers ? new(terms.Values) : null;
 
     /// <summary>All of them.</summary>
     public IReadOnlyCollection<WatchedDevice> All => byName.Values;
@@ -55,7 +56,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
             else if (byName.Count < Most)
             {
                 var level = byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
-                var device = Add(new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()));
+                var device = Add(new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()) { Peers = peers });
                 posts.Restore(device, memory.IsAnnounced);
                 if (level != memory.Level)
                 {
@@ -77,7 +78,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         if (device is null && byName.Count < Most)
         {
             var composed = ComposedText.Of(name);
-            device = Add(new(composed, FreeLevel(composed), terms, now, utc));
+            device = Add(new(composed, FreeLevel(composed), terms, now, utc) { Peers = peers });
             Note(device);
             posts.Announce(device);
         }
@@ -104,12 +105,13 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     public void Note(WatchedDevice device) => unsaved.Add(device.Name);
 
     /// <summary>What is to be kept of changed devices, or of all; null for forgotten ones.</summary>
-    public IReadOnlyList<(string Level, DeviceMemory? Memory)> TakeMemories(bool isAll, TimeSpan now, DateTimeOffset utc)
+    public IReadOnlyList<(string Level, DeviceMemory? Memory)> TakeMemories(bool isAll, bool isLast, TimeSpan now, DateTimeOffset utc)
     {
         (string, DeviceMemory?)[] memories =
         [
             .. forgotten.Select(static level => (level, (DeviceMemory?)null)),
-            .. byName.Values.Where(device => isAll || unsaved.Contains(device.Name)).Select(device => (device.Level, (DeviceMemory?)device.Save(now, utc))),
+            .. byName.Values.Where(device => isAll || unsaved.Contains(device.Name))
+                .Select(device => (device.Level, (DeviceMemory?)device.Save(now, utc, isLast))),
         ];
         unsaved.Clear();
         forgotten.Clear();
@@ -128,5 +130,6 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         forgotten.Add(level);
         posts.Forget(level);
         recent.Forget(level);
+        peers?.Forget(level);
     }
 }

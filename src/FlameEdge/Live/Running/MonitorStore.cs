@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Live.Devices;
 using FlameEdge.State;
 
@@ -11,6 +12,9 @@ internal sealed class MonitorStore(IStateStore state)
     /// <summary>Where the state keeps the copies.</summary>
     public const string Copies = "live_devices";
 
+    /// <summary>Where the state keeps what the daily checks have learned. It has no copy, and released agents ignore it.</summary>
+    public const string Checks = "live_checks";
+
     private const string Collection = "live";
 
     // Memories that were stored after their copy was last compared.
@@ -20,10 +24,12 @@ internal sealed class MonitorStore(IStateStore state)
     public async Task<IReadOnlyList<DeviceMemory>> LoadAsync(CancellationToken cancellationToken)
     {
         var entries = (await state.ListAsync(Collection, cancellationToken)).Concat(await state.ListAsync(Copies, cancellationToken));
+        var checks = (await state.ListAsync(Checks, cancellationToken)).ToDictionary(StringComparer.Ordinal);
         return
         [
-            .. entries.GroupBy(static entry => entry.Key, static entry => Read(entry.Value), StringComparer.Ordinal)
-                .SelectMany(static device => device.OfType<DeviceMemory>().Take(1)),
+            .. from device in entries.GroupBy(static entry => entry.Key, static entry => Read(entry.Value), StringComparer.Ordinal)
+               from memory in device.OfType<DeviceMemory>().Take(1)
+               select memory with { Checks = checks.TryGetValue(device.Key, out var json) ? Read(json, DeviceJson.Default.ByteArray) : null },
         ];
     }
 
@@ -39,11 +45,16 @@ internal sealed class MonitorStore(IStateStore state)
             {
                 _uncopied.Remove(key);
                 changes.AddRange(new StateChange(Collection, key, null), new StateChange(Copies, key, null, IsManifest: true));
+                changes.Add(new(Checks, key, null));
             }
             else
             {
-                _uncopied[key] = memory;
+                _uncopied[key] = memory with { Checks = null };
                 changes.Add(new(Collection, key, Write(memory)));
+                if (memory.Checks is { } checks)
+                {
+                    changes.Add(new(Checks, key, JsonSerializer.SerializeToUtf8Bytes(checks, DeviceJson.Default.ByteArray)));
+                }
             }
         }
 
@@ -81,12 +92,15 @@ internal sealed class MonitorStore(IStateStore state)
 
     private static byte[] Write(DeviceMemory memory) => JsonSerializer.SerializeToUtf8Bytes(memory, DeviceJson.Default.DeviceMemory);
 
+    private static DeviceMemory? Read(byte[] json) => Read(json, DeviceJson.Default.DeviceMemory);
+
     // What is damaged is learned anew.
-    private static DeviceMemory? Read(byte[] json)
+    private static T? Read<T>(byte[] json, JsonTypeInfo<T> type)
+        where T : class
     {
         try
         {
-            return JsonSerializer.Deserialize(json, DeviceJson.Default.DeviceMemory);
+            return JsonSerializer.Deserialize(json, type);
         }
         catch (JsonException)
         {

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Live.Detecting;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -160,6 +161,11 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
         if (settings.Alarm.Classes?.Exists(static name => string.IsNullOrEmpty(name)) == true)
         {
             yield return ("alarm.classes", "name classes of the model");
+        }
+
+        if (settings.Alarm.Checks?.Exists(static name => CheckSet.Find(name) is null) == true)
+        {
+            yield return ("alarm.checks", $"name some of these checks: {string.Join(", ", CheckSet.Names.Order(StringComparer.Ordinal))}");
         }
 
         if (settings.Discovery is { } prefix && DiscoveryPrefix.Problem(prefix) is { } why)

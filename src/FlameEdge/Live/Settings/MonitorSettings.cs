@@ -24,6 +24,9 @@ public sealed class MonitorSettings
     /// <summary>What raises an alarm, and when.</summary>
     public AlarmSettings Alarm { get; set; } = new();
 
+    /// <summary>True if the dataset's devices are like machines in one place. Each is then also compared with the others.</summary>
+    public bool Peers { get; set; }
+
     /// <summary>Questions to people about windows that the model is not sure of: 0 to 24 a day for the whole dataset.</summary>
     public int QuestionsPerDay { get; set; } = 3;
 
@@ -48,14 +51,31 @@ public sealed class AlarmSettings
     /// <summary>Classes that raise an alarm. By default all classes of the dataset but the first.</summary>
     public List<string>? Classes { get; set; }
 
+    /// <summary>
+    /// Checks that raise an alarm for unusual behaviour. By default all:
+    /// <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> and <c>stuck</c>.
+    /// </summary>
+    public List<string>? Checks { get; set; }
+
     /// <summary>False alarms for unusual behaviour that you accept, for each device: 0.05 to 5 a week.</summary>
     public double FalseAlarmsPerWeek { get; set; } = 1;
 
-    /// <summary>How long a class or unusual behaviour must last before there is an alarm. Longer than the time from one window to the next; for a machine with several modes, longer than a window.</summary>
+    /// <summary>How long a class or unusual behaviour must last before there is an alarm. For a machine with several modes, longer than a window.</summary>
     public string RaiseAfter { get; set; } = "30s";
 
-    /// <summary>How long the cause must be over before the alarm ends.</summary>
-    public string ClearAfter { get; set; } = "60s";
+    /// <summary>
+    /// How long the cause must be over before the alarm ends.
+    /// If it is not written, unusual behaviour must be over for 12 windows, at least 60 s and at most 1 h.
+    /// </summary>
+    public string ClearAfter
+    {
+        get;
+        set
+        {
+            field = value;
+            HasClearAfter = true;
+        }
+    } = "60s";
 
     /// <summary>Unusual behaviour that lasts so long becomes usual by itself.</summary>
     public string AcceptAfter { get; set; } = MonitorSettings.Never;
@@ -63,6 +83,10 @@ public sealed class AlarmSettings
     /// <summary>Unknown keys; they are refused.</summary>
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Unknown { get; set; }
+
+    /// <summary>True if <see cref="ClearAfter"/> was written.</summary>
+    [JsonIgnore]
+    internal bool HasClearAfter { get; private set; }
 }
 
 /// <summary>JSON of the settings, generated ahead of time.</summary>

@@ -137,7 +137,7 @@ public sealed class MonitoredNumbersTests
     }
 
     [Fact]
-    public async Task The_first_model_of_measured_values_lets_the_limit_be_learned_for_a_day()
+    public async Task The_first_model_of_measured_values_lets_range_learn_its_limit_for_a_day_while_the_other_checks_go_on()
     {
         var run = new PlayedRun();
         await run.PlayAsync(TimeSpan.FromHours(30), Minute, ("press-1", Loaded));
@@ -145,10 +145,11 @@ public sealed class MonitoredNumbersTests
 
         run.Monitor.Model.Use(new FactorModel(10));
         await run.PlayAsync(TimeSpan.FromHours(23), Minute, ("press-1", Loaded));
-        Assert.Null(State(run).Unusual);
+        Assert.Null(run.Monitor.Overview.UsualOf("press-1")[0].AlarmAbove);
+        Assert.NotNull(State(run).Unusual);
         run.Monitor.Model.Use(new FactorModel(10.1f));
         await run.PlayAsync(2 * Hour, Minute, ("press-1", Loaded));
-        Assert.NotNull(State(run).Unusual);
+        Assert.NotNull(run.Monitor.Overview.UsualOf("press-1")[0].AlarmAbove);
     }
 
     [Fact]

@@ -1,0 +1,23 @@
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>The ways in which a device can be unusual.</summary>
+internal enum Check
+{
+    /// <summary>A value that is usually lively does not change.</summary>
+    Stuck,
+
+    /// <summary>A value does not fit the other values.</summary>
+    Relation,
+
+    /// <summary>A value is beyond what it reaches on most days.</summary>
+    Record,
+
+    /// <summary>A value changes faster than on most days.</summary>
+    Jump,
+
+    /// <summary>A value is unusual for the time of day.</summary>
+    Clock,
+
+    /// <summary>A window is far from all operating modes.</summary>
+    Range,
+}

@@ -1,0 +1,126 @@
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>Which checks of a device are on. All times are of the clock of <c>raiseAfter</c>.</summary>
+internal sealed class CheckAlarms
+{
+    // Without clearAfter a check goes off after so many windows, within these times.
+    private const int ClearWindows = 12;
+    private static readonly TimeSpan SoonestClear = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan LatestClear = TimeSpan.FromHours(1);
+    private readonly DetectorSettings _settings;
+    private readonly HeldState[] _states = new HeldState[CheckSet.Names.Length];
+
+    // The checks that were on when the values stopped.
+    private CheckMemory[] _suspended = [];
+
+    /// <param name="settings">How long a cause must last, and be over.</param>
+    /// <param name="memory">What an earlier run knew.</param>
+    /// <param name="now">The clock.</param>
+    public CheckAlarms(DetectorSettings settings, IReadOnlyList<CheckMemory> memory, TimeSpan now)
+    {
+        _settings = settings;
+        Restore(memory, now);
+    }
+
+    /// <summary>True if any check is on.</summary>
+    public bool IsOn => Array.Exists(_states, static state => state.IsOn);
+
+    /// <summary>True if any check is on or about to go on.</summary>
+    public bool IsInDoubt => Array.Exists(_states, static state => state.IsOn || state.IsSo);
+
+    /// <summary>True while checks wait for the first window after a silence.</summary>
+    public bool IsSuspended => _suspended.Length > 0;
+
+    /// <summary>Since when the cause of the oldest check that is on has lasted; null if all are off.</summary>
+    public TimeSpan? Since => _states.Min(static state => state.Since);
+
+    /// <summary>Since when a check is about to go on or off; null if none is.</summary>
+    public TimeSpan? ChangingSince
+    {
+        get
+        {
+            TimeSpan? earliest = null;
+            foreach (var state in _states)
+            {
+                earliest = earliest is null || state.ChangingSince < earliest ? state.ChangingSince : earliest;
+            }
+
+            return earliest;
+        }
+    }
+
+    /// <summary>The checks that are on.</summary>
+    public CheckSet On
+    {
+        get
+        {
+            var bits = 0;
+            for (var check = 0; check < _states.Length; check++)
+            {
+                bits |= _states[check].IsOn ? 1 << check : 0;
+            }
+
+            return new(bits);
+        }
+    }
+
+    /// <summary>The state of one check.</summary>
+    public HeldState this[Check check] => _states[(int)check];
+
+    /// <summary>Takes whether a check's cause is there now.</summary>
+    /// <param name="check">The check.</param>
+    /// <param name="isSo">Whether it is.</param>
+    /// <param name="step">The usual time between windows.</param>
+    /// <param name="now">The clock.</param>
+    public void Update(Check check, bool isSo, TimeSpan step, TimeSpan now)
+    {
+        var state = this[check];
+        state.ClearAfter = _settings.ClearAfter ?? new(Math.Clamp(ClearWindows * step.Ticks, SoonestClear.Ticks, LatestClear.Ticks));
+        state.Update(isSo, now);
+    }
+
+    /// <summary>The values have stopped: all checks are off until <see cref="Resume"/>.</summary>
+    public void Suspend(TimeSpan now)
+    {
+        if (IsInDoubt)
+        {
+            _suspended = [.. Save(now).Where(static check => check.Held.OnSeconds is not null)];
+            Restore([], now);
+        }
+    }
+
+    /// <summary>A window has come after a silence. A check that was on goes on at once if its cause is still there.</summary>
+    public void Resume(Func<Check, bool> isStillSo, TimeSpan now)
+    {
+        var still = _suspended.Where(check => CheckSet.Find(check.Check) is { } known && isStillSo(known));
+        Restore([.. still.Select(static check => check with { Held = check.Held with { ChangingSeconds = null } })], now);
+        _suspended = [];
+    }
+
+    /// <summary>Turns all checks off at once.</summary>
+    public void Clear()
+    {
+        _suspended = [];
+        if (IsInDoubt)
+        {
+            Restore([], default);
+        }
+    }
+
+    /// <summary>What must be known after a restart.</summary>
+    public CheckMemory[] Save(TimeSpan now) => IsSuspended ? _suspended
+        : [.. from state in _states.Index()
+              let held = state.Item.Save(now)
+              where held is not null
+              select new CheckMemory(CheckSet.Names[state.Index], held)];
+
+    private void Restore(IReadOnlyList<CheckMemory> memory, TimeSpan now)
+    {
+        for (var check = 0; check < _states.Length; check++)
+        {
+            var name = CheckSet.Names[check];
+            var held = _settings.Checks.Has((Check)check) ? memory.FirstOrDefault(known => known.Check == name)?.Held : null;
+            _states[check] = HeldState.Of(_settings.RaiseAfter, SoonestClear, held, now);
+        }
+    }
+}

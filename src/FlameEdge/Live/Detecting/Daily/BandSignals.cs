@@ -1,0 +1,83 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>Makes each <see cref="BandSignal"/> of each value.</summary>
+/// <param name="count">The number of values.</param>
+/// <param name="settings">Has the length of a day.</param>
+internal sealed class BandSignals(int count, DetectorSettings settings)
+{
+    /// <summary>The number of signals.</summary>
+    public const int Signals = 4;
+
+    private const int FewestForMean = 2;
+    private readonly HourProfile _profile = new(count, settings.Day);
+    private readonly double[] _means = Row.Unknown<double>(count);
+
+    // The moving means before an alarm.
+    private readonly double[] _calm = Row.Unknown<double>(count);
+    private readonly float[] _last = Row.Unknown<float>(Signals * count);
+    private long _lastTicks;
+    private long _windows;
+
+    /// <summary>The signals of the last window, one after the other. NaN marks what is missing or not known yet.</summary>
+    public ReadOnlySpan<float> Last => _last;
+
+    /// <summary>Takes the values of a window.</summary>
+    public void Take(ReadOnlySpan<float> values, in Moment moment)
+    {
+        var part = PartOf(moment);
+        var jumps = Of(BandSignal.Jump);
+        var clocks = Of(BandSignal.Clock);
+        var levels = Of(BandSignal.Level);
+        values.CopyTo(Of(BandSignal.Record));
+        _profile.At(moment.Utc, clocks);
+        for (var value = 0; value < count; value++)
+        {
+            var number = values[value];
+            var before = double.IsNaN(_means[value]) ? number : _means[value];
+            _calm[value] = moment.IsCalm && !double.IsNaN(_means[value]) ? before : _calm[value];
+
+            // The end of a fault is no jump.
+            before = Math.Abs(number - _calm[value]) < Math.Abs(number - before) ? _calm[value] : before;
+            var after = before + (part * (number - before));
+            _means[value] = float.IsNaN(number) ? _means[value] : after;
+            jumps[value] = (float)(number - before);
+            clocks[value] = number - clocks[value];
+            levels[value] = (float)after;
+        }
+
+        if (moment.IsLearned)
+        {
+            _profile.Note(values, moment.Utc);
+        }
+    }
+
+    /// <inheritdoc cref="HourProfile.EndDay"/>
+    public void EndDay() => _profile.EndDay();
+
+    /// <inheritdoc cref="DailyChecks.Walk"/>
+    public void Walk(StateWalk state)
+    {
+        state.Number(ref _lastTicks);
+        state.Number(ref _windows);
+        state.OfValues<double>(_means);
+        state.OfValues<double>(_calm);
+        state.OfValues<float>(_last, Signals);
+        _profile.Walk(state);
+    }
+
+    // How much this window counts in the moving means. After a break they begin anew, as plain means: what has changed in it is no jump.
+    private double PartOf(in Moment moment)
+    {
+        var longestGap = Math.Max(settings.Hour.Ticks, FewestForMean * moment.Step.Ticks);
+        if (Math.Abs((double)moment.Utc.UtcTicks - _lastTicks) > longestGap)
+        {
+            Array.Fill(_means, double.NaN);
+            _windows = 0;
+        }
+
+        _lastTicks = moment.Utc.UtcTicks;
+        return Math.Min(1.0 / FewestForMean, Math.Max(moment.Passed / settings.Hour, 1.0 / ++_windows));
+    }
+
+    private Span<float> Of(BandSignal signal) => _last.AsSpan((int)signal * count, count);
+}

@@ -1,0 +1,50 @@
+using System.Runtime.InteropServices;
+
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>The limit of a check that learns once a day.</summary>
+/// <param name="rule">How it follows from the days' highest scores.</param>
+/// <param name="settings">How often a false alarm may come.</param>
+internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
+{
+    // The logarithm of 0 is no number.
+    private const double LeastScore = 1e-3;
+    private readonly List<double> _days = [];
+    private readonly HeldLevel _held = new(settings.RaiseAfter);
+    private int _allDays;
+    private double _highest;
+
+    /// <summary>The limit; NaN until a day is over.</summary>
+    public double Value { get; private set; } = double.NaN;
+
+    /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
+    public void Count(double score, TimeSpan age) => _highest = Math.Max(_highest, _held.Update(Math.Max(score, LeastScore), age));
+
+    /// <summary>Forgets the scores of this day.</summary>
+    public void DropDay() => _highest = 0;
+
+    /// <summary>Ends a day. The first one has no scores, and counts as 1.</summary>
+    public void EndDay()
+    {
+        if (_allDays == 0 || _highest > 0)
+        {
+            _days.Add(_allDays++ == 0 ? 0 : Math.Log(_highest));
+            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MostDays));
+            Fit();
+        }
+
+        _highest = 0;
+    }
+
+    /// <inheritdoc cref="DailyChecks.Walk"/>
+    public void Walk(StateWalk state)
+    {
+        CollectionsMarshal.SetCount(_days, state.Count(_days.Count, LimitRule.MostDays));
+        state.Numbers(CollectionsMarshal.AsSpan(_days));
+        state.Number(ref _allDays);
+        state.Number(ref _highest);
+        Fit();
+    }
+
+    private void Fit() => Value = _days.Count == 0 ? double.NaN : rule.Of(_days, _allDays, settings.FalseAlarmsPerWeek);
+}

@@ -1,0 +1,76 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>The band in which one signal of each value stays on most days, and the limit for leaving it.</summary>
+/// <param name="signal">The signal.</param>
+/// <param name="count">The number of values.</param>
+/// <param name="settings">How often a false alarm may come.</param>
+internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings settings)
+{
+    private const double MostDays = 0.9;
+
+    // Far beyond every limit.
+    private const double MostScore = 1e6;
+    private readonly int _start = (int)signal * count;
+    private readonly double[] _middles = Row.Unknown<double>(count);
+    private readonly double[] _halves = Row.Unknown<double>(count);
+
+    /// <summary>Its limit.</summary>
+    public CheckLimit Limit { get; } = new(LimitRule.Band, settings);
+
+    /// <summary>True if a value has a band.</summary>
+    public bool IsKnown => !Array.TrueForAll(_halves, double.IsNaN);
+
+    /// <summary>The band of a value; NaN while it has none.</summary>
+    public (double Middle, double Half) Of(int value) => (_middles[value], _halves[value]);
+
+    /// <summary>How far a value is from the middle of its band: 1 is at the band's end. NaN if that is not known.</summary>
+    public double ScoreOf(ReadOnlySpan<float> signals, int value) => Math.Abs(signals[_start + value] - _middles[value]) / _halves[value];
+
+    /// <summary>The highest score of all values; NaN if none is known.</summary>
+    public double Score(ReadOnlySpan<float> signals)
+    {
+        var highest = -1.0;
+        for (var value = 0; value < count; value++)
+        {
+            var score = ScoreOf(signals, value);
+            highest = score > highest ? score : highest;
+        }
+
+        return highest < 0 ? double.NaN : Math.Min(highest, MostScore);
+    }
+
+    /// <summary>Finds the bands anew.</summary>
+    public void Fit(IReadOnlyList<DayExtremes> days, Resolutions resolutions)
+    {
+        var known = Enumerable.Range(_start, count)
+            .Select(at => days.Where(day => float.IsFinite(day.Highs[at] - day.Lows[at])).ToList()).ToList();
+        var allDays = known.Count == 0 ? 0 : known.Max(static own => own.Count);
+        for (var value = 0; value < count; value++)
+        {
+            // The first day of a value that came later may be a part of a day. Its band also needs the caution of a young limit.
+            var wholeDays = known[value].Count == allDays ? allDays : known[value].Count - 1;
+            var (middle, half) = wholeDays > 0 ? BandOf(known[value], _start + value) : (double.NaN, double.NaN);
+            _middles[value] = middle;
+            _halves[value] = Math.Max(half, resolutions[value]) * (1 + (1.0 / wholeDays)) / (1 + (1.0 / allDays));
+        }
+    }
+
+    private (double Middle, double Half) BandOf(List<DayExtremes> days, int at)
+    {
+        float[] lows = [.. days.Select(day => day.Lows[at]).Order()];
+        float[] highs = [.. days.Select(day => day.Highs[at]).Order()];
+
+        // The level takes the middle day, so that one gross fault does not hide a smaller one for a month.
+        var isLevel = signal == BandSignal.Level;
+        var low = isLevel ? lows[days.Count / 2] : Quantiles.At<float>(lows, 1 - MostDays);
+        var high = isLevel ? highs[(days.Count - 1) / 2] : Quantiles.At<float>(highs, MostDays);
+        foreach (var day in days.Where(static day => day.IsAccepted))
+        {
+            low = Math.Min(low, day.Lows[at]);
+            high = Math.Max(high, day.Highs[at]);
+        }
+
+        // A rare spike widens the band of its own value, so that it does not lift the limit of all values.
+        return ((low + high) / 2, Math.Max((high - low) / 2, isLevel ? 0 : ((double)highs[^1] - lows[0]) / 4));
+    }
+}

@@ -1,0 +1,174 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>The checks of one device that learn once a day, from all windows of that day. Not thread-safe.</summary>
+/// <remarks>A window allocates nothing. Missing values (NaN) are neither judged nor learned.</remarks>
+internal sealed class DailyChecks
+{
+    // Of the binary state. A later form needs a reader for this one.
+    private const int Version = 1;
+
+    // On the first day after a start the state is also stored after each quarter: a device may lose its power every evening.
+    private const int Quarters = 4;
+    private readonly DetectorSettings _settings;
+    private readonly string _sampling;
+    private readonly ValueChoice _means;
+    private readonly DayCover _cover;
+    private readonly DailyBands _bands;
+    private readonly StuckValues _stuck;
+    private readonly Relation? _relation;
+    private long _quarter;
+    private long _quartersOfRun;
+
+    private DailyChecks(DetectorSettings settings, IReadOnlyList<string> names, string sampling)
+    {
+        _settings = settings;
+        _sampling = sampling;
+        _means = ValueChoice.Means(names);
+        _cover = new(settings.Day);
+        _bands = new(settings, names);
+        _stuck = new(settings, _means.Names);
+        _relation = _means.Names.Length >= (settings.HasPeers ? 1 : 2) ? new(settings, _means.Names) : null;
+    }
+
+    /// <summary>True if the state should be stored.</summary>
+    public bool IsSaveDue { get; private set; }
+
+    /// <summary>True if the moving mean of a value is further out than its limit.</summary>
+    public bool HasShifted => _bands.OfLimit(BandSignal.Level) > 1;
+
+    /// <summary>Starts without knowledge, or with what fits of a stored state.</summary>
+    /// <param name="settings">How often a false alarm may come.</param>
+    /// <param name="names">The values of a window. Stored ones are found by name.</param>
+    /// <param name="sampling">How windows are cut. Nothing fits of a state with other windows.</param>
+    /// <param name="state">What <see cref="Save"/> has returned; null for nothing.</param>
+    public static DailyChecks Of(DetectorSettings settings, IReadOnlyList<string> names, string sampling, byte[]? state = null)
+    {
+        var checks = new DailyChecks(settings, names, sampling);
+        try
+        {
+            if (state is not null)
+            {
+                checks.Walk(new(state));
+            }
+
+            return checks;
+        }
+        catch (InvalidDataException)
+        {
+            return new(settings, names, sampling);
+        }
+    }
+
+    /// <summary>Whether a check can raise an alarm.</summary>
+    public bool IsReady(Check check) => check switch
+    {
+        Check.Stuck => _stuck.IsReady,
+        Check.Relation => _relation?.IsReady == true,
+        _ => _bands.IsReady(SignalOf(check)),
+    };
+
+    /// <summary>A check's score after the last window, as a part of its limit; NaN if that is not known.</summary>
+    public double OfLimit(Check check) => check switch
+    {
+        Check.Stuck => _stuck.OfLimit,
+        Check.Relation => _relation?.IsReady == true ? _relation.OfLimit : double.NaN,
+        _ => _bands.OfLimit(SignalOf(check)),
+    };
+
+    /// <summary>The values of the last window that a check finds unusual, the furthest first.</summary>
+    public IEnumerable<Finding> Findings(Check check) => check switch
+    {
+        Check.Stuck => _stuck.Findings(),
+        Check.Relation => _relation?.Findings() ?? [],
+        _ => _bands.Findings(SignalOf(check), check),
+    };
+
+    /// <summary>Judges a window. The first one of a day lets the checks learn the day before.</summary>
+    /// <param name="window">Its values.</param>
+    /// <param name="peers">The peers' median of each mean; empty without peers.</param>
+    /// <param name="moment">When it has come.</param>
+    public void Take(ReadOnlySpan<float> window, ReadOnlySpan<float> peers, in Moment moment)
+    {
+        Advance(moment.Age.Ticks / (_settings.Day.Ticks / Quarters));
+        var means = _means.Pick(window);
+        _bands.Take(window, moment);
+        _stuck.Take(means, moment);
+        _relation?.Take(means, peers, moment);
+        if (moment.IsLearned)
+        {
+            _cover.Note(moment.Age);
+        }
+    }
+
+    /// <summary>People call an alarm of this time usual.</summary>
+    /// <param name="from">When its cause began.</param>
+    /// <param name="to">Its end.</param>
+    /// <param name="isRelationOn">True lets <c>relation</c> start afresh.</param>
+    public void Accept(DateTimeOffset from, DateTimeOffset to, bool isRelationOn)
+    {
+        _bands.Accept(from, to);
+        _stuck.Accept();
+        if (isRelationOn)
+        {
+            _relation?.Restart();
+        }
+    }
+
+    /// <inheritdoc cref="DailyBands.Reject"/>
+    public void Reject(DateTimeOffset from, DateTimeOffset to, IReadOnlyList<float[]> windows) => _bands.Reject(from, to, windows);
+
+    /// <summary>All that the checks have learned and noted.</summary>
+    public byte[] Save()
+    {
+        var state = new StateWalk();
+        Walk(state);
+        IsSaveDue = false;
+        return state.Written;
+    }
+
+    /// <summary>Writes the state, or reads it.</summary>
+    internal void Walk(StateWalk state)
+    {
+        if (state.Count(Version, int.MaxValue) != Version || !state.Values([_sampling]))
+        {
+            return;
+        }
+
+        state.Number(ref _quarter);
+        _cover.Walk(state);
+        _bands.Walk(state);
+        _stuck.Walk(state);
+        if (state.Count(_relation is null ? 0 : 1, 1) == 1)
+        {
+            _relation?.Walk(state);
+        }
+    }
+
+    private static BandSignal SignalOf(Check check) => check switch
+    {
+        Check.Record => BandSignal.Record,
+        Check.Jump => BandSignal.Jump,
+        Check.Clock => BandSignal.Clock,
+        _ => throw new ArgumentOutOfRangeException(nameof(check)),
+    };
+
+    private void Advance(long quarter)
+    {
+        // After a crash the age may be some minutes behind this state.
+        if (quarter == _quarter || quarter == _quarter - 1)
+        {
+            return;
+        }
+
+        var isNewDay = quarter / Quarters > _quarter / Quarters;
+        IsSaveDue |= isNewDay || _quartersOfRun++ < Quarters;
+        _quarter = quarter;
+        if (isNewDay && (_bands.HasDay ? _cover.IsDay : _cover.IsFirstDay))
+        {
+            _cover.EndDay();
+            _bands.EndDay();
+            _stuck.EndDay();
+            _relation?.EndDay();
+        }
+    }
+}

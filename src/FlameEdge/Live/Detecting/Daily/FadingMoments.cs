@@ -1,0 +1,54 @@
+using System.Numerics.Tensors;
+
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>Means and covariances of rows. Older days count less.</summary>
+/// <param name="length">The numbers of a row.</param>
+internal sealed class FadingMoments(int length)
+{
+    private readonly double[] _sums = new double[length];
+
+    // The lower triangle, row by row.
+    private readonly double[] _products = new double[length * (length + 1) / 2];
+    private double _count;
+
+    /// <summary>How many rows count.</summary>
+    public double Count => _count;
+
+    /// <summary>Adds a row.</summary>
+    public void Add(ReadOnlySpan<double> row)
+    {
+        _count++;
+        TensorPrimitives.Add(_sums, row, _sums);
+        for (int i = 0, start = 0; i < length; start += ++i)
+        {
+            var products = _products.AsSpan(start, i + 1);
+            TensorPrimitives.MultiplyAdd(row[..(i + 1)], row[i], products, products);
+        }
+    }
+
+    /// <summary>The mean of one number.</summary>
+    public double Mean(int i) => _sums[i] / _count;
+
+    /// <summary>The covariance of two numbers.</summary>
+    public double Covariance(int i, int j) => i < j ? Covariance(j, i) : (_products[(i * (i + 1) / 2) + j] / _count) - (Mean(i) * Mean(j));
+
+    /// <summary>The standard deviation of one number.</summary>
+    public double Deviation(int i) => Math.Sqrt(Math.Max(0, Covariance(i, i)));
+
+    /// <summary>Lets all rows so far count by this part.</summary>
+    public void Fade(double part)
+    {
+        _count *= part;
+        TensorPrimitives.Multiply(_sums, part, _sums);
+        TensorPrimitives.Multiply(_products, part, _products);
+    }
+
+    /// <inheritdoc cref="DailyChecks.Walk"/>
+    public void Walk(StateWalk state)
+    {
+        state.Number(ref _count);
+        state.Numbers<double>(_sums);
+        state.Numbers<double>(_products);
+    }
+}

@@ -1,0 +1,73 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>What each value usually is at each hour of the day, in UTC. It changes only at the end of a day.</summary>
+/// <param name="count">The number of values.</param>
+/// <param name="day">The length of a day.</param>
+internal sealed class HourProfile(int count, TimeSpan day)
+{
+    private const int Hours = 24;
+
+    // What is left of the earlier days after each day: about a week counts.
+    private const double Fade = 6.0 / 7;
+    private readonly double[] _sums = new double[Hours * count];
+    private readonly double[] _counts = new double[Hours * count];
+    private readonly float[] _means = Row.Unknown<float>(Hours * count);
+
+    /// <summary>Writes what is usual at this time, between the middles of two hours. NaN for a value without a day.</summary>
+    public void At(DateTimeOffset utc, Span<float> usual)
+    {
+        var place = HourOf(utc) + Hours - 0.5;
+        var part = (float)(place - (int)place);
+        var before = _means.AsSpan((int)place % Hours * count, count);
+        var after = _means.AsSpan(((int)place + 1) % Hours * count, count);
+        for (var value = 0; value < count; value++)
+        {
+            usual[value] = (before[value] * (1 - part)) + (after[value] * part);
+        }
+    }
+
+    /// <summary>Notes a window.</summary>
+    public void Note(ReadOnlySpan<float> values, DateTimeOffset utc)
+    {
+        var start = (int)HourOf(utc) * count;
+        for (var value = 0; value < count; value++)
+        {
+            if (!float.IsNaN(values[value]))
+            {
+                _sums[start + value] += values[value];
+                _counts[start + value]++;
+            }
+        }
+    }
+
+    /// <summary>Learns the day. An hour without windows gets the mean of all hours.</summary>
+    public void EndDay()
+    {
+        for (var value = 0; value < count; value++)
+        {
+            double sum = 0, windows = 0;
+            for (var at = value; at < _sums.Length; at += count)
+            {
+                sum += _sums[at];
+                windows += _counts[at];
+            }
+
+            for (var at = value; at < _sums.Length; at += count)
+            {
+                _means[at] = (float)(_counts[at] > 0 ? _sums[at] / _counts[at] : sum / windows);
+                _sums[at] *= Fade;
+                _counts[at] *= Fade;
+            }
+        }
+    }
+
+    /// <inheritdoc cref="DailyChecks.Walk"/>
+    public void Walk(StateWalk state)
+    {
+        state.OfValues<double>(_sums, Hours);
+        state.OfValues<double>(_counts, Hours);
+        state.OfValues<float>(_means, Hours);
+    }
+
+    private double HourOf(DateTimeOffset utc) => (double)(utc.UtcTicks % day.Ticks) * Hours / day.Ticks;
+}

@@ -1,0 +1,11 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>When a window has come, and whether the checks may learn it.</summary>
+/// <param name="Age">How long the device has been watched, on a clock that is never set.</param>
+/// <param name="Utc">The date.</param>
+/// <param name="Step">The usual time between its windows.</param>
+/// <param name="Passed">The time that this window covers.</param>
+/// <param name="IsLearned">False for a window of a known fault.</param>
+/// <param name="IsCalm">False from the first sign of an alarm until an hour after it.</param>
+internal readonly record struct Moment(
+    TimeSpan Age, DateTimeOffset Utc, TimeSpan Step, TimeSpan Passed, bool IsLearned = true, bool IsCalm = true);

@@ -1,0 +1,195 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>The check <c>relation</c>: for hours, a mean has not been what the other means, and those of the peers, predict.</summary>
+internal sealed class Relation
+{
+    // A miss of three deviations adds 1 to the score in so many hours.
+    private const int Hours = 6;
+
+    // The score stops at so many times the limit.
+    private const double MostOfLimit = 1.3;
+    private const int PartsOfResolution = 3;
+    private const int MostSources = 2;
+    private readonly DetectorSettings _settings;
+    private readonly string[] _names;
+    private readonly int _rows;
+    private readonly RelationInputs _inputs;
+    private readonly Resolutions _resolutions;
+    private readonly float[] _window;
+
+    // The last window that had all inputs. One that is left out is 0.
+    private readonly double[] _whole;
+    private readonly double[] _misses;
+    private readonly MissSum[] _sums;
+    private RelationModel _model;
+    private CheckLimit _limit;
+    private DayCover _cover;
+
+    /// <param name="settings">How often a false alarm may come, and whether there are peers.</param>
+    /// <param name="names">The device's means.</param>
+    public Relation(DetectorSettings settings, string[] names)
+    {
+        _settings = settings;
+        _names = names;
+        _rows = settings.HasPeers ? 2 : 1;
+        _window = new float[_rows * names.Length];
+        _whole = new double[_window.Length];
+        _inputs = new(names.Length, _window.Length);
+        _resolutions = new(_window.Length);
+        _misses = new double[names.Length];
+        _sums = new MissSum[names.Length];
+        Restart();
+    }
+
+    /// <summary>True if the other inputs explain a value.</summary>
+    public bool IsReady => Array.Exists(_sums, static sum => sum.Deviation > 0);
+
+    /// <summary>The score as a part of the limit; NaN before a day is learned.</summary>
+    public double OfLimit => Score / _limit.Value;
+
+    private double Score
+    {
+        get
+        {
+            var highest = 0.0;
+            foreach (ref var sum in _sums.AsSpan())
+            {
+                highest = Math.Max(highest, sum.Highest);
+            }
+
+            return 1 + highest;
+        }
+    }
+
+    /// <summary>Judges a window, and notes it for the end of the day. A window that lacks an input changes nothing.</summary>
+    /// <param name="means">The device's means.</param>
+    /// <param name="peers">The peers' median of each; empty without peers.</param>
+    /// <param name="moment">When it has come.</param>
+    public void Take(ReadOnlySpan<float> means, ReadOnlySpan<float> peers, in Moment moment)
+    {
+        means.CopyTo(_window);
+        _window.AsSpan(means.Length).Fill(float.NaN);
+        peers.CopyTo(_window.AsSpan(means.Length));
+        _resolutions.Note(_window);
+        if (!_inputs.Note(_window))
+        {
+            return;
+        }
+
+        for (var input = 0; input < _whole.Length; input++)
+        {
+            _whole[input] = _inputs.IsUsed(input) ? _window[input] : 0;
+        }
+
+        if (_model.IsFitted)
+        {
+            Judge(moment);
+        }
+
+        if (moment.IsLearned)
+        {
+            _model.Note(_whole);
+            _cover.Note(moment.Age);
+        }
+    }
+
+    /// <summary>Learns the day. If an input has come back, it starts afresh.</summary>
+    public void EndDay()
+    {
+        _resolutions.EndDay();
+        var (hasLost, hasGained) = _inputs.EndDay(_model.IsFitted);
+        if (hasGained || (hasLost && !_model.IsFitted))
+        {
+            Restart();
+        }
+        else if (_model.IsFitted ? _cover.IsDay || hasLost : _cover.IsFirstDay)
+        {
+            Learn(areMissesNew: hasLost || !_model.IsFitted);
+        }
+    }
+
+    /// <summary>Forgets all that it has learned.</summary>
+    [MemberNotNull(nameof(_model), nameof(_limit), nameof(_cover))]
+    public void Restart()
+    {
+        _model = new(_names.Length, _window.Length);
+        _limit = new(LimitRule.Relation, _settings);
+        _cover = new(_settings.Day);
+        Array.Clear(_sums);
+    }
+
+    /// <summary>The values whose sums are high. A wrong value spoils the predictions of others, but its own miss is the largest.</summary>
+    public IEnumerable<Finding> Findings()
+    {
+        _model.Misses(_whole, _misses);
+        return from value in Enumerable.Range(0, _names.Length)
+               where _sums[value].Highest > 0 && 2 * _sums[value].Highest >= Score - 1
+               orderby Math.Abs(_sums[value].Distance(_misses[value])) descending
+               select FindingOf(value);
+    }
+
+    /// <summary>The same as <see cref="DailyChecks.Walk"/>. It comes last: a reader stops if the inputs have changed.</summary>
+    public void Walk(StateWalk state)
+    {
+        if (!state.Values(_names) || state.Count(_rows, int.MaxValue) != _rows)
+        {
+            return;
+        }
+
+        state.Numbers<double>(_whole);
+        state.Numbers<MissSum>(_sums);
+        _inputs.Walk(state);
+        _resolutions.Walk(state, _rows);
+        _model.Walk(state);
+        _limit.Walk(state);
+        _cover.Walk(state);
+    }
+
+    private void Judge(in Moment moment)
+    {
+        _model.Misses(_whole, _misses);
+        var weight = moment.Passed / (_settings.Hour * Hours);
+        for (var value = 0; value < _sums.Length; value++)
+        {
+            _sums[value].Add(_misses[value], weight, (MostOfLimit * _limit.Value) - 1);
+            if (moment.IsLearned)
+            {
+                _sums[value].Note(_misses[value]);
+            }
+        }
+
+        if (moment.IsLearned)
+        {
+            _limit.Count(Score, moment.Age);
+        }
+    }
+
+    private void Learn(bool areMissesNew)
+    {
+        double[] least = [.. _whole.Select((_, input) => _inputs.IsUsed(input) ? _resolutions[input] / PartsOfResolution : double.NaN)];
+        _model.Fit(least);
+        for (var value = 0; value < _sums.Length; value++)
+        {
+            _sums[value] = areMissesNew ? MissSum.Of(_model.Moments.Count, _model.MissVariance(value)) : _sums[value];
+            _sums[value].EndDay(_model.Moments.Deviation(value), least[value]);
+        }
+
+        _model.EndDay();
+        _limit.EndDay();
+        _cover.EndDay();
+    }
+
+    private Finding FindingOf(int value)
+    {
+        var expected = _whole[value] - _misses[value];
+        var middle = expected + _sums[value].Mean;
+        var half = MissSum.Slack * _sums[value].Deviation;
+        return new(Check.Relation, _names[value], _whole[value], middle - half, middle + half)
+        {
+            Expected = expected,
+            From = [.. _model.Sources(value).Take(MostSources).Select(input => (_names[input % _names.Length], input >= _names.Length))],
+        };
+    }
+}

@@ -1,0 +1,46 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>For each value the smallest difference that means something. It follows from the value's size on its first day.</summary>
+/// <param name="count">The number of values.</param>
+internal sealed class Resolutions(int count)
+{
+    // Sensors hardly resolve less than this part of a value. For 0 it is a little more than a float resolves beside 1.
+    private const double Part = 3e-3;
+    private const double Least = 3e-6;
+    private readonly double[] _known = Row.Unknown<double>(count);
+    private readonly double[] _sums = new double[count];
+    private readonly double[] _counts = new double[count];
+
+    /// <summary>NaN until the first day of this value is over.</summary>
+    public double this[int value] => _known[value];
+
+    /// <summary>Notes a window.</summary>
+    public void Note(ReadOnlySpan<float> values)
+    {
+        for (var value = 0; value < count; value++)
+        {
+            if (double.IsNaN(_known[value]) && !float.IsNaN(values[value]))
+            {
+                _sums[value] += Math.Abs(values[value]);
+                _counts[value]++;
+            }
+        }
+    }
+
+    /// <summary>Ends the first day of the values that have come.</summary>
+    public void EndDay()
+    {
+        for (var value = 0; value < count; value++)
+        {
+            _known[value] = (Part * _sums[value] / _counts[value]) + Least;
+        }
+    }
+
+    /// <summary>The same as <see cref="DailyChecks.Walk"/>, for values that are found by name.</summary>
+    public void Walk(StateWalk state, int rows = 1)
+    {
+        state.OfValues<double>(_known, rows);
+        state.OfValues<double>(_sums, rows);
+        state.OfValues<double>(_counts, rows);
+    }
+}

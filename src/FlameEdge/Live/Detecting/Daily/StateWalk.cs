@@ -1,0 +1,120 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>Writes or reads the binary state of the daily checks. A check lists its fields once, for both directions.</summary>
+/// <remarks>Numbers are little-endian. A reader throws <see cref="InvalidDataException"/> before it allocates for a wrong length.</remarks>
+internal sealed class StateWalk
+{
+    private readonly List<byte> _written = [];
+    private ReadOnlyMemory<byte> _left;
+
+    // For each value its place among the stored ones, or -1.
+    private int[] _places = [];
+    private int _storedValues;
+
+    /// <summary>Makes a writer.</summary>
+    public StateWalk()
+    {
+    }
+
+    /// <summary>Makes a reader.</summary>
+    public StateWalk(ReadOnlyMemory<byte> state)
+    {
+        _left = state;
+        IsReading = true;
+    }
+
+    /// <summary>True for a reader.</summary>
+    public bool IsReading { get; }
+
+    /// <summary>What was written.</summary>
+    public byte[] Written => [.. _written];
+
+    /// <summary>One number.</summary>
+    public void Number<T>(ref T number)
+        where T : unmanaged => Numbers(new Span<T>(ref number));
+
+    /// <summary>Numbers whose count both sides know.</summary>
+    public void Numbers<T>(Span<T> numbers)
+        where T : unmanaged
+    {
+        var bytes = MemoryMarshal.AsBytes(numbers);
+        if (IsReading)
+        {
+            Take(bytes.Length).CopyTo(bytes);
+        }
+        else
+        {
+            _written.AddRange(bytes);
+        }
+    }
+
+    /// <summary>The count of what follows.</summary>
+    public int Count(int count, int most)
+    {
+        Number(ref count);
+        return count >= 0 && count <= most ? count : throw new InvalidDataException("A count is out of range.");
+    }
+
+    /// <summary>A list of at most so many items. A reader replaces them by new ones.</summary>
+    public void List<T>(List<T> items, int most, Func<T> create, Action<T> walk)
+    {
+        var count = Count(items.Count, most);
+        if (IsReading)
+        {
+            items.Clear();
+            items.AddRange(Enumerable.Range(0, count).Select(_ => create()));
+        }
+
+        items.ForEach(walk);
+    }
+
+    /// <summary>Names the values for the calls of <see cref="OfValues"/> that follow. True if the stored names are the same.</summary>
+    public bool Values(string[] names)
+    {
+        var text = Encoding.UTF8.GetBytes(string.Concat(names.Select(static name => $"{name}\0")));
+        var length = Count(text.Length, int.MaxValue);
+        if (!IsReading)
+        {
+            _written.AddRange(text);
+            return true;
+        }
+
+        var stored = Encoding.UTF8.GetString(Take(length)).Split('\0')[..^1];
+        var known = stored.Index().DistinctBy(static name => name.Item).ToDictionary(static name => name.Item, static name => name.Index);
+        _places = Array.ConvertAll(names, name => known.GetValueOrDefault(name, -1));
+        _storedValues = stored.Length;
+        return stored.SequenceEqual(names);
+    }
+
+    /// <summary>Rows with one number for each value. A reader finds the values by name, and leaves new ones as they are.</summary>
+    public void OfValues<T>(Span<T> numbers, int rows = 1)
+        where T : unmanaged
+    {
+        if (!IsReading)
+        {
+            Numbers(numbers);
+            return;
+        }
+
+        for (var row = 0; row < rows; row++)
+        {
+            var stored = MemoryMarshal.Cast<byte, T>(Take((long)_storedValues * Unsafe.SizeOf<T>()).ToArray());
+            for (var value = 0; value < _places.Length; value++)
+            {
+                ref var number = ref numbers[(row * _places.Length) + value];
+                number = _places[value] < 0 ? number : stored[_places[value]];
+            }
+        }
+    }
+
+    private ReadOnlySpan<byte> Take(long length)
+    {
+        var taken = length <= _left.Length ? _left[..(int)length] : throw new InvalidDataException("The state ends too early.");
+        _left = _left[taken.Length..];
+        return taken.Span;
+    }
+}

@@ -1,0 +1,141 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>The check <c>stuck</c>: a mean that usually changes within hours has stayed exactly the same for much longer.</summary>
+/// <param name="settings">Has the length of a day.</param>
+/// <param name="names">The means. All times are in seconds.</param>
+internal sealed class StuckValues(DetectorSettings settings, string[] names)
+{
+    private const int FewestDays = 3;
+    private const int FewestWindows = 12;
+
+    // A value that rests for longer, in hours, is not lively.
+    private const int LongestLively = 6;
+    private const int TimesLongest = 3;
+    private readonly float[] _last = Row.Unknown<float>(names.Length);
+    private readonly double[] _runs = new double[names.Length];
+    private readonly double[] _limits = Row.Unknown<double>(names.Length);
+
+    // 1 while the run of a value goes on that people have called usual.
+    private readonly byte[] _accepted = new byte[names.Length];
+
+    // The longest run of each value on each day. It is NaN if the value did not come.
+    private readonly List<float[]> _days = [];
+    private float[] _today = Row.Unknown<float>(names.Length);
+    private double _step;
+
+    /// <summary>True if a value is lively.</summary>
+    public bool IsReady { get; private set; }
+
+    /// <summary>The longest present run as a part of its limit; NaN if no lively value has come.</summary>
+    public double OfLimit { get; private set; } = double.NaN;
+
+    /// <summary>Takes the means of a window.</summary>
+    public void Take(ReadOnlySpan<float> means, in Moment moment)
+    {
+        var highest = double.NaN;
+        _step = moment.Step.TotalSeconds;
+        for (var value = 0; value < names.Length; value++)
+        {
+            if (float.IsNaN(means[value]))
+            {
+                continue;
+            }
+
+            var isSame = means[value] == _last[value];
+            _last[value] = means[value];
+            _runs[value] = isSame ? _runs[value] + moment.Passed.TotalSeconds : 0;
+            _accepted[value] = isSame ? _accepted[value] : default;
+            if (_accepted[value] == 1)
+            {
+                CountRun(value);
+            }
+
+            _today[value] = moment.IsLearned ? float.MaxNumber(_today[value], (float)_runs[value]) : _today[value];
+            highest = double.MaxNumber(highest, _runs[value] / _limits[value]);
+        }
+
+        OfLimit = highest;
+    }
+
+    /// <summary>Learns the day. It does not count for a value that has passed its limit, and that limit stays while the run lasts.</summary>
+    public void EndDay()
+    {
+        for (var value = 0; value < names.Length; value++)
+        {
+            _today[value] = _today[value] > _limits[value] ? 0 : _today[value];
+        }
+
+        if (!Array.TrueForAll(_today, float.IsNaN))
+        {
+            _days.Add(_today);
+            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MostDays));
+            _today = Row.Unknown<float>(names.Length);
+        }
+
+        for (var value = 0; value < names.Length; value++)
+        {
+            _limits[value] = _runs[value] > _limits[value] ? _limits[value] : LimitOf(value);
+        }
+
+        NoteLimits();
+    }
+
+    /// <summary>People call the alarm usual: the runs that have passed their limit count, for as long as they go on.</summary>
+    public void Accept()
+    {
+        for (var value = 0; value < names.Length; value++)
+        {
+            if (_runs[value] > _limits[value] || _today[value] > _limits[value])
+            {
+                _accepted[value] = 1;
+                CountRun(value);
+            }
+        }
+
+        NoteLimits();
+    }
+
+    /// <summary>The values that have passed their limit, the furthest first.</summary>
+    public IEnumerable<Finding> Findings() =>
+        from value in Enumerable.Range(0, names.Length)
+        where _runs[value] > _limits[value]
+        orderby _runs[value] / _limits[value] descending
+        select new Finding(Check.Stuck, names[value], _last[value], _last[value], _last[value])
+        {
+            Stillness = (TimeOf(_runs[value]), TimeOf(Longest(value) + _step)),
+        };
+
+    /// <inheritdoc cref="DailyChecks.Walk"/>
+    public void Walk(StateWalk state)
+    {
+        state.Values(names);
+        state.Number(ref _step);
+        state.OfValues<float>(_last);
+        state.OfValues<double>(_runs);
+        state.OfValues<double>(_limits);
+        state.OfValues<byte>(_accepted);
+        state.OfValues<float>(_today);
+        state.List(_days, LimitRule.MostDays, () => Row.Unknown<float>(names.Length), day => state.OfValues<float>(day));
+        NoteLimits();
+    }
+
+    private static TimeSpan TimeOf(double seconds) => TimeSpan.FromSeconds(int.CreateSaturating(seconds));
+
+    // Until the day ends the value has no limit, so that the day counts.
+    private void CountRun(int value)
+    {
+        _limits[value] = double.NaN;
+        _today[value] = float.MaxNumber(_today[value], (float)_runs[value]);
+    }
+
+    private void NoteLimits() => IsReady = !Array.TrueForAll(_limits, double.IsNaN);
+
+    private double Longest(int value) => _days.Aggregate(0f, (longest, day) => float.MaxNumber(longest, day[value]));
+
+    private double LimitOf(int value)
+    {
+        var hour = settings.Hour.TotalSeconds;
+        var isLively = _days.Count(day => !float.IsNaN(day[value])) >= FewestDays && Longest(value) <= LongestLively * hour;
+        return isLively ? Math.Max(TimesLongest * Longest(value), Math.Max(FewestWindows * _step, hour)) : double.NaN;
+    }
+}

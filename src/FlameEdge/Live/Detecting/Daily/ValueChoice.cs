@@ -1,0 +1,50 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>The values of a window that a check uses.</summary>
+internal sealed class ValueChoice
+{
+    private const string Mean = " mean";
+
+    // The cost of a relation grows with the square of this number.
+    private const int Most = 64;
+    private static readonly string[] Essential = [Mean, " std", " minus expected"];
+    private readonly int[] _places;
+    private readonly float[] _picked;
+
+    private ValueChoice(IEnumerable<(int Index, string Item)> chosen)
+    {
+        var list = chosen.ToList();
+        _places = [.. list.Select(static value => value.Index)];
+        _picked = new float[_places.Length];
+        Names = [.. list.Select(static value => value.Item)];
+    }
+
+    /// <summary>Their names.</summary>
+    public string[] Names { get; }
+
+    /// <summary>The mean of each field, at most 64.</summary>
+    public static ValueChoice Means(IReadOnlyList<string> names) =>
+        new(names.Index().Where(static value => value.Item.EndsWith(Mean, StringComparison.Ordinal)).Take(Most));
+
+    /// <summary>All values. Of more than 64 it takes the means, the deviations and the differences from a model.</summary>
+    public static ValueChoice ForBands(IReadOnlyList<string> names)
+    {
+        var essential = names.Index().Where(static value => Essential.Any(end => value.Item.EndsWith(end, StringComparison.Ordinal)));
+        return new(names.Count > Most && essential.Any() ? essential : names.Index());
+    }
+
+    /// <summary>The field of a mean; any other name as it is.</summary>
+    public static string FieldOf(string value) => value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : value;
+
+    /// <summary>The chosen values of a window, until the next call. NaN marks a missing or infinite one.</summary>
+    public ReadOnlySpan<float> Pick(ReadOnlySpan<float> window)
+    {
+        for (var value = 0; value < _places.Length; value++)
+        {
+            var place = _places[value];
+            _picked[value] = place < window.Length && float.IsFinite(window[place]) ? window[place] : float.NaN;
+        }
+
+        return _picked;
+    }
+}

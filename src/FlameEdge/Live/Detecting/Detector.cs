@@ -1,0 +1,131 @@
+using FlameEdge.Live.Detecting.Daily;
+
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>All checks of one device, and the rules by which they go on and off. Not thread-safe; a window allocates nothing.</summary>
+/// <param name="settings">Which checks may raise an alarm, and when.</param>
+/// <param name="range">The check <c>range</c>.</param>
+/// <param name="alarms">Which checks are on.</param>
+/// <param name="pace">The time between windows.</param>
+internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, CheckAlarms alarms, WindowPace pace)
+{
+    // On a slow device one window decides, so a check stays on down to this part of its limit.
+    private const double SlowEnd = 0.8;
+
+    // A sensor that sends once in raiseAfter is slow, also if its messages come a little early.
+    private const double SlowPart = 0.95;
+
+    // After so many windows far from all modes, a machine is not just changing from one to another.
+    private const int WindowsBetweenModes = 12;
+
+    // What `range` has seen for so many hours stays an alarm. If the other checks learned it, its repair would raise the next one.
+    private const int LastingHours = 6;
+    private readonly double[] _ofLimit = Row.Unknown<double>(CheckSet.Names.Length);
+    private int _windowsAbove;
+    private TimeSpan _calmFrom;
+    private bool _isLasting;
+
+    /// <summary>The checks that learn once a day; null if none is chosen.</summary>
+    public DailyChecks? Daily { get; set; }
+
+    /// <summary>The highest score of the last window as a part of its limit; null while that is not known.</summary>
+    public double? OfLimit
+    {
+        get
+        {
+            var highest = double.NaN;
+            for (var check = Check.Stuck; check <= Check.Range; check++)
+            {
+                highest = double.MaxNumber(highest, ShareOf(check));
+            }
+
+            return double.IsNaN(highest) ? null : highest;
+        }
+    }
+
+    /// <summary>True while a check is on or may be about to go on. The modes must not learn then.</summary>
+    public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0);
+
+    // Its windows are so far apart that one of them is enough for an alarm.
+    private bool IsSlow => pace.Step > TimeSpan.Zero && pace.Step >= settings.RaiseAfter * SlowPart;
+
+    /// <summary>Whether a check is chosen and has a limit.</summary>
+    public bool IsReady(Check check) =>
+        settings.Checks.Has(check) && (check == Check.Range ? range.Limit is not null : Daily?.IsReady(check) == true);
+
+    /// <summary>Judges a window, and learns it unless it is of a known fault.</summary>
+    /// <param name="window">Its values.</param>
+    /// <param name="peers">The peers' median of each mean; empty without peers.</param>
+    /// <param name="age">How long the device has been watched.</param>
+    /// <param name="utc">The date.</param>
+    /// <param name="isLearned">False for a window of a known fault.</param>
+    public void Take(ReadOnlySpan<float> window, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, bool isLearned)
+    {
+        var passed = pace.Note(age);
+        _calmFrom = alarms.IsOn || !isLearned ? age + settings.Hour : _calmFrom;
+        Daily?.Take(window, peers, new(age, utc, pace.Step, passed, isLearned && !_isLasting, age >= _calmFrom && !alarms.IsInDoubt));
+        for (var check = Check.Stuck; check < Check.Range; check++)
+        {
+            _ofLimit[(int)check] = Daily?.OfLimit(check) ?? double.NaN;
+        }
+
+        var judged = range.Judge(window);
+        _ofLimit[(int)Check.Range] = judged?.OfLimit ?? double.NaN;
+        _windowsAbove = judged?.OfLimit > 1 ? Math.Min(_windowsAbove + 1, WindowsBetweenModes) : 0;
+        if (judged is { } found && isLearned && range.HasRange)
+        {
+            range.Count(found.Score, age, alarms[Check.Range].IsOn);
+        }
+    }
+
+    /// <summary>Forgets the last window's scores. With a window, <c>range</c> judges it again.</summary>
+    public void Review(ReadOnlySpan<float> window)
+    {
+        Array.Fill(_ofLimit, double.NaN);
+        _ofLimit[(int)Check.Range] = range.Judge(window)?.OfLimit ?? double.NaN;
+        _windowsAbove = 0;
+    }
+
+    /// <summary>Lets the checks go on and off by the last window. <c>range</c> comes last, because it depends on the others.</summary>
+    public void Tick(TimeSpan now)
+    {
+        for (var check = Check.Stuck; check <= Check.Range; check++)
+        {
+            alarms.Update(check, ShareOf(check) > (alarms[check].IsOn ? EndOf(check) : 1), pace.Step, now);
+        }
+
+        _isLasting = now - alarms[Check.Range].Since >= settings.Hour * LastingHours;
+    }
+
+    /// <summary>Whether the last window keeps a check on that was on.</summary>
+    public bool Keeps(Check check) => settings.Checks.Has(check) && _ofLimit[(int)check] > EndOf(check);
+
+    private double ShareOf(Check check) =>
+        settings.Checks.Has(check) && (check != Check.Range || DoesRangeCount()) ? _ofLimit[(int)check] : double.NaN;
+
+    // The modes learn nothing during an alarm. So `range` can wait for an ordinary score, and a fault near its limit stays one alarm.
+    private double EndOf(Check check) =>
+        !IsSlow ? 1 : check == Check.Range && range.Limit is { } limit ? Math.Min(SlowEnd, range.Ordinary / limit) : SlowEnd;
+
+    // Single windows of a slow device pass the limit of `range` far too often. It keeps an alarm, and raises one only for a lasting cause.
+    private bool DoesRangeCount()
+    {
+        if (!IsSlow || Daily is null || alarms[Check.Range].IsOn || Daily.HasShifted || (range.HasModes && _windowsAbove >= WindowsBetweenModes))
+        {
+            return true;
+        }
+
+        var isAlone = true;
+        for (var check = Check.Stuck; check < Check.Range; check++)
+        {
+            if (alarms[check].IsOn || ShareOf(check) > 1)
+            {
+                return true;
+            }
+
+            isAlone &= !IsReady(check);
+        }
+
+        return isAlone;
+    }
+}

@@ -1,0 +1,25 @@
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>A value that a check finds unusual.</summary>
+/// <param name="Check">The check.</param>
+/// <param name="Value">The value's name.</param>
+/// <param name="Is">What it is.</param>
+/// <param name="Low">The lowest number that is usual for this check now.</param>
+/// <param name="High">The highest one.</param>
+internal sealed record Finding(Check Check, string Value, double Is, double Low, double High)
+{
+    /// <summary>A lower number raises an alarm; null for a check without such a limit.</summary>
+    public double? AlarmBelow { get; init; }
+
+    /// <summary>The same for a higher number.</summary>
+    public double? AlarmAbove { get; init; }
+
+    /// <summary>What the other values, the last hour or the time of day predict.</summary>
+    public double? Expected { get; init; }
+
+    /// <summary>The values from which it was predicted, the most important first. A peers' median has <c>IsPeers</c>.</summary>
+    public IReadOnlyList<(string Value, bool IsPeers)> From { get; init; } = [];
+
+    /// <summary>How long it has not changed, and the longest such time of the last weeks.</summary>
+    public (TimeSpan Lasted, TimeSpan Longest) Stillness { get; init; }
+}

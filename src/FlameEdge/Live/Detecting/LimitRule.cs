@@ -1,0 +1,48 @@
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>Finds a check's limit: the score that a day's highest one exceeds as rarely as the settings ask.</summary>
+/// <remarks>Windows follow from each other, so their number tells nothing about chance. Days depend on each other much less.</remarks>
+/// <param name="Part">The check's part of the false alarms that were asked for.</param>
+/// <param name="AssumedSpread">The scale of the days' logarithms that is assumed until there are enough days.</param>
+/// <param name="AssumedDays">For how many days that assumption counts.</param>
+/// <param name="Caution">How much higher the limit is after one day, as a part of it. This fades with the number of days.</param>
+/// <param name="Tail">How much more often very high scores come than the distribution predicts.</param>
+/// <seealso href="https://en.wikipedia.org/wiki/Gumbel_distribution">The distribution of highest values</seealso>
+internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedDays, double Caution, double Tail)
+{
+    /// <summary>Older days do not count.</summary>
+    public const int MostDays = 28;
+
+    /// <summary>For <see cref="Check.Range"/>.</summary>
+    public static readonly LimitRule Range = new(Part: 1, AssumedSpread: 0.5, AssumedDays: 4, Caution: 0, Tail: 1);
+
+    /// <summary>For <see cref="Check.Relation"/>.</summary>
+    public static readonly LimitRule Relation = new(Part: 1.0 / 3, AssumedSpread: 0.3, AssumedDays: 16, Caution: 1, Tail: 0);
+
+    /// <summary>For <see cref="Check.Record"/>, <see cref="Check.Jump"/> and <see cref="Check.Clock"/>.</summary>
+    public static readonly LimitRule Band = new(Part: 1.0 / 3, AssumedSpread: 0.2, AssumedDays: 16, Caution: 1, Tail: 1);
+
+    private const int DaysOfWeek = 7;
+    private const double LowPart = 0.1;
+
+    // In scales of the distribution. A day lies beyond it about once a month.
+    private const double TailStart = 3;
+
+    /// <summary>The limit, at least 1.</summary>
+    /// <param name="days">Natural logarithms of the last days' highest scores; at least one.</param>
+    /// <param name="allDays">How many days the check has seen.</param>
+    /// <param name="falseAlarmsPerWeek">What was asked for.</param>
+    public double Of(IReadOnlyList<double> days, int allDays, double falseAlarmsPerWeek)
+    {
+        // The fit uses the middle and the lowest tenth. Days with faults are among the highest, and would lift the limit.
+        double[] sorted = [.. days.Order()];
+        var middle = Quantiles.At<double>(sorted, 0.5);
+        var seen = (middle - Quantiles.At<double>(sorted, LowPart)) / (Gumbel(0.5) - Gumbel(LowPart));
+        var spread = ((seen * (days.Count - 1)) + (AssumedSpread * AssumedDays)) / (days.Count - 1 + AssumedDays);
+        var distance = Gumbel(1 - (Part * falseAlarmsPerWeek / DaysOfWeek)) - Gumbel(0.5);
+        var beyond = Math.Max(0, distance - TailStart);
+        return Math.Max(1, Math.Exp(middle + (spread * (distance + (Tail * beyond * beyond)))) * (1 + (Caution / allDays)));
+    }
+
+    private static double Gumbel(double part) => -Math.Log(-Math.Log(part));
+}

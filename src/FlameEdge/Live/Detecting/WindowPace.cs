@@ -1,0 +1,56 @@
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>The usual time from one window of a device to the next: the median of the last ones, so that breaks do not count.</summary>
+internal sealed class WindowPace
+{
+    private const int MostGaps = 15;
+
+    // A longer time without a window is a break, in steps.
+    private const double LongestGap = 2;
+
+    // Windows of one message, or of one backlog, arrive together.
+    private static readonly TimeSpan Together = TimeSpan.FromMilliseconds(100);
+    private readonly long[] _gaps = new long[MostGaps];
+    private long _count;
+    private TimeSpan? _arrivedAt;
+
+    /// <param name="step">What an earlier run has found; zero if that is not known.</param>
+    public WindowPace(TimeSpan step = default)
+    {
+        if (step > TimeSpan.Zero)
+        {
+            Add(step);
+        }
+    }
+
+    /// <summary>The usual time between windows; zero before the second one.</summary>
+    public TimeSpan Step { get; private set; }
+
+    /// <summary>Notes a window, and returns the time that it covers. After a break that is one step.</summary>
+    public TimeSpan Note(TimeSpan now)
+    {
+        var gap = now - _arrivedAt;
+        if (gap < Together)
+        {
+            return TimeSpan.Zero;
+        }
+
+        _arrivedAt = now;
+        if (gap is not { } passed)
+        {
+            return Step;
+        }
+
+        Add(passed);
+        return passed > Step * LongestGap ? Step : passed;
+    }
+
+    private void Add(TimeSpan gap)
+    {
+        _gaps[_count++ % MostGaps] = gap.Ticks;
+        Span<long> sorted = stackalloc long[(int)Math.Min(_count, MostGaps)];
+        _gaps.AsSpan(0, sorted.Length).CopyTo(sorted);
+        sorted.Sort();
+        Step = new(sorted[(sorted.Length - 1) / 2]);
+    }
+}

@@ -1,0 +1,62 @@
+using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Detecting.Daily;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Chooses the values that an alarm or a question names.</summary>
+/// <param name="names">The values of a window.</param>
+/// <param name="ranges">What <c>range</c> knows of them.</param>
+/// <param name="daily">The other checks; null for none.</param>
+internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ranges, DailyChecks? daily)
+{
+    private const int MostReasons = 3;
+    private const int FewestDigits = 4;
+
+    /// <summary>Up to three values, each once: first the furthest one of each check that is on, then their further ones.</summary>
+    /// <param name="on">The checks that are on.</param>
+    /// <param name="begun">Those that have just gone on. They come first.</param>
+    public IReadOnlyList<LiveReason> Of(CheckSet on, CheckSet begun)
+    {
+        // The usual range tells more than the bands do.
+        var checks = on.Each().OrderByDescending(begun.Has).ThenBy(static check => check == Check.Range ? Check.Relation : check);
+        var found = checks.SelectMany(check => FindingsOf(check).Take(MostReasons).Index()).OrderBy(static one => one.Index).ToList();
+        var chosen = found.Count > 0 ? found.Select(static one => one.Item) : FindingsOf(Check.Range);
+        return [.. chosen.DistinctBy(static finding => finding.Value).Take(MostReasons).Select(ReasonOf)];
+    }
+
+    /// <summary>Each value with its usual range.</summary>
+    public IReadOnlyList<LiveReason> Limits() => [.. ranges.Select(FindingOf).Select(ReasonOf)];
+
+    private static double DistanceOf(UsualRange range) =>
+        Math.Max(range.Low - range.Is, range.Is - range.High) / Math.Max(range.High - range.Low, double.Epsilon);
+
+    private static LiveReason ReasonOf(Finding finding)
+    {
+        var digits = NumberWords.DigitsFor(FewestDigits, finding.Is, finding.Low, finding.High);
+        return new(finding.Value, Shown(finding.Is), [Shown(finding.Low) ?? 0, Shown(finding.High) ?? 0])
+        {
+            Check = CheckSet.NameOf(finding.Check),
+            Expected = Shown(finding.Expected),
+            Text = FindingWords.Of(finding),
+            AlarmAbove = Shown(finding.AlarmAbove),
+            AlarmBelow = Shown(finding.AlarmBelow),
+        };
+
+        double? Shown(double? value) => NumberWords.Round(value, digits);
+    }
+
+    private IEnumerable<Finding> FindingsOf(Check check) => check switch
+    {
+        Check.Range => ranges.Where(static range => DistanceOf(range) > 0).OrderByDescending(DistanceOf).Select(FindingOf),
+        Check.Stuck => daily?.Findings(check).Select(WithRange) ?? [],
+        _ => daily?.Findings(check) ?? [],
+    };
+
+    private Finding FindingOf(UsualRange range) =>
+        new(Check.Range, names[range.Value], range.Is, range.Low, range.High) { AlarmAbove = range.AlarmAbove, AlarmBelow = range.AlarmBelow };
+
+    // A value that is stuck has no range of its own.
+    private Finding WithRange(Finding stuck) => ranges.Where(range => names[range.Value] == stuck.Value).ToList() is [var usual, ..]
+        ? stuck with { Low = usual.Low, High = usual.High }
+        : stuck;
+}

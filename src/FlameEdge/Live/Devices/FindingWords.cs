@@ -1,0 +1,43 @@
+using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Detecting.Daily;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>What a daily check has found, in words.</summary>
+internal static class FindingWords
+{
+    private const int FewestDigits = 3;
+
+    /// <summary>Such as <c>gearOil is 58, expected 52 from power and gearBearing</c>. Null for <c>range</c>, whose numbers tell all.</summary>
+    public static string? Of(Finding finding)
+    {
+        var name = ValueChoice.FieldOf(finding.Value);
+        var expected = finding.Expected ?? 0;
+        return finding.Check switch
+        {
+            Check.Stuck => $"{name} has been {Numbers(finding.Is)[0]} for {TimeWords.Of(finding.Stillness.Lasted)}, "
+                + $"otherwise at most {TimeWords.Of(finding.Stillness.Longest)}",
+            Check.Relation when Numbers(finding.Is, expected) is var texts => $"{name} is {texts[0]}, expected {texts[1]}{Sources(finding)}",
+            Check.Record when Numbers(finding.Is, finding.Low, finding.High) is var texts =>
+                $"{name} is {texts[0]}, on most days {texts[1]} to {texts[2]}",
+            Check.Jump => Jump(name, finding.Is - expected, finding.Is > expected ? finding.High - expected : expected - finding.Low),
+            Check.Clock when Numbers(finding.Is, expected) is var texts => $"{name} is {texts[0]}, at this hour usually {texts[1]}",
+            _ => null,
+        };
+    }
+
+    private static string Jump(string name, double change, double most)
+    {
+        var texts = Numbers(Math.Abs(change), Math.Max(0, most));
+        return $"{name} {(change > 0 ? "rose" : "fell")} by {texts[0]}, on most days by at most {texts[1]}";
+    }
+
+    private static string Sources(Finding finding) => finding.From.Count == 0 ? string.Empty : " from " + string.Join(
+        " and ", finding.From.Select(static source => $"{(source.IsPeers ? "the peers' " : string.Empty)}{ValueChoice.FieldOf(source.Value)}"));
+
+    private static string[] Numbers(params double[] numbers)
+    {
+        var digits = NumberWords.DigitsFor(FewestDigits, [.. numbers.Select(static number => (double?)number)]);
+        return Array.ConvertAll(numbers, number => NumberWords.Of(number, digits));
+    }
+}
