@@ -63,8 +63,12 @@ internal sealed class DeviceText(TimeProvider time)
     public string Refusal(LiveRefusal refusal) =>
         PlainText.Of($"Refused at {Clock(refusal.Time)}, {(refusal.Command is { } command ? $"'{command}'" : "an answer")}: {refusal.Why}");
 
+    /// <summary>The checks that a test alarm lists.</summary>
+    public static string Ready(IReadOnlyList<string> checks) =>
+        checks.Count == 0 ? "No check for unusual behaviour is ready yet." : PlainText.Of($"Ready checks: {string.Join(", ", checks)}.");
+
     /// <summary>A value that led to an alarm.</summary>
-    public static string Reason(LiveReason reason) => string.Create(
+    public static string Reason(LiveReason reason) => reason.Text is { } text ? PlainText.Of(text) : string.Create(
         CultureInfo.InvariantCulture,
         $"{PlainText.Of(reason.Value)} {(reason.Is is { } value ? $"is {value:0.####}" : "is missing")}{(reason.Usual is [var from, var to] ? $", usual is {from:0.####} to {to:0.####}" : string.Empty)}{Limit("below", reason.AlarmBelow)}{Limit("above", reason.AlarmAbove)}");
 

@@ -89,6 +89,7 @@ internal sealed class LiveScreen(DeviceText text)
         return
         [
             .. alarm is null ? [] : new[] { PlainText.Of(alarm.Text) },
+            .. alarm?.Checks is { } checks ? new[] { DeviceText.Ready(checks) } : [],
             .. (alarm?.Because ?? question?.Because ?? []).Take(lines).Select(DeviceText.Reason),
             .. question is not null && question.Id == askedId ? new[] { text.Question(question) } : [],
             .. asked is var (_, classes) ? AnswerKeys.Lines(classes, width, lines) : [],

@@ -87,6 +87,7 @@ export class Details {
     return [
       element("h3", {}, alarm.text),
       element("p", {}, `Severity ${alarm.severity}, since ${clock(alarm.time)}.`),
+      Array.isArray(alarm.checks) ? element("p", {}, readyChecks(alarm.checks)) : "",
       reasonTable(alarm.because ?? []),
       canBeAnswered && alarm.classes?.length > 0 ? element("p", {}, "What is it? Your answer labels the windows of this alarm.") : "",
       canBeAnswered
@@ -127,9 +128,13 @@ export class Details {
   }
 }
 
+function readyChecks(checks) {
+  return checks.length === 0 ? "No check for unusual behaviour is ready yet." : `Ready checks: ${checks.join(", ")}.`;
+}
+
 function reasonTable(reasons) {
   return reasons.length === 0 ? "" : table(["Value", "Is", "Usually", "Alarm"], reasons.map(reason => [
-    element("div", {}, reason.value, range(reason)),
+    element("div", {}, typeof reason.text === "string" ? reason.text : reason.value, range(reason)),
     measured(reason.is),
     reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${digits(reason.usual[1])}` : "–",
     [["below", reason.alarmBelow], ["above", reason.alarmAbove]]
