@@ -90,22 +90,47 @@ internal sealed class CsvTable
 
     /// <summary>Reads a file from front to back.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
-    public static CsvTable Read(DataFolder folder, string path, CsvColumns columns, CsvSpec spec)
+    public static CsvTable Read(DataFolder folder, string path, CsvColumns columns, CsvSpec spec) =>
+        Sample(folder, path, columns, spec, step: 1).Table;
+
+    /// <summary>Reads one of every <paramref name="step"/> rows, from the first on. The form has the decimal marks that they show.</summary>
+    /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
+    public static (CsvTable Table, CsvForm Form) Sample(DataFolder folder, string path, CsvColumns columns, CsvSpec spec, int step)
     {
         var form = FormOf(folder, path, spec);
         for (var reading = 1; ; reading++)
         {
-            var table = SourceFile.Read(folder, path, (stream, _) => Read(stream, path, columns, spec, form));
+            var table = SourceFile.Read(folder, path, (stream, _) => Read(stream, path, columns, spec, form, step));
             var marks = spec.DecimalMark is null ? table.Settled(form.Marks) : form.Marks;
             if (reading == MaxReadings || table._numbers.Values.All(column => (marks[column.Index] ?? '.') == column.Mark))
             {
-                table._cells = rows => CellReader.Of(folder, path, form, rows);
-                return table;
+                table._cells = rows => CellReader.Of(folder, path, form, Array.ConvertAll(rows, row => row * step));
+                return (table, form);
             }
 
             form = form with { Marks = marks };
         }
     }
+
+    /// <summary>Reads a file in tables of at most <paramref name="rows"/> rows, so that its length needs no memory.</summary>
+    /// <returns>The number of all rows.</returns>
+    /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
+    public static long ReadParts(string path, CsvColumns columns, CsvSpec spec, CsvForm form, int rows, Action<CsvTable> take) =>
+        SourceFile.Read(DataFolder.Everywhere, path, (stream, _) =>
+        {
+            using var text = new CsvText(stream, path);
+            using var records = new CsvRecords(text, form.Separator, path);
+            for (var count = 0L; ; count += rows)
+            {
+                var part = new CsvTable(path, columns, form, spec);
+                part.ReadRows(records, form, most: rows);
+                take(part);
+                if (part.Count < rows)
+                {
+                    return count + part.Count;
+                }
+            }
+        });
 
     /// <summary>Takes the rows of a JSON file.</summary>
     public static CsvTable Of(string path, JsonRows rows, CsvColumns columns, CsvSpec spec)
@@ -180,12 +205,12 @@ internal sealed class CsvTable
         return FormFinder.Find(path, new string(start, 0, length), length < start.Length, spec);
     }
 
-    private static CsvTable Read(Stream stream, string path, CsvColumns columns, CsvSpec spec, CsvForm form)
+    private static CsvTable Read(Stream stream, string path, CsvColumns columns, CsvSpec spec, CsvForm form, int step)
     {
         using var text = new CsvText(stream, path);
         using var records = new CsvRecords(text, form.Separator, path);
         var table = new CsvTable(path, columns, form, spec);
-        table.ReadRows(records, form);
+        table.ReadRows(records, form, step);
         if (text.Warning is { } warning)
         {
             table._notes.Add(warning);
@@ -219,13 +244,14 @@ internal sealed class CsvTable
         }
     }
 
-    private void ReadRows(CsvRecords records, CsvForm form)
+    private void ReadRows(CsvRecords records, CsvForm form, int step = 1, int most = int.MaxValue)
     {
         NumberColumn[] numbers = [.. _numbers.Values];
         TextColumn[] texts = [.. _texts.Values];
         var repeated = new OddCells();
         var (budget, nextCheck) = (ReadingBudget.Current, 0L);
-        while (records.Read())
+        var seen = 0L;
+        while (Count < most && records.Read())
         {
             if (!form.IsFilled(records))
             {
@@ -241,6 +267,11 @@ internal sealed class CsvTable
             if (records.Count != Columns.Count)
             {
                 RequireWidth(records);
+            }
+
+            if (step > 1 && seen++ % step != 0)
+            {
+                continue;
             }
 
             if (records.Chars >= nextCheck || NumberValues.GrowsAfter(Count))

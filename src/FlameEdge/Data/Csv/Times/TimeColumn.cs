@@ -34,6 +34,16 @@ internal static class TimeColumn
             : $"several columns hold time stamps ({names:shown}); name one, such as time: {found[0].Name:shown}");
     }
 
+    /// <summary>All columns with time stamps, dates or times of day, in the file's order.</summary>
+    public static IEnumerable<NumberColumn> All(CsvTable table)
+    {
+        var start = table.CellsOf(Enumerable.Range(0, Math.Min(table.Count, RowsLookedAt))).ToList();
+        return table.Columns.Where(static name => name.Length > 0).Select(table.Numbers).OfType<NumberColumn>().Where(column =>
+            column.IsNumeric
+                ? ColumnUse.WhyNot(column) == ColumnUse.TimeStamp || HasStamps(column)
+                : start.Count(row => IsTime(row.Cells[column.Index])) * 2 > start.Count);
+    }
+
     private static bool IsTime(string cell) => cell.Any(char.IsAsciiDigit) && TimeStamps.IsTime(cell);
 
     private static bool HasStamps(NumberColumn column)

@@ -21,6 +21,12 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
            select date + time,
     ];
 
+    /// <summary>How dates that are texts were read.</summary>
+    public DateOrder Order { get; init; }
+
+    /// <summary>True if the texts are ranges, of which the start counts.</summary>
+    public bool AreRanges { get; init; }
+
     /// <summary>Reads the times.</summary>
     /// <param name="table">The file; its columns were kept as numbers and as texts.</param>
     /// <param name="columns">One with time stamps, a date and a time of day, or year, month and so on down to the second.</param>
@@ -36,6 +42,25 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         return numbers.Length < columns.Count ? OfTexts(table, columns)
             : numbers is [var only] ? OfNumbers(table, only)
             : new([.. Enumerable.Range(0, table.Count).Select(row => OfParts(numbers, row))], DependsOnRules: false);
+    }
+
+    /// <summary>Reads the texts of other rows of the same file in the same way. Few rows alone may fit another order of day and month.</summary>
+    public double[] OfMore(CsvTable table, IReadOnlyList<string> columns)
+    {
+        TextColumn[] texts = [.. columns.Select(table.Texts).OfType<TextColumn>()];
+        return [.. Enumerable.Range(0, table.Count).Select(row => SecondsOf(TextOf(texts, row), Order))];
+    }
+
+    /// <summary>The time of a text of this file, if its date has this order; NaN if it is no time.</summary>
+    public double SecondsOf(string text, DateOrder order)
+    {
+        var (plain, more) = TimeTexts.Plain(text, AreRanges);
+        return more + order switch
+        {
+            DateOrder.MonthFirst => MonthFirst(plain),
+            DateOrder.YearFirst => MonthFirst(TimeTexts.WithYearFirst(plain)),
+            _ => DayFirst(plain) is not double.NaN and var day ? day : MonthFirst(TimeTexts.WithDayFirst(plain) ?? plain),
+        };
     }
 
     /// <summary>True for a text that can be read as a time.</summary>
@@ -97,7 +122,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         var best = table.HasFormerRules ? former : new[] { monthFirst, dayFirst, yearFirst }.MinBy(Fit) ?? former;
         if (best.Count(double.IsNaN) * 2L <= best.Length)
         {
-            return new(best, isRewritten || best != former);
+            var order = best == monthFirst ? DateOrder.MonthFirst : best == dayFirst ? DateOrder.DayFirst : DateOrder.YearFirst;
+            return new(best, isRewritten || best != former) { Order = order, AreRanges = isRange };
         }
 
         var odd = Array.FindIndex(best, double.IsNaN);

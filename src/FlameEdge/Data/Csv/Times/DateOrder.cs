@@ -1,0 +1,14 @@
+namespace FlameEdge.Data.Csv.Times;
+
+/// <summary>How a date such as 03/04/05 is read.</summary>
+internal enum DateOrder
+{
+    /// <summary>Month, day, year. This also reads dates that begin with a year of four digits.</summary>
+    MonthFirst,
+
+    /// <summary>Day, month, year.</summary>
+    DayFirst,
+
+    /// <summary>A year of two digits, month, day.</summary>
+    YearFirst,
+}
