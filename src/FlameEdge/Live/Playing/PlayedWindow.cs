@@ -1,0 +1,9 @@
+namespace FlameEdge.Live.Playing;
+
+/// <summary>What the monitor made of one window of a recording.</summary>
+/// <param name="Device">The place of its device among those of the recording.</param>
+/// <param name="Time">The time of its last row.</param>
+/// <param name="Score">The value of <c>unusual</c> in the device's state; null while the monitor has no limit.</param>
+/// <param name="IsInAlarm">True if the device had an alarm for unusual behaviour at this window, or got one before the next.</param>
+/// <param name="Posted">When such an alarm was posted after this window and before the next; null if none was.</param>
+internal readonly record struct PlayedWindow(int Device, DateTimeOffset Time, double? Score, bool IsInAlarm, DateTimeOffset? Posted);

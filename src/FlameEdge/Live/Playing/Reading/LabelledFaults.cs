@@ -1,0 +1,58 @@
+using FlameEdge.Live.Playing.Scoring;
+
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>Finds known faults in a recording's labels: each stretch of a device's rows with one label that is not a sound one.</summary>
+internal static class LabelledFaults
+{
+    private const int MostShown = 5;
+
+    private static readonly HashSet<string> SoundWords = new(StringComparer.OrdinalIgnoreCase)
+    {
+        string.Empty, "0", "0.0", "0,0", "-", "no", "false", "none", "ok", "good", "normal", "healthy", "usual",
+    };
+
+    /// <summary>The faults.</summary>
+    /// <param name="rows">The recording.</param>
+    /// <param name="soundClass">One more label that is no fault; null for none.</param>
+    /// <param name="notes">Receives which labels count as faults.</param>
+    public static IReadOnlyList<KnownFault> Of(RecordedRows rows, string? soundClass, ICollection<string> notes)
+    {
+        var counts = rows.Read().CountBy(static row => row.Label).ToDictionary();
+        bool[] isSound = [.. rows.Labels.Select(label => SoundWords.Contains(label) || label == soundClass)];
+        if (!counts.Keys.Any(label => isSound[label]))
+        {
+            isSound[counts.MaxBy(static pair => pair.Value).Key] = true;
+        }
+
+        var named = counts.Keys.Order().ToLookup(label => isSound[label], label => $"\"{rows.Labels[label]}\"");
+        notes.Add($"These labels count as sound: {ListOf(named[true])}. These count as faults: {ListOf(named[false])}.");
+        var faults = new List<KnownFault>();
+        var open = new (int Label, int Fault)?[rows.Devices.Count];
+        foreach (var row in rows.Read())
+        {
+            if (isSound[row.Label])
+            {
+                open[row.Device] = null;
+            }
+            else if (open[row.Device] is var (label, fault) && label == row.Label)
+            {
+                faults[fault] = faults[fault] with { To = row.Time };
+            }
+            else
+            {
+                open[row.Device] = (row.Label, faults.Count);
+                faults.Add(new(rows.Devices[row.Device].Name, row.Time, row.Time, rows.Labels[row.Label]));
+            }
+        }
+
+        return faults;
+    }
+
+    private static string ListOf(IEnumerable<string> labels) => labels.Count() switch
+    {
+        0 => "none",
+        > MostShown and var count => $"{string.Join(", ", labels.Take(MostShown))} and {count - MostShown} more",
+        _ => string.Join(", ", labels),
+    };
+}

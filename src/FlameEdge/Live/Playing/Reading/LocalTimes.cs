@@ -1,0 +1,35 @@
+using System.Text.RegularExpressions;
+
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>Turns the times of a wall clock into UTC. Give it one device's times in the order of their file.</summary>
+/// <param name="zone">The clock's zone.</param>
+internal sealed partial class LocalTimes(TimeZoneInfo zone)
+{
+    private DateTimeOffset? _last;
+
+    /// <summary>True for the text of a time that ends with an offset or the name of a zone.</summary>
+    public static bool HasZone(string text) => Zone().IsMatch(text);
+
+    /// <summary>The moment at which the clock showed this.</summary>
+    public DateTimeOffset ToUtc(DateTimeOffset shown)
+    {
+        var wall = shown.DateTime;
+        var time = shown - zone.GetUtcOffset(wall);
+        if (zone.IsAmbiguousTime(wall))
+        {
+            // When summer time ends, an hour comes twice: it is the first one until the times step back.
+            var first = shown - zone.GetAmbiguousTimeOffsets(wall).Max();
+            time = first <= _last ? time : first;
+        }
+
+        _last = time;
+        return time;
+    }
+
+    [GeneratedRegex(
+        @":[0-9]{2}([.,][0-9]+)?\s*([AP]M\s*)?([+-][0-9]{2}(:?[0-9]{2})?$|[(\[]?(?![AP]M$)[A-Z])|T[0-9]{4,6}(Z|[+-][0-9]{2,4})$",
+        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Zone();
+}

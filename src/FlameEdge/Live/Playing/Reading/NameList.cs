@@ -1,0 +1,22 @@
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>Numbers names in the order in which they come.</summary>
+/// <param name="most">Further names get no number.</param>
+internal sealed class NameList(int most)
+{
+    private readonly OrderedDictionary<string, int> _places = new(StringComparer.Ordinal);
+
+    /// <summary>The names by their numbers.</summary>
+    public IReadOnlyList<string> Names => _places.Keys;
+
+    /// <summary>The number of a name, new or known; null if there are too many.</summary>
+    public int? PlaceOf(string name)
+    {
+        if (_places.Count < most)
+        {
+            _places.TryAdd(name, _places.Count);
+        }
+
+        return _places.TryGetValue(name, out var place) ? place : null;
+    }
+}

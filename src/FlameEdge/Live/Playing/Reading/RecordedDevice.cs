@@ -1,0 +1,80 @@
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>What the rows of one device have in common.</summary>
+/// <param name="name">Its name.</param>
+/// <param name="fields">Values of a row.</param>
+internal sealed class RecordedDevice(string name, int fields)
+{
+    // Of more steps, every second one is dropped.
+    private const int MostSteps = 1024;
+
+    private readonly List<TimeSpan> _steps = [];
+    private long _stepCount;
+    private long _keptEvery = 1;
+
+    /// <summary>Its name.</summary>
+    public string Name => name;
+
+    /// <summary>Its number of rows.</summary>
+    public long Rows { get; private set; }
+
+    /// <summary>Rows that have the time of the row before.</summary>
+    public long SameTimes { get; private set; }
+
+    /// <summary>[fields], the rows that have a value.</summary>
+    public long[] Values { get; } = new long[fields];
+
+    /// <summary>The time of its first row.</summary>
+    public DateTimeOffset First { get; private set; }
+
+    /// <summary>The time of its last row.</summary>
+    public DateTimeOffset Last { get; private set; }
+
+    /// <summary>The longest time without a row, and its start.</summary>
+    public (TimeSpan Length, DateTimeOffset From) LongestGap { get; private set; }
+
+    /// <summary>The median time from one row to the next. If most rows share their time with others, they also share that step.</summary>
+    public TimeSpan Pace => _steps.Count == 0 ? TimeSpan.Zero
+        : _steps.Order().ElementAt(_steps.Count / 2) / (SameTimes * 3 > Rows ? Math.Round((double)Rows / (Rows - SameTimes)) : 1);
+
+    /// <summary>Takes its next row.</summary>
+    public void Add(RecordedRow row)
+    {
+        if (Rows++ == 0)
+        {
+            First = row.Time;
+        }
+        else if (row.Time == Last)
+        {
+            SameTimes++;
+        }
+        else
+        {
+            AddStep(row.Time - Last);
+        }
+
+        Last = row.Time;
+        for (var field = 0; field < Values.Length; field++)
+        {
+            Values[field] += double.IsNaN(row.Values[field]) ? 0 : 1;
+        }
+    }
+
+    private void AddStep(TimeSpan step)
+    {
+        LongestGap = step > LongestGap.Length ? (step, Last) : LongestGap;
+        if (_stepCount++ % _keptEvery != 0)
+        {
+            return;
+        }
+
+        _steps.Add(step);
+        if (_steps.Count == MostSteps)
+        {
+            TimeSpan[] kept = [.. _steps.Where(static (_, at) => at % 2 == 0)];
+            _steps.Clear();
+            _steps.AddRange(kept);
+            _keptEvery *= 2;
+        }
+    }
+}

@@ -1,0 +1,135 @@
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>The rows of CSV files in the order of their times. They lie in a temporary file, so their number needs no memory.</summary>
+internal sealed class RecordedRows : IDisposable
+{
+    // A row is compared with so many earlier ones of its device and time.
+    private const int MostCompared = 16;
+
+    private readonly SortedRows _sorted;
+    private readonly int[] _used;
+
+    private RecordedRows(RecordingOptions options, RecordingFile[] files, string[] fields, SortedRows sorted, CancellationToken cancellation)
+    {
+        (Files, _sorted) = (files, sorted);
+        var reader = new RecordingReader(options, fields);
+        var (read, all) = (0L, files.Sum(static file => file.Rows));
+        foreach (var file in files)
+        {
+            Notes.AddRange(file.Notes);
+            Notes.AddRange(reader.Read(file, rows =>
+            {
+                cancellation.ThrowIfCancellationRequested();
+                sorted.Add(rows);
+                read += rows.Count;
+                options.Progress((double)read / all);
+            }));
+        }
+
+        Labels = reader.Labels.Names;
+        Devices = [.. reader.Devices.Names.Select(name => new RecordedDevice(name, fields.Length))];
+        _used = [.. Enumerable.Range(0, fields.Length)];
+        foreach (var row in Read())
+        {
+            Devices[row.Device].Add(row);
+        }
+
+        Repeats = read - Count;
+        AllFields = fields;
+        _used = Array.FindAll(_used, field => options.Fields.Count > 0 || Devices.Any(device => device.Values[field] > 0));
+        Fields = Array.ConvertAll(_used, field => fields[field]);
+    }
+
+    /// <summary>The files.</summary>
+    public IReadOnlyList<RecordingFile> Files { get; }
+
+    /// <summary>The names of a row's values.</summary>
+    public IReadOnlyList<string> Fields { get; }
+
+    /// <summary>The same with the columns that have no value at all, as <see cref="RecordedDevice.Values"/> counts them.</summary>
+    public IReadOnlyList<string> AllFields { get; }
+
+    /// <summary>The devices, by <see cref="RecordedRow.Device"/>.</summary>
+    public IReadOnlyList<RecordedDevice> Devices { get; }
+
+    /// <summary>The labels, by <see cref="RecordedRow.Label"/>.</summary>
+    public IReadOnlyList<string> Labels { get; }
+
+    /// <summary>The number of rows that are played.</summary>
+    public long Count => Devices.Sum(static device => device.Rows);
+
+    /// <summary>Rows that are left out because they repeat another one.</summary>
+    public long Repeats { get; }
+
+    /// <summary>The time of the first row.</summary>
+    public DateTimeOffset First => Devices.Min(static device => device.First);
+
+    /// <summary>The time of the last row.</summary>
+    public DateTimeOffset Last => Devices.Max(static device => device.Last);
+
+    /// <summary>The usual time from one row of a device to its next.</summary>
+    public TimeSpan Pace => Devices.Select(static device => device.Pace).Order().ElementAt(Devices.Count / 2);
+
+    /// <summary>What was left out of the files, or assumed.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>Reads and sorts the files.</summary>
+    /// <exception cref="DatasetException">A file is missing or broken, or has no times or no numbers.</exception>
+    /// <exception cref="StateException">The temporary folder cannot be written.</exception>
+    public static RecordedRows Open(RecordingOptions options, CancellationToken cancellationToken)
+    {
+        RecordingFile[] files = [.. options.Paths.Select(path => new RecordingFile(path, options, cancellationToken))];
+        string[] fields = [.. files.SelectMany(static file => file.Fields).Distinct(StringComparer.Ordinal)];
+        var sorted = new SortedRows(fields.Length);
+        try
+        {
+            var rows = new RecordedRows(options, files, fields, sorted, cancellationToken);
+            return rows.Count > 0 && rows.Fields.Count > 0 ? rows : throw new DatasetException(
+                $"{options.Paths[0]}: no row has a time and a number to watch; check the columns. {string.Join(' ', rows.Notes)}".TrimEnd());
+        }
+        catch
+        {
+            sorted.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>All rows in order, without repeats. They can be read several times.</summary>
+    public IEnumerable<RecordedRow> Read()
+    {
+        var recent = Devices.Select(static _ => new List<RecordedRow>()).ToArray();
+        foreach (var row in _sorted.Read())
+        {
+            if (!IsRepeat(row, recent[row.Device]))
+            {
+                yield return _used.Length == row.Values.Length ? row : Used(row);
+            }
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _sorted.Dispose();
+
+    private static bool IsRepeat(RecordedRow row, List<RecordedRow> recent)
+    {
+        if (recent.Count == MostCompared || (recent.Count > 0 && recent[0].Time != row.Time))
+        {
+            recent.Clear();
+        }
+
+        foreach (var other in recent)
+        {
+            if (other.Values.AsSpan().SequenceEqual(row.Values))
+            {
+                return true;
+            }
+        }
+
+        recent.Add(row);
+        return false;
+    }
+
+    private RecordedRow Used(RecordedRow row) => row with { Values = Array.ConvertAll(_used, field => row.Values[field]) };
+}

@@ -1,0 +1,126 @@
+using System.Globalization;
+using FlameEdge.Data;
+using FlameEdge.Data.Csv;
+using FlameEdge.Data.Csv.Times;
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>Reads the times of a file's rows. Rows from all over the file decide on the form, so all parts are read alike.</summary>
+internal sealed class RecordedTimes
+{
+    // A spreadsheet counts days from the end of 1899.
+    private const double SpreadsheetSeconds = 25_569.0 * TimeSpan.SecondsPerDay;
+
+    // 1900 to 2200. Programs write dates outside these years in place of a missing one.
+    private const double FirstSecond = -2_208_988_800, LastSecond = 7_258_118_400;
+
+    private static readonly string[] Parts = ["year", "month", "day", "hour", "minute", "second"];
+
+    private readonly TimeStamps _stamps;
+    private readonly double[]? _numbers;
+    private readonly bool _isText;
+    private readonly double _offset;
+
+    /// <param name="sample">Rows from all over the file, with all columns as numbers and as texts.</param>
+    /// <param name="named">The columns of the time; empty to find them.</param>
+    /// <exception cref="DatasetException">There is no such column, or it holds no times.</exception>
+    public RecordedTimes(CsvTable sample, IReadOnlyList<string> named)
+    {
+        Columns = named.Count > 0 ? [.. named.Select(sample.NameLike)] : Find(sample);
+        _stamps = TimeStamps.Of(sample, Columns);
+        _isText = Columns.Any(column => sample.Numbers(column)?.IsNumeric != true);
+        _numbers = !_isText && Columns is [var only] ? sample.Numbers(only)?.Values.ToArray() : null;
+        var first = TextOf(sample, Math.Max(0, Array.FindIndex(_stamps.Seconds, double.IsFinite)));
+        if (_isText && IsTimeOfDay(first))
+        {
+            throw SourceFile.Fault(sample.Path, $"column '{Columns[0]:shown}' holds times without a date, such as {first}; "
+                + $"name the date's column too: --time DATE --time '{Columns[0]:shown}'");
+        }
+
+        var areStamps = _numbers is null || TimeNumbers.OfStamps(_numbers) is not null;
+        var areDays = !areStamps && TimeNumbers.Of(_numbers!) != _numbers; // Not null: they are no stamps.
+        _offset = areDays ? SpreadsheetSeconds : 0;
+        AreSeconds = !areStamps && !areDays;
+        IsLocal = _isText ? !LocalTimes.HasZone(first) : _numbers is null || areDays || (areStamps && IsDigitsOfDate(first));
+        Guess = _isText ? GuessOf(sample, first) : null;
+    }
+
+    /// <summary>The columns that make the time.</summary>
+    public IReadOnlyList<string> Columns { get; }
+
+    /// <summary>True if the times name no zone.</summary>
+    public bool IsLocal { get; }
+
+    /// <summary>True for numbers that are no dates. They count as seconds since 1970.</summary>
+    public bool AreSeconds { get; }
+
+    /// <summary>How a date was read that all rows allow to read in two ways; null if there is no doubt.</summary>
+    public string? Guess { get; }
+
+    /// <summary>The times of some rows; null for a row without one.</summary>
+    public DateTimeOffset?[] Of(CsvTable part) => Array.ConvertAll(SecondsOf(part), seconds => TimeOf(seconds - _offset));
+
+    // A double holds a time of these years to a quarter of a microsecond.
+    private static DateTimeOffset? TimeOf(double seconds) => seconds is >= FirstSecond and <= LastSecond
+        ? DateTimeOffset.UnixEpoch.AddTicks((long)Math.Round(seconds * TimeSpan.MicrosecondsPerSecond) * TimeSpan.TicksPerMicrosecond)
+        : null;
+
+    private static string[] Find(CsvTable sample)
+    {
+        string[] found = [.. TimeColumn.All(sample).Select(static column => column.Name)];
+        var clock = Array.Find(found, column => IsTimeOfDay(FirstOf(sample, column)));
+        if (Array.Find(found, column => !IsTimeOfDay(FirstOf(sample, column))) is { } date)
+        {
+            var hasHours = FirstOf(sample, date).Contains(':', StringComparison.Ordinal) || FirstOf(sample, date).Length > "yyyy-MM-dd".Length;
+            return clock is null || hasHours ? [date] : [date, clock];
+        }
+
+        if (Parts.TakeWhile(sample.Has).Select(sample.NameLike).ToArray() is [_, _, _, ..] parts)
+        {
+            return parts;
+        }
+
+        var counted = sample.NumericColumns.OrderBy(static column => column.Index).FirstOrDefault(static column =>
+            (ColumnUse.HasTimeName(column) || column.Name is "t" or "seconds") && ColumnUse.WhyNot(column) == ColumnUse.RowNumber);
+        return (clock ?? counted?.Name) is { } name ? [name]
+            : throw SourceFile.Fault(sample.Path, "no column holds times; write times like 2025-01-31 14:05, or name the column with --time");
+    }
+
+    private static string FirstOf(CsvTable sample, string column) =>
+        sample.Texts(column)?.Distinct.FirstOrDefault(static text => text.Length > 0) ?? string.Empty;
+
+    private static bool IsTimeOfDay(string text) => text.IndexOf(':', StringComparison.Ordinal) is 1 or 2 && text.AsSpan().Count('/') == 0
+        && text.Length <= "hh:mm:ss.fffffff".Length && !text.Contains('-', StringComparison.Ordinal);
+
+    private bool IsDigitsOfDate(string first) => _stamps.Seconds.Where(double.IsFinite).Select(TimeOf).FirstOrDefault() is { } time
+        && first.StartsWith(time.ToString("yyyyMMdd", CultureInfo.InvariantCulture), StringComparison.Ordinal);
+
+    private string TextOf(CsvTable table, int row) =>
+        string.Join(' ', Columns.Select(table.Texts).OfType<TextColumn>().Select(column => column.Distinct[column.Code(row)]));
+
+    private string? GuessOf(CsvTable sample, string first)
+    {
+        var other = _stamps.Order == DateOrder.MonthFirst ? DateOrder.DayFirst : DateOrder.MonthFirst;
+        var rows = Enumerable.Range(0, sample.Count).Where(row => double.IsFinite(_stamps.Seconds[row]));
+        var differences = rows.Select(row => _stamps.SecondsOf(TextOf(sample, row), other) - _stamps.Seconds[row]);
+        return differences.All(double.IsFinite) && differences.Any(static seconds => seconds != 0)
+            ? string.Create(CultureInfo.InvariantCulture, $"{first} is read as {TimeOf(_stamps.SecondsOf(first, _stamps.Order)):d MMMM yyyy}")
+            : null;
+    }
+
+    private double[] SecondsOf(CsvTable part)
+    {
+        if (_isText)
+        {
+            return _stamps.OfMore(part, Columns);
+        }
+
+        if (_numbers is not null)
+        {
+            return TimeNumbers.Of([.. _numbers, .. part.Numbers(Columns[0])?.Values.ToArray() ?? []])[_numbers.Length..];
+        }
+
+        return part.Count == 0 ? [] : TimeStamps.Of(part, Columns).Seconds;
+    }
+}

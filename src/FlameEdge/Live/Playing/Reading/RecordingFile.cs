@@ -1,0 +1,141 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>One file of a recording: what its columns mean, found by a look at rows from all over it.</summary>
+internal sealed class RecordingFile
+{
+    // The cells in memory at a time.
+    private const int CellsOfSample = 1 << 17;
+    private const int CellsOfPart = 1 << 17;
+    private const int FewestRows = 64;
+
+    // A column with more texts than a monitor has devices names none.
+    private const int MostDevices = Devices.WatchedDevices.Most;
+
+    private static readonly string[] DeviceWords = ["device", "machine", "sensor", "asset", "unit", "tag", "host", "name", "id"];
+    private static readonly string[] LabelWords = ["label", "anomaly", "fault", "failure"];
+
+    private readonly RecordingOptions _options;
+    private readonly CsvForm _form;
+    private readonly int _rowsOfPart;
+
+    /// <summary>Looks at the file.</summary>
+    /// <exception cref="DatasetException">It is missing or broken, or lacks a column.</exception>
+    public RecordingFile(string path, RecordingOptions options, CancellationToken cancellationToken)
+    {
+        (Path, _options) = (path, options);
+        var first = CsvTable.FormOf(DataFolder.Everywhere, path, options.Csv);
+        _rowsOfPart = Math.Max(FewestRows, CellsOfPart / Math.Max(FewestRows / 4, first.Names.Count));
+        Rows = CsvTable.ReadParts(
+            path, new([], [], [], FindNumbers: false), options.Csv, first, _rowsOfPart, _ => cancellationToken.ThrowIfCancellationRequested());
+        if (Rows == 0)
+        {
+            throw SourceFile.Fault(path, "the file has no rows below its header; export the recording again");
+        }
+
+        var step = StepOf(Rows, Math.Max(FewestRows, CellsOfSample / Math.Max(FewestRows / 4, first.Names.Count)));
+        var all = new CsvColumns(first.Names, first.Names, [], FindNumbers: false);
+        (var sample, _form) = CsvTable.Sample(DataFolder.Everywhere, path, all, options.Csv, step);
+        Notes = [.. sample.Notes.Select(static note => note.Whole)];
+        Device = Required(sample, options.Device);
+        Label = Required(sample, options.Label);
+        Times = new(sample, options.Time);
+        Fields = options.Fields.Count > 0 ? [.. options.Fields.Select(field => NumbersOf(sample, field))] : FindFields(sample);
+        YesNo = [.. Fields.Where(field => sample.Numbers(field)?.IsYesNo == true)];
+        DeviceGuess = Device is null ? GuessDevice(sample) : null;
+        if (options.Fields.Count == 0 && Label is null && Fields.FirstOrDefault(field => HasWord(field, LabelWords)) is { } marks)
+        {
+            Notes.Add($"{Name}: column '{marks}' is watched like the others. If it marks known faults, add --label '{marks}'.");
+        }
+    }
+
+    /// <summary>The file.</summary>
+    public string Path { get; }
+
+    /// <summary>The file as messages call it.</summary>
+    public string Name => System.IO.Path.GetFileName(Path);
+
+    /// <summary>Its number of rows.</summary>
+    public long Rows { get; }
+
+    /// <summary>Reads its times.</summary>
+    public RecordedTimes Times { get; }
+
+    /// <summary>The column that names devices; null for none.</summary>
+    public string? Device { get; }
+
+    /// <summary>A column that may name devices, if none was given; else null.</summary>
+    public string? DeviceGuess { get; }
+
+    /// <summary>The column that marks faults; null for none.</summary>
+    public string? Label { get; }
+
+    /// <summary>The columns that are read as numbers, by the names that were asked for.</summary>
+    public IReadOnlyList<string> Fields { get; }
+
+    /// <summary>Those of them that hold yes and no.</summary>
+    public IReadOnlyList<string> YesNo { get; }
+
+    /// <summary>What was skipped or assumed.</summary>
+    public List<string> Notes { get; }
+
+    /// <summary>The name of a file without its endings, which is that of its device.</summary>
+    public static string DeviceOf(string path) =>
+        System.IO.Path.GetFileNameWithoutExtension(path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? path[..^".gz".Length] : path);
+
+    /// <summary>Reads all rows, a part at a time.</summary>
+    public void Read(Action<CsvTable> take)
+    {
+        string[] texts = [.. Times.Columns.Append(Device).Append(Label).OfType<string>()];
+        CsvTable.ReadParts(Path, new([.. Fields, .. Times.Columns], texts, [], FindNumbers: false), _options.Csv, _form, _rowsOfPart, take);
+    }
+
+    // A prime: devices that take turns in the file are all in the sample.
+    private static int StepOf(long rows, int most) => rows <= most ? 1
+        : Enumerable.Range((int)(rows / most) + 1, int.MaxValue / 2)
+            .First(static step => step > 5 && Enumerable.Range(2, (int)Math.Sqrt(step) - 1).All(factor => step % factor != 0));
+
+    private static bool HasWord(string column, string[] words) =>
+        Array.Exists(words, word => column.Contains(word, StringComparison.OrdinalIgnoreCase));
+
+    private static string? Required(CsvTable sample, string? column) =>
+        column is null ? null : sample.Has(column) ? sample.NameLike(column) : throw CsvFaults.NoColumn(sample, column);
+
+    private static string NumbersOf(CsvTable sample, string name)
+    {
+        var column = sample.Numbers(name) ?? throw CsvFaults.NoColumn(sample, name);
+        if (column.Odd.Count > 0 && !column.IsNumeric)
+        {
+            throw SourceFile.Fault($"{sample.Path}:{column.Odd.Line}", $"column '{name:shown}' holds \"{column.Odd.First}\", "
+                + $"and many other cells that are no numbers; leave the field out, or name such texts with --missing");
+        }
+
+        return column.IsSettled ? name : throw SourceFile.Fault($"{sample.Path}:{column.Ambiguous.Line}",
+            $"column '{name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; add --decimal , or --decimal .");
+    }
+
+    private string[] FindFields(CsvTable sample)
+    {
+        var columns = sample.Columns.Where(name => name.Length > 0 && name != Device && name != Label && !Times.Columns.Contains(name))
+            .Select(sample.Numbers).OfType<NumberColumn>()
+            .ToLookup(static column => ColumnUse.WhyNot(column) is { } why && why != ColumnUse.Empty ? why : null);
+        var left = columns.Where(static group => group.Key is not null)
+            .SelectMany(static group => group.Select(column => $"'{FaultText.Short(column.Name)}' ({group.Key})")).ToList();
+        if (left.Count > 0)
+        {
+            Notes.Add($"{Name}: these columns are left out: {string.Join(", ", left)}.");
+        }
+
+        return [.. columns[null].Select(column => NumbersOf(sample, column.Name))];
+    }
+
+    private string? GuessDevice(CsvTable sample) => sample.Columns
+        .Where(name => name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MostDevices)
+        .Where(name => sample.Numbers(name)?.IsNumeric != true || HasWord(name, DeviceWords))
+        .OrderByDescending(static name => HasWord(name, DeviceWords)).FirstOrDefault();
+}

@@ -1,0 +1,29 @@
+using FlameEdge.Topology;
+
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>Which files make a recording, and what their columns mean.</summary>
+/// <param name="Paths">CSV files, also packed as <c>.gz</c>.</param>
+internal sealed record RecordingOptions(IReadOnlyList<string> Paths)
+{
+    /// <summary>The column that names each row's device; null if each file is one device.</summary>
+    public string? Device { get; init; }
+
+    /// <summary>The column that marks known faults; null for none.</summary>
+    public string? Label { get; init; }
+
+    /// <summary>The columns of a row's time; empty for the first that hold times.</summary>
+    public IReadOnlyList<string> Time { get; init; } = [];
+
+    /// <summary>The zone of times that name none; null for UTC.</summary>
+    public TimeZoneInfo? Zone { get; init; }
+
+    /// <summary>The columns that are read; empty for all that hold numbers.</summary>
+    public IReadOnlyList<string> Fields { get; init; } = [];
+
+    /// <summary>How the files are written, if they do not show it.</summary>
+    public CsvSpec Csv { get; init; } = new();
+
+    /// <summary>Receives the share of the rows that are read, from 0 to 1.</summary>
+    public Action<double> Progress { get; init; } = static _ => { };
+}

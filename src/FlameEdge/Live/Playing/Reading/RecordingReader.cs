@@ -1,0 +1,133 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
+using FlameEdge.Live.Devices;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Live.Playing.Reading;
+
+/// <summary>Turns the cells of a recording's files into rows, and counts what it cannot use.</summary>
+internal sealed class RecordingReader
+{
+    private const int MostLabels = 1000;
+    private const string LeftOut = "such rows, which are left out";
+
+    private readonly RecordingOptions _options;
+    private readonly IReadOnlyList<string> _fields;
+    private readonly Dictionary<int, LocalTimes> _clocks = [];
+    private readonly DateTimeOffset[] _last = new DateTimeOffset[WatchedDevices.Most];
+
+    /// <param name="options">What the columns mean.</param>
+    /// <param name="fields">The fields of all files.</param>
+    public RecordingReader(RecordingOptions options, IReadOnlyList<string> fields)
+    {
+        (_options, _fields) = (options, fields);
+        Labels.PlaceOf(string.Empty);
+    }
+
+    /// <summary>The devices so far.</summary>
+    public NameList Devices { get; } = new(WatchedDevices.Most);
+
+    /// <summary>The labels so far. The first is the empty one.</summary>
+    public NameList Labels { get; } = new(MostLabels);
+
+    /// <summary>Reads a file.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="take">Receives its rows, a part at a time.</param>
+    /// <returns>What was left out or assumed.</returns>
+    /// <exception cref="DatasetException">The file is broken, or has too many devices or labels.</exception>
+    public IEnumerable<string> Read(RecordingFile file, Action<IReadOnlyList<RecordedRow>> take)
+    {
+        var cells = new CountedCells(file.Name);
+        var stepsBack = new OddCells();
+        var farNote = default(string);
+        Array.Clear(_last);
+        _clocks.Clear();
+        file.Read(part =>
+        {
+            var columns = _fields.Select(field => file.Fields.Contains(field) ? NumbersOf(file, part, field, cells) : null).ToArray();
+            farNote ??= FarNote(part, columns);
+            take([.. RowsOf(file, part, columns, cells, stepsBack)]);
+        });
+        var order = stepsBack.Count == 0 ? null
+            : $"{file.Name}:{stepsBack.Line}: time steps back; the rows are put in order. Such steps: {stepsBack.Count}.";
+        return cells.Notes.Append(order).Append(farNote).OfType<string>();
+    }
+
+    private static NumberValues? NumbersOf(RecordingFile file, CsvTable part, string field, CountedCells cells)
+    {
+        // In a part where a sensor is always "off", the column looks like one of yes and no.
+        if (part.Numbers(field) is not { } column || (column.IsYesNo && !file.YesNo.Contains(field)))
+        {
+            return null;
+        }
+
+        cells.Add(field, "such cells, which count as missing", column.Odd.Count, column.Odd.Line, column.Odd.First);
+        return column.Values;
+    }
+
+    // Only numbers such as -9999: a fault can be far from all other values too.
+    private string? FarNote(CsvTable part, NumberValues?[] columns) => columns.Index()
+        .Select(column => (Field: _fields[column.Index], Far: column.Item is { } values ? FarValue.Of(values) : null))
+        .Where(static column => Math.Abs(column.Far?.Value ?? 0) is 999 or 999.9 or 9999 or 99_999 or 999_999 or 32_767 or 32_768 or 65_535)
+        .Select(column => FormattableString.Invariant(
+            $"{part.Name}:{part.LineOf(column.Far!.Row)}: column '{column.Field}' holds {column.Far.Value}, far from its other values. ")
+            + FormattableString.Invariant($"If it marks a missing value, add --missing={column.Far.Value}."))
+        .FirstOrDefault();
+
+    private IEnumerable<RecordedRow> RowsOf(RecordingFile file, CsvTable part, NumberValues?[] columns, CountedCells cells, OddCells back)
+    {
+        var times = file.Times.Of(part);
+        var own = ComposedText.Of(RecordingFile.DeviceOf(file.Path));
+        for (var row = 0; row < part.Count; row++)
+        {
+            var name = file.Device is null ? own : TextOf(part, file.Device, row);
+            if (times[row] is not { } time)
+            {
+                cells.Add(file.Times.Columns[0], LeftOut, 1, part.LineOf(row), FaultText.Short(TextOf(part, file.Times.Columns[0], row)));
+            }
+            else if (name.Length == 0 && file.Device is not null)
+            {
+                cells.Add(file.Device, LeftOut, 1, part.LineOf(row), name);
+            }
+            else
+            {
+                var device = Devices.PlaceOf(name) ?? throw SourceFile.Fault(part.Place(row),
+                    $"a monitor watches at most {WatchedDevices.Most} devices; check --device, or play fewer devices at a time");
+                time = file.Times.IsLocal ? ToUtc(device, time) : time;
+                if (time < _last[device])
+                {
+                    back.Add([], part.LineOf(row));
+                }
+
+                _last[device] = time;
+                yield return new(time, device, ValuesOf(columns, row), LabelOf(file, part, row));
+            }
+        }
+    }
+
+    private static double[] ValuesOf(NumberValues?[] columns, int row) => Array.ConvertAll(columns, column => column?[row] ?? double.NaN);
+
+    private static string TextOf(CsvTable part, string name, int row) =>
+        part.Texts(name) is { } column ? column.Distinct[column.Code(row)] : string.Empty;
+
+    private int LabelOf(RecordingFile file, CsvTable part, int row) => file.Label is null ? 0
+        : Labels.PlaceOf(TextOf(part, file.Label, row)) ?? throw SourceFile.Fault(part.Place(row),
+            $"column '{file.Label:shown}' has more than {MostLabels} different texts; name a column that marks faults with --label");
+
+    private DateTimeOffset ToUtc(int device, DateTimeOffset time)
+    {
+        if (_options.Zone is not { } zone)
+        {
+            return time;
+        }
+
+        if (!_clocks.TryGetValue(device, out var clock))
+        {
+            _clocks[device] = clock = new(zone);
+        }
+
+        return clock.ToUtc(time);
+    }
+}

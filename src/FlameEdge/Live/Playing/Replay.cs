@@ -1,0 +1,148 @@
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.Running;
+using FlameEdge.State;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Live.Playing;
+
+/// <summary>Plays a recording through the agent's own monitor, on the recording's clock. Nobody answers its alarms.</summary>
+internal sealed class Replay
+{
+    // Without clearAfter, an alarm ends at a later window, or so long after one.
+    private static readonly TimeSpan[] UsualEnds = [TimeSpan.FromMinutes(1), TimeSpan.FromHours(1)];
+
+    private readonly SteppedClock _clock;
+    private readonly DatasetMonitor _monitor;
+    private readonly MonitorRun _run;
+    private readonly ReplayIntake _intake;
+    private readonly PlayedDevice[] _devices;
+    private readonly TimeSpan[] _ends;
+    private readonly TurnTimes _turns = new();
+    private DateTimeOffset _turnedAt;
+    private bool _hasNews;
+
+    /// <param name="plan">What is played.</param>
+    /// <param name="start">The time of the first row.</param>
+    /// <param name="takeWindow">Receives each window. Those of one device come in order.</param>
+    /// <param name="report">Receives what an agent would log about its windows.</param>
+    public Replay(ReplayPlan plan, DateTimeOffset start, Action<PlayedWindow> takeWindow, Action<string> report)
+    {
+        _clock = new(start);
+        _turnedAt = start;
+        Terms = MonitorTerms.Of(plan.Monitor, plan.Dataset) with { Model = null, HasDevices = true, IsAnnounced = false, IsMetered = true };
+        _monitor = new(Terms, _clock);
+        _intake = new(plan, _monitor, report);
+        _devices = [.. plan.Devices.Select((name, place) => new PlayedDevice(place, name, takeWindow))];
+        _ends = plan.Monitor.Alarm.ClearAfter is { } text && Durations.TryParse(text, out var end) ? [end, .. UsualEnds] : UsualEnds;
+        _run = new(_monitor, new()
+        {
+            Agent = new("replay"),
+            Board = new NoBoard(),
+            State = State,
+            DataFolder = string.Empty,
+            Open = static (_, _, _, _) => throw new InvalidOperationException("A replay opens no model."),
+            IsListening = static () => true,
+            Refuse = static (_, _, _) => Task.CompletedTask,
+            Tell = report,
+            Time = _clock,
+        });
+    }
+
+    /// <summary>What is watched.</summary>
+    public MonitorTerms Terms { get; }
+
+    /// <summary>The history, and at the end all that an agent would have stored.</summary>
+    public IStateStore State { get; } = new MemoryStateStore();
+
+    /// <summary>The recording's present time.</summary>
+    public DateTimeOffset Now => _clock.Now;
+
+    /// <summary>Windows so far.</summary>
+    public long Windows => _monitor.Windows;
+
+    /// <inheritdoc cref="ReplayIntake.Gaps"/>
+    public long Gaps => _intake.Gaps;
+
+    /// <summary>Plays all rows, once.</summary>
+    /// <param name="rows">In the order of their times.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>The alarms, in the order of their posts.</returns>
+    public async Task<IReadOnlyList<PlayedAlarm>> PlayAsync(IEnumerable<RecordedRow> rows, CancellationToken cancellationToken)
+    {
+        foreach (var row in rows)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var device = _devices[row.Device];
+            if (row.Time > Now || device.NewWindows > 0)
+            {
+                await AdvanceAsync(row.Time, cancellationToken);
+            }
+
+            device.LastRow = row.Time;
+            device.NewWindows += _intake.Take(row);
+            _hasNews |= device.NewWindows > 0 || Now - _turnedAt >= TurnTimes.Second;
+            if (Array.Exists(row.Values, double.IsNaN))
+            {
+                // A field passes its limit of silence just after a row.
+                _turns.Add(Now + TurnTimes.Second);
+            }
+        }
+
+        await TurnAsync(cancellationToken);
+        await _run.EndAsync(cancellationToken);
+        return [.. _devices.SelectMany(static device => device.End()).OrderBy(static alarm => alarm.From)];
+    }
+
+    private async Task AdvanceAsync(DateTimeOffset until, CancellationToken cancellationToken)
+    {
+        if (_hasNews)
+        {
+            await TurnAsync(cancellationToken);
+        }
+
+        while (_turns.Next(Now, until) is { } next)
+        {
+            _clock.Now = next;
+            await TurnAsync(cancellationToken);
+        }
+
+        _clock.Now = until;
+    }
+
+    private async Task TurnAsync(CancellationToken cancellationToken)
+    {
+        await _run.ReplayTurnAsync(cancellationToken);
+        _turnedAt = Now;
+        _hasNews = false;
+
+        // A turn lets one device learn, and keeps the answers of the turn before.
+        var wait = _monitor.Lessons.Due() is not null || _monitor.Requests.Answers.HasMore ? TimeSpan.Zero : TimeSpan.MaxValue;
+        foreach (var device in _devices)
+        {
+            var glance = _monitor.Glance(device.Name) ?? new(null, null, TimeSpan.MaxValue);
+            wait = glance.UntilDue < wait ? glance.UntilDue : wait;
+            if (device.LastRow == Now)
+            {
+                AskForTurns(glance);
+            }
+
+            device.Look(glance, Now);
+        }
+
+        _turns.Due = TurnTimes.After(Now, wait);
+    }
+
+    // The score is rounded, so one that is just above the limit is 1.
+    private void AskForTurns(DeviceGlance glance)
+    {
+        if (glance.Unusual >= 1)
+        {
+            _turns.Add(TurnTimes.After(Now, Terms.RaiseAfter));
+        }
+
+        foreach (var end in glance.Alarm is null ? [] : _ends)
+        {
+            _turns.Add(TurnTimes.After(Now, end));
+        }
+    }
+}

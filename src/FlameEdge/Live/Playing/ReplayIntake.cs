@@ -1,0 +1,72 @@
+using FlameEdge.Live.Devices;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Telemetry.Readings;
+
+namespace FlameEdge.Live.Playing;
+
+/// <summary>Passes the ordered rows of a recording to a monitor, through the agent's own windows and features.</summary>
+internal sealed class ReplayIntake
+{
+    private readonly ReplayPlan _plan;
+    private readonly DatasetMonitor _monitor;
+    private readonly TelemetryDrops _drops;
+    private readonly WindowRows _rows;
+    private readonly DeviceReadings _readings;
+    private readonly MessageSigns _signs;
+    private readonly TelemetryDevice[] _devices;
+
+    /// <param name="plan">What is played.</param>
+    /// <param name="monitor">Takes the windows.</param>
+    /// <param name="report">Receives what an agent would log.</param>
+    public ReplayIntake(ReplayPlan plan, DatasetMonitor monitor, Action<string> report)
+    {
+        string[] fields = [.. plan.Dataset.NumberFields];
+        _plan = plan;
+        _monitor = monitor;
+        _drops = new(plan.Dataset.Name, report);
+        _rows = new(plan.Dataset, fields, _drops) { Observer = monitor };
+        _readings = new(plan.Dataset, fields, _rows, _drops, new());
+        _signs = new(plan.Dataset);
+        _devices = [.. plan.Devices.Select(_readings.Create)];
+    }
+
+    /// <summary>Windows that were given up at a gap in the times.</summary>
+    public long Gaps => _readings.Gaps;
+
+    /// <summary>Takes a row, and returns how many windows it completes.</summary>
+    public int Take(RecordedRow row)
+    {
+        var device = _devices[row.Device];
+        var before = _monitor.Windows;
+        if (_plan.HasWindows)
+        {
+            TakeWindow(device.Name, row.Values);
+        }
+        else
+        {
+            var seconds = (row.Time - DateTimeOffset.UnixEpoch).TotalSeconds;
+            var samples = new TelemetrySamples(seconds, Array.ConvertAll(row.Values, static value => new[] { value }));
+            _monitor.Hear(device.Name, _signs.Of(samples));
+            _readings.Take(device, new TimedReading(samples, device.Name, seconds));
+            _rows.TakeRows();
+        }
+
+        return (int)(_monitor.Windows - before);
+    }
+
+    private void TakeWindow(string device, double[] values)
+    {
+        var signs = default(FieldSigns);
+        for (var value = 0; value < values.Length; value++)
+        {
+            signs = MessageSigns.Join(signs, _signs.Of(value / _monitor.Terms.ValuesOfField, !double.IsNaN(values[value])));
+        }
+
+        _monitor.Hear(device, signs);
+        if (signs.Valued != 0)
+        {
+            _monitor.Take(device, Array.ConvertAll(values, static value => (float)Math.Clamp(value, float.MinValue, float.MaxValue)));
+        }
+    }
+}

@@ -1,0 +1,14 @@
+using FlameEdge.Live.Settings;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Live.Playing;
+
+/// <summary>How a recording is played.</summary>
+/// <param name="Dataset">Makes the windows. A row has a value for each of its <see cref="TelemetrySettings.NumberFields"/>.</param>
+/// <param name="Monitor">Judges them.</param>
+/// <param name="Devices">The names of the recording's devices.</param>
+internal sealed record ReplayPlan(TelemetrySettings Dataset, MonitorSettings Monitor, IReadOnlyList<string> Devices)
+{
+    /// <summary>True if each row is a finished window, with the values that <see cref="WindowFeatures.NamesOf"/> names.</summary>
+    public bool HasWindows { get; init; }
+}

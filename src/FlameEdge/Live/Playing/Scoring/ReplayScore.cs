@@ -1,0 +1,42 @@
+namespace FlameEdge.Live.Playing.Scoring;
+
+/// <summary>How well the alarms for unusual behaviour fit the known faults, over all devices.</summary>
+/// <param name="devices">The devices, after their last windows.</param>
+internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
+{
+    private const double DaysOfWeek = 7;
+
+    /// <summary>All faults, in the order of their starts.</summary>
+    public IReadOnlyList<ScoredFault> Faults { get; } =
+        [.. devices.SelectMany(static device => device.Faults()).OrderBy(static fault => fault.Fault.From)];
+
+    /// <summary>The faults in which an alarm was posted.</summary>
+    public int Found => Faults.Count(static fault => fault.FoundAt is not null);
+
+    /// <summary>How many the same posts find on average, if those of each device are moved by one random time.</summary>
+    public double Chance => Faults.Sum(static fault => fault.Chance);
+
+    /// <summary>The median time from a fault's start to its alarm; null if none was found.</summary>
+    public TimeSpan? Delay =>
+        Faults.Select(static fault => fault.FoundAt - fault.Fault.From).OfType<TimeSpan>().Order().ToList() is [_, ..] delays
+            ? (delays[(delays.Count - 1) / 2] + delays[delays.Count / 2]) / 2
+            : null;
+
+    /// <summary>Posts outside the faults.</summary>
+    public long FalseAlarms => devices.Sum(static device => device.FalseAlarms);
+
+    /// <summary>The same for a week of one device without a fault; null without such time.</summary>
+    public double? FalseAlarmsPerWeek =>
+        devices.Sum(static device => device.SoundTime.TotalDays) is > 0 and var days ? FalseAlarms * DaysOfWeek / days : null;
+
+    /// <summary>The share of the windows outside the faults that were in an alarm; null without such windows.</summary>
+    public double? SoundInAlarm => devices.Sum(static device => device.SoundWindows) is > 0 and var windows
+        ? (double)devices.Sum(static device => device.SoundWindowsInAlarm) / windows
+        : null;
+
+    /// <summary>The mean average precision of the devices with faults; null without one.</summary>
+    public double? Precision => devices.Average(static device => device.Precision.Value());
+
+    /// <summary>The same for random scores.</summary>
+    public double? PrecisionByChance => devices.Average(static device => device.Precision.ByChance);
+}

@@ -1,0 +1,38 @@
+namespace FlameEdge.Live.Playing;
+
+/// <summary>The times between two rows at which a replay takes a turn.</summary>
+/// <remarks>An agent takes one each second. A replay takes only those that can change something, at the same whole seconds.</remarks>
+internal sealed class TurnTimes
+{
+    /// <summary>From one turn of an agent to the next.</summary>
+    public static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    private readonly SortedSet<long> _asked = [];
+
+    /// <summary>The first time at which a device is due by itself. Each turn sets it anew.</summary>
+    public DateTimeOffset Due { get; set; } = DateTimeOffset.MaxValue;
+
+    /// <summary>A later time, or the last of all times if there is no such date.</summary>
+    public static DateTimeOffset After(DateTimeOffset now, TimeSpan wait) =>
+        wait < DateTimeOffset.MaxValue - now ? now + wait : DateTimeOffset.MaxValue;
+
+    /// <summary>Asks for a turn at this time.</summary>
+    public void Add(DateTimeOffset time) => _asked.Add(SecondFrom(time.UtcTicks));
+
+    /// <summary>The next turn after one time and before another; null for none.</summary>
+    /// <param name="last">The last turn.</param>
+    /// <param name="row">The next row. The second before it always has a turn, so that no deadline passes unseen.</param>
+    public DateTimeOffset? Next(DateTimeOffset last, DateTimeOffset row)
+    {
+        while (_asked.Count > 0 && _asked.Min <= last.UtcTicks)
+        {
+            _asked.Remove(_asked.Min);
+        }
+
+        var wanted = Math.Min(SecondFrom(Due.UtcTicks), _asked.Count > 0 ? _asked.Min : long.MaxValue);
+        var next = Math.Min(Math.Max(wanted, SecondFrom(last.UtcTicks + 1)), SecondFrom(row.UtcTicks) - Second.Ticks);
+        return next > last.UtcTicks ? new DateTimeOffset(next, TimeSpan.Zero) : null;
+    }
+
+    private static long SecondFrom(long ticks) => (ticks + Second.Ticks - 1) / Second.Ticks * Second.Ticks;
+}
