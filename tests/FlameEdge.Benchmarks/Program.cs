@@ -9,6 +9,7 @@ using FlameEdge.Benchmarks.Engines;
 using FlameEdge.Benchmarks.Kernels;
 using FlameEdge.Benchmarks.Lines;
 using FlameEdge.Benchmarks.Live;
+using FlameEdge.Benchmarks.Live.Detector;
 using FlameEdge.Benchmarks.Numbers;
 using FlameEdge.Benchmarks.Reading;
 using FlameEdge.Benchmarks.Rounds;
@@ -32,7 +33,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 // engine …: one of their processes (docs/performance.md)
 //   kernels [REPEATS]                            the parameter kernels beside the machine's memory (kernel-figures)
 //   line-hub BROKER, line-device BROKER BYTES    a model there and back (line-figures)
-//   live-detector DATA                           faults that the detector of unusual behaviour finds (live-figures)
+//   detector DATA [SET…]                         faults that the detector of unusual behaviour finds (detector-figures)
 //   live-answers BROKER COUNT                    the time until an agent says what a device shows (live-figures)
 //   live-exchanges COUNT                         answers and models that outlive kills (live-figures);
 // live-exchanging FOLDER TIME MODEL: the process that is killed
@@ -115,9 +116,8 @@ static async Task<int?> LiveAsync(string[] args)
 {
     switch (args)
     {
-        case ["live-detector", var data]:
-            DetectorFigures.Run(Console.Out, data);
-            return 0;
+        case ["detector", var data, .. var sets]:
+            return await DetectorFigures.RunAsync(Console.Out, Console.Error, data, sets) ? 0 : 1;
         case ["live-answers", var broker, var count]:
             await LiveLoad.AnswerAsync(broker, Number([count], 0, 0), Console.Out);
             return 0;

@@ -1,86 +1,133 @@
-using System.Globalization;
-using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Playing;
+using FlameEdge.Live.Playing.Scoring;
+using static System.FormattableString;
 
-namespace FlameEdge.Benchmarks.Live;
+namespace FlameEdge.Benchmarks.Live.Detector;
 
-/// <summary>How many faults of recorded machines the agent's detector finds, and how often it is wrong: the tables of docs/reports/live.md.</summary>
+/// <summary>How many faults of recorded machines the monitor finds, and how often it is wrong: the figures of docs/reports/detector.md.</summary>
 internal static class DetectorFigures
 {
-    // Parts of a joined recording whose faults are cut out: a machine is sound when it is first watched.
-    private const int SoundParts = 6;
+    // Beyond these the report names a set: so many times the false alarms that were asked for, and this share of sound time in alarm.
+    private const double MostFalse = 2, MostInAlarm = 0.05;
 
-    // As many times the false alarms that were asked for may come. When settings are chosen, each one beyond weighs as much as a fault that is missed.
-    private const double Tolerated = 1.5;
+    // Fewer found faults than so many times those of chance show little.
+    private const double LeastGain = 1.5;
 
-    private static readonly DetectorSettings Shipped = new();
-
-    private static readonly DetectorSettings[] Choices =
-        [.. from part in (double[])[0.9, 0.94, 0.96, 0.98] from spread in (double[])[0.25, 0.5, 0.75] select new DetectorSettings { UsualPart = part, AssumedSpread = spread }];
-
-    /// <summary>Writes the tables.</summary>
+    /// <summary>Writes the tables. False if a set is unknown, or its folder is missing.</summary>
     /// <param name="output">Where to.</param>
-    /// <param name="data">The folder with the folders <c>skab</c> and <c>nab</c>; one of them is enough.</param>
-    public static void Run(TextWriter output, string data)
+    /// <param name="error">Receives what is wrong.</param>
+    /// <param name="data">The folder with the folders <c>machines</c>, <c>nab</c> and <c>skab</c>.</param>
+    /// <param name="names">The sets; empty for all.</param>
+    public static async Task<bool> RunAsync(TextWriter output, TextWriter error, string data, string[] names)
     {
-        var trials = Trials(data).ToArray();
-        var results = Choices.Append(Shipped).Distinct().ToDictionary(settings => settings, settings => trials.Select(trial => trial.Run(settings)).ToArray());
-
-        // What does best on one half is judged on the other one.
-        var forEven = results.MaxBy(result => result.Value.Sum(machines => Worth(machines.Select(machine => machine.Odd)))).Key;
-        var forOdd = results.MaxBy(result => result.Value.Sum(machines => Worth(machines.Select(machine => machine.Even)))).Key;
-
-        output.WriteLine("| recordings | faults found | false alarms | goal | | found by chance | settings of the other half: found | false alarms |");
-        output.WriteLine("|---|---:|---:|---:|---|---:|---:|---:|");
-        foreach (var (place, trial) in trials.Index())
+        var sets = DetectorSet.All.Where(set => names.Length == 0 || names.Contains(set.Name)).ToList();
+        if (names.Except(sets.Select(static set => set.Name)).FirstOrDefault() is { } unknown)
         {
-            var shipped = results[Shipped][place].Aggregate(default(Outcome), (sum, machine) => sum + machine.Even + machine.Odd);
-            var chosen = Sum(results[forEven][place].Select(machine => machine.Even)) + Sum(results[forOdd][place].Select(machine => machine.Odd));
-            var isMet = shipped.Rate <= Tolerated && shipped.Found >= (trial.Goal ?? 0) * shipped.Faults;
-            output.WriteLine(Text($"| {trial.Name} | {Found(shipped)} | {shipped.Rate:0.00} per {trial.Unit} | {(trial.Goal is { } part ? Text($"{part:0%}, ") : string.Empty)}{Tolerated:0.0} per {trial.Unit} | {(isMet ? "met" : "missed")} | {shipped.FoundByChance:0.0} | {Found(chosen)} | {chosen.Rate:0.00} per {trial.Unit} |"));
+            await error.WriteLineAsync($"There is no set '{unknown}'. Choose from {string.Join(", ", DetectorSet.All.Select(set => set.Name))}.");
+            return false;
         }
 
-        output.WriteLine();
-        output.WriteLine("| machine | faults found | false alarms | time without a fault |");
-        output.WriteLine("|---|---:|---:|---:|");
-        foreach (var (place, trial) in trials.Index())
+        if (sets.Find(set => !Directory.Exists(Path.Combine(data, set.Folder))) is { } lacking)
         {
-            foreach (var (recording, (even, odd)) in trial.Recordings.Zip(results[Shipped][place]))
-            {
-                var all = even + odd;
-                output.WriteLine(Text($"| {recording.Name} | {Found(all)} | {all.False:0.#} | {all.SoundTime:0.0} {trial.Unit}s |"));
-            }
+            await error.WriteLineAsync($"The set '{lacking.Name}' needs the folder {lacking.Folder} in {data}. Name another folder with --data.");
+            return false;
+        }
+
+        var (remarks, own) = (new List<string>(), new List<string>());
+        await output.WriteLineAsync(
+            "| set | faults | found | by chance | goal | false alarms | asked for | goal | sound time in alarm "
+            + "| average precision | by chance | goal | goals |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|");
+        foreach (var set in sets)
+        {
+            var (score, asked, nab) = await PlayAsync(set, Path.Combine(data, set.Folder));
+            await output.WriteLineAsync(RowOf(set, score, asked));
+            remarks.AddRange(RemarksOf(set, score, asked));
+            own.AddRange(await OwnScoresAsync(set, nab, Path.Combine(data, set.Folder)));
+        }
+
+        await output.WriteLineAsync(string.Concat(remarks.Select(static remark => $"\n- {remark}")));
+        if (own.Count > 0)
+        {
+            await output.WriteLineAsync($"\n| set | the benchmark's own score |\n|---|---|\n{string.Join('\n', own)}");
+        }
+
+        return true;
+    }
+
+    private static async Task<(ReplayScore Score, double Asked, NabScore? Nab)> PlayAsync(DetectorSet set, string folder)
+    {
+        var (devices, asked, faults) = (new List<DeviceScore>(), 0.0, 0);
+        var nab = set.Folder == "nab" ? new NabScore() : null;
+        foreach (var fleet in set.Read(folder))
+        {
+            var windows = new List<PlayedWindow>();
+            devices.AddRange(await fleet.PlayAsync(nab is null ? null : windows.Add));
+            nab?.Add(fleet, windows);
+            asked = fleet.Settings.FalseAlarmsPerWeek;
+            faults += fleet.Faults.Count;
+        }
+
+        var score = new ReplayScore(devices);
+        return score.Faults.Count == faults ? (score, asked, nab) : throw new InvalidDataException($"a fault of {set.Name} names no device");
+    }
+
+    private static string RowOf(DetectorSet set, ReplayScore score, double asked)
+    {
+        var verdict = set.Goal is not { } goal ? string.Empty
+            : string.Join(", ", Missed(score, goal)) is { Length: > 0 } missed ? $"**missed**: {missed}"
+            : "met";
+        return Invariant($"| `{set.Name}` | {score.Faults.Count} | {score.Found} | {score.Chance:0.0} | {set.Goal?.Found} ")
+            + Invariant($"| {set.Shown(score.FalseAlarmsPerWeek ?? 0):0.00} | {set.Shown(asked):0.##} | {set.Goal?.FalseAlarms} ")
+            + Invariant($"| {score.SoundInAlarm:0.0 %} | {score.Precision:0.00} | {score.PrecisionByChance:0.00} | {set.Goal?.Precision} ")
+            + $"| {verdict} |";
+    }
+
+    private static IEnumerable<string> Missed(ReplayScore score, (int Found, double FalseAlarms, double Precision) goal)
+    {
+        (string Name, bool IsMet)[] parts =
+        [
+            ("found", score.Found >= goal.Found),
+            ("false alarms", score.FalseAlarmsPerWeek <= goal.FalseAlarms),
+            ("precision", score.Precision >= goal.Precision),
+        ];
+        return parts.Where(static part => !part.IsMet).Select(static part => part.Name);
+    }
+
+    private static IEnumerable<string> RemarksOf(DetectorSet set, ReplayScore score, double asked)
+    {
+        if (score.FalseAlarmsPerWeek / asked is > MostFalse and var times)
+        {
+            yield return Invariant($"`{set.Name}` has {times:0.0} times the false alarms that were asked for.");
+        }
+
+        if (score.SoundInAlarm > MostInAlarm)
+        {
+            yield return Invariant($"`{set.Name}` is in alarm for {score.SoundInAlarm:0.0 %} of its sound time.");
+        }
+
+        if (score.Found < LeastGain * score.Chance)
+        {
+            yield return Invariant($"On `{set.Name}` the alarms find {score.Found} faults, and chance finds {score.Chance:0.0}: this shows little.");
+        }
+
+        if (score.Faults.Count(static fault => fault.Windows == 0) is > 0 and var unseen)
+        {
+            yield return Invariant($"Faults of `{set.Name}` without a window that counts: {unseen}. They count as missed.");
         }
     }
 
-    private static IEnumerable<DetectorTrial> Trials(string data)
+    private static async Task<string[]> OwnScoresAsync(DetectorSet set, NabScore? nab, string folder)
     {
-        if (Directory.Exists(Path.Combine(data, "skab")))
+        if (set.Name is not ("skab" or "skab-range"))
         {
-            // Records of a few hours have no days: five minutes take their place.
-            var rules = (TimeSpan.FromMinutes(5), TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(100));
-            var hour = ("hour", TimeSpan.FromHours(1));
-            var (faulty, sound) = RecordingFolders.Skab(Path.Combine(data, "skab"));
-            Recording[] machines = [.. faulty.Select(machine => RecordingFolders.SoundAtFirst(machine, SoundParts))];
-            yield return new("SKAB, one mode", machines, _ => (20, 1), rules, hour, 0.9);
-            if (sound.Count > 0)
-            {
-                yield return new("SKAB, two modes that alternate", [.. machines.Select(machine => RecordingFolders.Alternating(machine, sound[0]))], _ => (20, 1), rules, hour, 0.75);
-                yield return new("SKAB without faults", sound, _ => (20, 1), rules, hour, null);
-            }
+            return nab is null ? [] : [Invariant($"| `{set.Name}` | {nab.Value:0.0} |")];
         }
 
-        if (Directory.Exists(Path.Combine(data, "nab")))
-        {
-            yield return new("NAB", RecordingFolders.Nab(Path.Combine(data, "nab")), recording => ((int)Math.Round(6 * 3600 / recording.SampleSeconds), 1),
-                (TimeSpan.FromDays(1), TimeSpan.FromMinutes(1), TimeSpan.FromHours(8)), ("week", TimeSpan.FromDays(7)), 0.9);
-        }
+        var skab = await SkabScore.OfAsync(folder, isRangeAlone: set.Name == "skab-range");
+        return
+        [
+            Invariant($"| `{set.Name}` | F1 {skab.F1:0.00}, with {skab.False:0.0 %} of the sound rows in alarm and {skab.Missed:0.0 %} ")
+            + Invariant($"of the faulty ones missed. An alarm that never ends has F1 {skab.F1OfAlways:0.00} |"),
+        ];
     }
-
-    private static double Worth(IEnumerable<Outcome> machines) => Sum(machines) is var all ? all.Found - Math.Max(0, all.False - (Tolerated * all.SoundTime)) : 0;
-
-    private static Outcome Sum(IEnumerable<Outcome> machines) => machines.Aggregate(default(Outcome), (sum, machine) => sum + machine);
-
-    private static string Found(Outcome outcome) => outcome.Faults == 0 ? "–" : Text($"{outcome.Found:0.#} of {outcome.Faults:0}");
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

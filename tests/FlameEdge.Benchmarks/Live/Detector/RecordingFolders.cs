@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 
-namespace FlameEdge.Benchmarks.Live;
+namespace FlameEdge.Benchmarks.Live.Detector;
 
 /// <summary>Reads folders in the form in which the benchmarks SKAB and NAB are published.</summary>
 internal static class RecordingFolders
@@ -39,7 +39,8 @@ internal static class RecordingFolders
         return part >= parts ? cut : cut with { Samples = [.. cut.Samples.Where((_, sample) => !cut.Faults.Any(fault => sample >= fault.First && sample <= fault.Last))], Faults = [] };
     }));
 
-    private static Recording PartOf(Recording recording, int part) =>
+    /// <summary>One part of a joined recording.</summary>
+    public static Recording PartOf(Recording recording, int part) =>
         Cut(recording, recording.Parts[part], part + 1 < recording.Parts.Count ? recording.Parts[part + 1] : recording.Samples.Count);
 
     private static Recording Cut(Recording recording, int from, int to) => recording with

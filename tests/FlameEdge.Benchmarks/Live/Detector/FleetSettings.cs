@@ -1,0 +1,40 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlameEdge.Live.Playing;
+using FlameEdge.Live.Settings;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Benchmarks.Live.Detector;
+
+/// <summary>The content of a <c>set.json</c>: the window, the false alarms that are asked for, and which alarms count.</summary>
+internal sealed record FleetSettings(int Samples, int Step, IReadOnlyList<string> Features, double FalseAlarmsPerWeek)
+{
+    public DateTimeOffset? ScoreFrom { get; init; }
+
+    public double SlackHours { get; init; }
+
+    public bool Peers { get; init; }
+
+    /// <summary>Further keys of the monitor's <c>alarm</c>, as a JSON object.</summary>
+    public string Alarm { get; init; } = "{}";
+
+    public static FleetSettings Read(string path) =>
+        JsonSerializer.Deserialize<FleetSettings>(File.ReadAllText(path), JsonSerializerOptions.Web)
+        ?? throw new InvalidDataException($"{path} has no settings");
+
+    /// <summary>The dataset and the monitor, as an agent reads them.</summary>
+    public ReplayPlan PlanOf(IReadOnlyList<string> fields, IReadOnlyList<string> devices)
+    {
+        var alarm = JsonSerializer.Deserialize<JsonObject>(Alarm) ?? [];
+        alarm["falseAlarmsPerWeek"] = FalseAlarmsPerWeek;
+        var monitor = new JsonObject { ["dataset"] = "machines", ["peers"] = Peers, ["alarm"] = alarm };
+        var dataset = new TelemetrySettings
+        {
+            Name = "machines",
+            Fields = [.. fields],
+            Window = new() { Samples = Samples, Step = Step },
+            Features = [.. Features],
+        };
+        return new(dataset, monitor.Deserialize(MonitorJson.Default.MonitorSettings)!, devices);
+    }
+}
