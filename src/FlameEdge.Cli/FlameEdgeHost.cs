@@ -71,6 +71,7 @@ public static class FlameEdgeHost
             ModelCheckVerb.Create(),
             ModelExportVerb.Create(jobs),
         },
+        WatchVerb.Create(),
         LiveVerb.Create(),
         ViewVerb.Create(),
         FleetVerbs.Create(),

@@ -18,17 +18,16 @@ internal sealed class PlotFont : IFontResolver
     /// <summary>Makes the font known to the drawing library, once per process; its list of fonts is static.</summary>
     public static void Ensure() => _ = Registration.Value;
 
-    /// <inheritdoc/>
-    public SKTypeface? CreateTypeface(string fontName, FontWeight weight, FontSlant slant, FontSpacing spacing)
+    /// <summary>The font, for text beside a plot.</summary>
+    public static SKTypeface Open()
     {
-        if (fontName != Name)
-        {
-            return null;
-        }
-
         using var font = typeof(PlotFont).Assembly.GetManifestResourceStream("FlameEdge.Cli.Plots.Fonts.DejaVuSans.ttf");
         return SKTypeface.FromStream(font);
     }
+
+    /// <inheritdoc/>
+    public SKTypeface? CreateTypeface(string fontName, FontWeight weight, FontSlant slant, FontSpacing spacing) =>
+        fontName == Name ? Open() : null;
 
     /// <inheritdoc/>
     public SKTypeface? CreateTypeface(string fontName, bool bold, bool italic) =>

@@ -6,7 +6,9 @@ namespace FlameEdge.Live.Devices;
 internal sealed class DeviceTurns(
     WatchedDevices devices, DevicePosts posts, Questioner questions, RequestQueue<GivenAnswer> answers, BlindSpots blind)
 {
-    private static readonly TimeSpan ForgottenAfter = TimeSpan.FromDays(30);
+    /// <summary>A device that is silent for longer is forgotten.</summary>
+    public static readonly TimeSpan ForgottenAfter = TimeSpan.FromDays(30);
+
     private static readonly TimeSpan SavedEvery = TimeSpan.FromMinutes(10);
 
     // The first window of a cause comes before the turn that sees it.

@@ -13,6 +13,16 @@ internal sealed record PlayedAlarm(string Device, LiveAlarm Alarm, DateTimeOffse
     /// <summary>When it was posted.</summary>
     public DateTimeOffset From => Alarm.Time;
 
+    /// <summary>Its reason in words: the text without the device and, for unusual behaviour, without how long that had lasted.</summary>
+    public string Why
+    {
+        get
+        {
+            var text = Alarm.Text.StartsWith($"{Device}: ", StringComparison.Ordinal) ? Alarm.Text[$"{Device}: ".Length..] : Alarm.Text;
+            return text.StartsWith(Unusual, StringComparison.Ordinal) && text.Split(": ", 2) is [_, var reason] ? reason : text;
+        }
+    }
+
     /// <summary>False for missing values.</summary>
     public bool IsUnusual => Alarm.Kind == Unusual;
 }

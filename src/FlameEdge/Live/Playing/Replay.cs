@@ -63,6 +63,9 @@ internal sealed class Replay
     /// <inheritdoc cref="ReplayIntake.Gaps"/>
     public long Gaps => _intake.Gaps;
 
+    /// <summary>The device of this name; null for none.</summary>
+    public PlayedDevice? Named(string name) => Array.Find(_devices, device => device.Name == name);
+
     /// <summary>Plays all rows, once.</summary>
     /// <param name="rows">In the order of their times.</param>
     /// <param name="cancellationToken">Gives up.</param>

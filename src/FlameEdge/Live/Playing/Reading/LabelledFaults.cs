@@ -5,8 +5,6 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <summary>Finds known faults in a recording's labels: each stretch of a device's rows with one label that is not a sound one.</summary>
 internal static class LabelledFaults
 {
-    private const int MostShown = 5;
-
     private static readonly HashSet<string> SoundWords = new(StringComparer.OrdinalIgnoreCase)
     {
         string.Empty, "0", "0.0", "0,0", "-", "no", "false", "none", "ok", "good", "normal", "healthy", "usual",
@@ -26,7 +24,8 @@ internal static class LabelledFaults
         }
 
         var named = counts.Keys.Order().ToLookup(label => isSound[label], label => $"\"{rows.Labels[label]}\"");
-        notes.Add($"These labels count as sound: {ListOf(named[true])}. These count as faults: {ListOf(named[false])}.");
+        notes.Add($"These labels count as sound: {RecordingRemarks.ListOf(named[true])}. "
+            + $"These count as faults: {RecordingRemarks.ListOf(named[false])}.");
         var faults = new List<KnownFault>();
         var open = new (int Label, int Fault)?[rows.Devices.Count];
         foreach (var row in rows.Read())
@@ -48,11 +47,4 @@ internal static class LabelledFaults
 
         return faults;
     }
-
-    private static string ListOf(IEnumerable<string> labels) => labels.Count() switch
-    {
-        0 => "none",
-        > MostShown and var count => $"{string.Join(", ", labels.Take(MostShown))} and {count - MostShown} more",
-        _ => string.Join(", ", labels),
-    };
 }

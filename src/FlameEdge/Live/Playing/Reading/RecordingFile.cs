@@ -72,6 +72,9 @@ internal sealed class RecordingFile
     /// <summary>A column that may name devices, if none was given; else null.</summary>
     public string? DeviceGuess { get; }
 
+    /// <summary>True if that column also has a name such as <c>device</c>.</summary>
+    public bool NamesDevices => DeviceGuess is { } column && HasWord(column, DeviceWords);
+
     /// <summary>The column that marks faults; null for none.</summary>
     public string? Label { get; }
 
@@ -101,7 +104,9 @@ internal sealed class RecordingFile
             .First(static step => step > 5 && Enumerable.Range(2, (int)Math.Sqrt(step) - 1).All(factor => step % factor != 0));
 
     private static bool HasWord(string column, string[] words) =>
-        Array.Exists(words, word => column.Contains(word, StringComparison.OrdinalIgnoreCase));
+        Array.Exists(words, word => column.Split(' ', '_', '-', '.').Contains(word, StringComparer.OrdinalIgnoreCase));
+
+    private static bool AreWhole(NumberColumn column) => Array.TrueForAll(column.Values.ToArray(), double.IsInteger);
 
     private static string? Required(CsvTable sample, string? column) =>
         column is null ? null : sample.Has(column) ? sample.NameLike(column) : throw CsvFaults.NoColumn(sample, column);
@@ -136,6 +141,6 @@ internal sealed class RecordingFile
 
     private string? GuessDevice(CsvTable sample) => sample.Columns
         .Where(name => name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MostDevices)
-        .Where(name => sample.Numbers(name)?.IsNumeric != true || HasWord(name, DeviceWords))
+        .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, DeviceWords) && AreWhole(numbers)))
         .OrderByDescending(static name => HasWord(name, DeviceWords)).FirstOrDefault();
 }

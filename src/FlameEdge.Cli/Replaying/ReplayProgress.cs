@@ -1,0 +1,48 @@
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Cli.Replaying;
+
+/// <summary>Shows how far a long replay is: in one line that changes on a terminal, and in a line now and then elsewhere.</summary>
+/// <param name="error">Takes the lines.</param>
+/// <param name="time">The real clock.</param>
+internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDisposable
+{
+    private const int LineWidth = 30;
+    private static readonly TimeSpan OnTerminal = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Elsewhere = TimeSpan.FromSeconds(10);
+
+    private readonly bool _isTerminal = PlainWriter.Unwrapped(error) == Console.Error && !Console.IsErrorRedirected;
+    private long _shownAt = time.GetTimestamp();
+    private bool _hasLine;
+
+    /// <summary>Reports a share from 0 to 1. Short work shows nothing.</summary>
+    public void Report(string work, double share)
+    {
+        if (time.GetElapsedTime(_shownAt) < (_isTerminal ? OnTerminal : Elsewhere))
+        {
+            return;
+        }
+
+        _shownAt = time.GetTimestamp();
+        var line = FormattableString.Invariant($"{work}: {Math.Floor(100 * share):0} %");
+        if (_isTerminal)
+        {
+            _hasLine = true;
+            Console.Error.Write($"\r{line,-LineWidth}");
+        }
+        else
+        {
+            error.WriteLine(line);
+        }
+    }
+
+    /// <summary>Clears the line on a terminal.</summary>
+    public void Dispose()
+    {
+        if (_hasLine)
+        {
+            _hasLine = false;
+            Console.Error.Write($"\r{string.Empty,-LineWidth}\r");
+        }
+    }
+}

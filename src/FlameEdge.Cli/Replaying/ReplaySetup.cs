@@ -1,0 +1,120 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Live.Playing;
+using FlameEdge.Live.Playing.Reading;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.Replaying;
+
+/// <summary>A recording that is read, with the settings that it is played by: an agent's, or assumed ones.</summary>
+/// <param name="Rows">The recording.</param>
+/// <param name="Settings">As an agent's configuration has them.</param>
+/// <param name="Plan">The same for the replay.</param>
+/// <param name="Notes">What was left out or assumed so far.</param>
+internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, ReplayPlan Plan, List<string> Notes) : IDisposable
+{
+    // Rows that are less than a second apart form windows of so many.
+    private const int FastSamples = 20;
+
+    /// <summary>Reads the files.</summary>
+    /// <param name="request">The options.</param>
+    /// <param name="agent">The content of <c>--telemetry</c>; null without it.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <exception cref="TopologyException">A setting is wrong.</exception>
+    /// <exception cref="DatasetException">A file is missing or broken.</exception>
+    public static ReplaySetup Read(ReplayRequest request, AgentFile? agent, CancellationToken cancellationToken)
+    {
+        // The settings are checked before the files are read, which can take long.
+        var options = request.Recording;
+        var name = agent?.Settings.Name ?? request.Dataset ?? NameOf(options.Paths);
+        var early = (agent?.Settings ?? Assumed(name, ["?"], isFast: false)).With(request.Changes);
+        var monitor = early.ReadMonitor();
+        var hasWindows = false;
+        if (agent is not null || !JsonNode.DeepEquals(early.Telemetry["fields"], new JsonArray("?")))
+        {
+            (options, hasWindows) = WithColumns(options, Playable(early.ReadDataset()));
+        }
+
+        var rows = RecordedRows.Open(options, cancellationToken);
+        try
+        {
+            var settings = agent is not null ? early : Assumed(name, FieldsOf(rows), rows.Pace < TimeSpan.FromSeconds(1)).With(request.Changes);
+            string[] devices = [.. rows.Devices.Select(static device => device.Name)];
+            var plan = new ReplayPlan(Playable(settings.ReadDataset()), monitor, devices) { HasWindows = hasWindows };
+            if (!hasWindows && !plan.Dataset.NumberFields.SequenceEqual(rows.Fields))
+            {
+                throw new TopologyException("a measured label needs the list of fields too; add --set 'fields=[…]'");
+            }
+
+            List<string> notes = [.. RecordingRemarks.Of(rows, options)];
+            if (monitor.Model is { } model)
+            {
+                notes.Add($"The model '{model}' is not used: a replay has only the alarms for unusual behaviour and for missing values.");
+            }
+
+            return new(rows, settings, plan, notes);
+        }
+        catch
+        {
+            rows.Dispose();
+            throw;
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => Rows.Dispose();
+
+    private static string NameOf(IReadOnlyList<string> paths) =>
+        paths is [var only] && SafeName.From(RecordingFile.DeviceOf(only)) is { } name && SafeName.IsSafe(name) ? name : "machines";
+
+    private static ReplaySettings Assumed(string name, IEnumerable<string> fields, bool isFast)
+    {
+        var telemetry = new JsonObject
+        {
+            ["name"] = name,
+            ["filter"] = "sensors/+",
+            ["deviceLevel"] = 1,
+            ["fields"] = new JsonArray([.. fields.Select(static field => JsonValue.Create(field))]),
+            ["window"] = new JsonObject { ["samples"] = isFast ? FastSamples : 1 },
+        };
+        if (!isFast)
+        {
+            telemetry["features"] = new JsonArray("mean");
+        }
+
+        return ReplaySettings.Of(name, telemetry);
+    }
+
+    private static IReadOnlyList<string> FieldsOf(RecordedRows rows) => rows.Fields.Count <= TelemetryChecks.MaximumFields ? rows.Fields
+        : throw new DatasetException($"{rows.Files[0].Path} has {rows.Fields.Count} columns of numbers, and a dataset has at most "
+            + $"{TelemetryChecks.MaximumFields} fields; choose some with --set 'fields=[\"{rows.Fields[0]}\", \"{rows.Fields[1]}\"]'");
+
+    // In a file all fields are in one row, and classes change nothing without a model.
+    private static TelemetrySettings Playable(TelemetrySettings dataset)
+    {
+        dataset.Topics = [];
+        if (!dataset.LearnsNumbers)
+        {
+            dataset.Label = new();
+        }
+
+        return dataset;
+    }
+
+    private static (RecordingOptions Options, bool HasWindows) WithColumns(RecordingOptions options, TelemetrySettings dataset)
+    {
+        var columns = new ColumnNames(CsvTable.FormOf(DataFolder.Everywhere, options.Paths[0], options.Csv).Names);
+        string[] values = [.. WindowFeatures.NamesOf(dataset)];
+        var hasWindows = !dataset.Fields.TrueForAll(columns.Has) && Array.TrueForAll(values, columns.Has);
+        return (options with
+        {
+            Fields = hasWindows ? values : [.. dataset.NumberFields],
+            Device = options.Device ?? (dataset.DeviceFields is [var field] && columns.Has(field) ? field : null),
+        }, hasWindows);
+    }
+}

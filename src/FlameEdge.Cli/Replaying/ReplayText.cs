@@ -1,0 +1,143 @@
+using System.Globalization;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.Playing;
+using FlameEdge.Live.Playing.Reading;
+using FlameEdge.Live.Playing.Scoring;
+using FlameEdge.Telemetry;
+using static System.FormattableString;
+
+namespace FlameEdge.Cli.Replaying;
+
+/// <summary>The result of a replay for people.</summary>
+internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, ReplayRequest request)
+{
+    // The table on disk has all of them.
+    private const int MostSilences = 5;
+
+    private readonly RecordedRows _rows = outcome.Setup.Rows;
+
+    public void Write()
+    {
+        WriteRecording();
+        WriteAlarms([.. outcome.Unusual]);
+        WriteSilences([.. outcome.Alarms.Where(static alarm => !alarm.IsUnusual)]);
+        output.WriteLine();
+        var each = _rows.Devices.Count > 1 ? " for each device" : string.Empty;
+        output.WriteLine(Invariant($"{Counted(outcome.Unusual.Count(), "alarm")}, {outcome.AlarmsPerWeek:0.0#} a week{each}; ")
+            + Invariant($"{outcome.ShareInAlarm:0.0 %} of the time in alarm."));
+        if (outcome.Score is { } score)
+        {
+            WriteScore(score);
+        }
+
+        output.WriteLine($"Picture and table: {outcome.Files[0]}, {Path.GetFileName(outcome.Files[1])}");
+        if (request.Scores is { } scores)
+        {
+            output.WriteLine($"Scores: {scores}");
+        }
+
+        if (outcome.Kept.Count > 0)
+        {
+            output.WriteLine($"The agent has what was learned of {RecordingRemarks.ListOf(outcome.Kept)}, and raises alarms from its start on.");
+        }
+
+        WriteSettings();
+    }
+
+    private static string Counted(long count, string noun) =>
+        $"{count.ToString("#,0", CultureInfo.InvariantCulture).Replace(',', ' ')} {noun}{(count == 1 ? string.Empty : "s")}";
+
+    private static string Minute(DateTimeOffset time) => Invariant($"{time:yyyy-MM-dd HH:mm}");
+
+    private void WriteRecording()
+    {
+        var (dataset, pace) = (outcome.Setup.Plan.Dataset, _rows.Pace);
+        var every = pace == TimeSpan.Zero ? string.Empty
+            : pace.TotalSeconds < 1 ? Invariant($", one every {pace.TotalMilliseconds:0.###} ms")
+            : $", one every {TimeWords.Of(pace)}";
+        var devices = _rows.Devices.Count > 1 ? $" of {_rows.Devices.Count} devices" : string.Empty;
+        var files = RecordingRemarks.ListOf(_rows.Files.Select(static file => file.Name));
+        output.WriteLine($"{files}: {Counted(_rows.Count, "row")}{devices}{every}; {Counted(_rows.Fields.Count, "value")}.");
+        var time = string.Join("' and '", _rows.Files[0].Times.Columns);
+        output.WriteLine($"The time is in '{time}', from {Minute(_rows.First)} to {Minute(_rows.Last)} UTC.");
+        var window = outcome.Setup.Plan.HasWindows ? "Each row is a finished window"
+            : WindowBuffer.IsByTime(dataset) ? Invariant($"Windows of {dataset.Window.Seconds} s")
+            : WindowBuffer.LengthsOf(dataset).Samples is > 1 and var samples ? $"Windows of {samples} rows"
+            : "Each row is a window";
+        var source = request.Telemetry is { } file ? $"from {file}" : "assumed";
+        output.WriteLine($"{window}, with {string.Join(", ", dataset.Features)}; "
+            + Invariant($"false alarms asked for: {outcome.Setup.Plan.Monitor.Alarm.FalseAlarmsPerWeek} a week. The settings are {source}."));
+    }
+
+    private void WriteAlarms(IReadOnlyList<PlayedAlarm> alarms)
+    {
+        if (alarms.Count > 0)
+        {
+            output.WriteLine();
+            WriteTable(["device", "from", "lasted", "why"], alarms.Select(CellsOf));
+        }
+    }
+
+    private void WriteSilences(IReadOnlyList<PlayedAlarm> alarms)
+    {
+        if (alarms.Count > 0)
+        {
+            var longest = alarms.OrderByDescending(static alarm => alarm.To - alarm.From).Take(MostSilences);
+            output.WriteLine();
+            output.WriteLine($"Gaps and missing values raise {Counted(alarms.Count, "alarm")} of the kind 'silent', which count for no figure"
+                + (alarms.Count > MostSilences ? ". The longest:" : ":"));
+            WriteTable(["device", "from", "lasted", "why"], longest.OrderBy(static alarm => alarm.From).Select(CellsOf));
+        }
+    }
+
+    private static string[] CellsOf(PlayedAlarm alarm) =>
+        [alarm.Device, Minute(alarm.From), $"{TimeWords.Of(alarm.To - alarm.From)}{(alarm.IsOpen ? "+" : string.Empty)}", alarm.Why];
+
+    private void WriteScore(ReplayScore score)
+    {
+        var delay = score.Delay is { } time ? $", {TimeWords.Of(time)} after their start" : string.Empty;
+        output.WriteLine(Invariant($"Known faults: {score.Found} of {score.Faults.Count} found{delay}; by chance {score.Chance:0.0}."));
+        if (score.FalseAlarmsPerWeek is { } rate)
+        {
+            output.WriteLine($"Outside them: {Counted(score.FalseAlarms, "other alarm")}, "
+                + Invariant($"{rate:0.0#} a week; {score.SoundInAlarm:0.0 %} of that time in alarm."));
+        }
+
+        if (score.Precision is { } precision)
+        {
+            output.WriteLine(Invariant($"Average precision of the scores: {precision:0.00}; by chance {score.PrecisionByChance:0.00}."));
+        }
+
+        if (score.Faults.Where(static fault => fault.FoundAt is null).Select(static fault => fault.Fault).ToList() is [_, ..] missed)
+        {
+            output.WriteLine($"Missed: {RecordingRemarks.ListOf(missed.Select(NameOf))}.");
+        }
+    }
+
+    private string NameOf(KnownFault fault) => (_rows.Devices.Count > 1 ? $"{fault.Device} " : string.Empty) + Minute(fault.From)
+        + (fault.What.Length > 0 ? $" ({fault.What})" : string.Empty);
+
+    // The first column names the device, and one device needs none. Lines are not folded, so that each alarm stays one line.
+    private void WriteTable(string[] header, IEnumerable<string[]> rows)
+    {
+        var lines = rows.Prepend(header).Select(cells => _rows.Devices.Count > 1 ? cells : cells[1..]).ToList();
+        int[] widths = [.. lines[0].Select((_, column) => lines.Max(cells => cells[column].Length))];
+        foreach (var cells in lines)
+        {
+            output.WriteLine($"  {string.Join("   ", cells.Select((cell, column) => cell.PadRight(widths[column])))}".TrimEnd());
+        }
+    }
+
+    private void WriteSettings()
+    {
+        var settings = outcome.Setup.Settings;
+        output.WriteLine();
+        output.WriteLine(request.Telemetry is null
+            ? "Settings for an agent. Change 'filter' and 'deviceLevel' to the topics of your sensors:"
+            : "Settings for an agent:");
+        output.WriteLine("{");
+        output.WriteLine($"  \"telemetry\": [{settings.Telemetry.ToJsonString(ReplayJson.Readable)}],");
+        output.WriteLine($"  \"monitors\": [{settings.Monitor.ToJsonString(ReplayJson.Readable)}]");
+        output.WriteLine("}");
+    }
+}

@@ -1,0 +1,65 @@
+using FlameEdge.Live.Playing;
+using FlameEdge.Live.Playing.Reading;
+
+namespace FlameEdge.Cli.Replaying;
+
+/// <summary>The lowest and highest number of each signal for each column of the picture. Any length needs the same memory.</summary>
+/// <param name="rows">The recording.</param>
+internal sealed class SignalTraces(RecordedRows rows)
+{
+    /// <summary>The field number of the scores.</summary>
+    public const int Score = -1;
+
+    private const int Columns = 600;
+
+    private readonly DateTimeOffset _first = rows.First;
+    private readonly TimeSpan _step = TimeSpan.FromTicks(((rows.Last - rows.First).Ticks / Columns) + 1);
+
+    // [devices][1 + fields][columns]
+    private readonly (float Low, float High)[][][] _ranges =
+    [
+        .. rows.Devices.Select(_ => Enumerable.Range(0, rows.Fields.Count + 1)
+            .Select(static _ => Enumerable.Repeat((float.PositiveInfinity, float.NegativeInfinity), Columns).ToArray()).ToArray()),
+    ];
+
+    public void Add(RecordedRow row)
+    {
+        var column = ColumnOf(row.Time);
+        for (var field = 0; field < row.Values.Length; field++)
+        {
+            Widen(ref _ranges[row.Device][field + 1][column], row.Values[field]);
+        }
+    }
+
+    public void Add(PlayedWindow window) => Widen(ref _ranges[window.Device][0][ColumnOf(window.Time)], window.Score ?? double.NaN);
+
+    /// <summary>The corners of a line that covers a signal's range in each column. A value of NaN is a gap.</summary>
+    public IEnumerable<(DateTimeOffset Time, double Value)> LineOf(int device, int field)
+    {
+        // In a short recording, most columns lie between two rows.
+        var longest = (int)(4 * rows.Pace / _step) + 1;
+        var last = int.MaxValue;
+        foreach (var (column, (low, high)) in _ranges[device][field + 1].Index().Where(static range => range.Item.Low <= range.Item.High))
+        {
+            var time = _first + (_step * (column + 0.5));
+            if (column - last > longest && field != Score)
+            {
+                yield return (time, double.NaN);
+            }
+
+            last = column;
+            yield return (time, column % 2 == 0 ? low : high);
+            yield return (time, column % 2 == 0 ? high : low);
+        }
+    }
+
+    private static void Widen(ref (float Low, float High) range, double value)
+    {
+        if ((float)value is var number && float.IsFinite(number))
+        {
+            range = (Math.Min(range.Low, number), Math.Max(range.High, number));
+        }
+    }
+
+    private int ColumnOf(DateTimeOffset time) => (int)((time - _first).Ticks / _step.Ticks);
+}

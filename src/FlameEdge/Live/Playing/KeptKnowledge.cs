@@ -1,0 +1,73 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.History;
+using FlameEdge.Live.Running;
+using FlameEdge.State;
+using FlameEdge.Telemetry;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Live.Playing;
+
+/// <summary>Gives an agent what a replay has learned of a device, so that the device has alarms on its first day.</summary>
+/// <param name="replay">A replay that has ended.</param>
+/// <param name="agent">The state of an agent that does not run.</param>
+internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
+{
+    private readonly MonitorTerms _terms = replay.Terms;
+
+    /// <summary>True if the replay has learned a limit for alarms of this device.</summary>
+    public static async Task<bool> IsLearnedAsync(Replay replay, string recorded, CancellationToken cancellationToken) =>
+        replay.Named(recorded)?.HasLimit == true && await FindAsync(replay.State, replay.Terms, recorded, cancellationToken) is not null;
+
+    /// <summary>Stores what is usual, and the history. Both replace what the agent has of the device; its alarm and its pause stay.</summary>
+    /// <param name="recorded">The device in the recording; see <see cref="IsLearnedAsync"/>.</param>
+    /// <param name="name">Its name at the agent; empty for the only device of a dataset.</param>
+    /// <param name="now">The present time.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>True if the agent knew the device before.</returns>
+    /// <exception cref="StateException">The state cannot be read or written.</exception>
+    public async Task<bool> StoreAsync(string recorded, string name, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var learned = await FindAsync(replay.State, _terms, recorded, cancellationToken)
+            ?? throw new InvalidOperationException($"The replay does not know '{recorded}'.");
+        var known = await FindAsync(agent, _terms, name, cancellationToken);
+        var memory = (known ?? await NewAsync(ComposedText.Of(name), now, cancellationToken)) with
+        {
+            WatchedSeconds = learned.WatchedSeconds,
+            Silence = learned.Silence,
+            Usual = learned.Usual is { } usual ? usual with { Held = null } : null,
+            Unusual = null,
+            FitSeconds = learned.FitSeconds,
+        };
+
+        // The history is first: after a failure between both, the agent must not refit the new ranges to no rows.
+        await StoreHistoryAsync(learned.Level, replay.Named(recorded)?.LastRow ?? replay.Now, memory.Level, now, cancellationToken);
+        var store = new MonitorStore(agent);
+        await store.SaveAsync(_terms.Dataset, [(memory.Level, memory)], cancellationToken);
+        await store.CopyAsync(int.MaxValue, cancellationToken);
+        return known is not null;
+    }
+
+    private static async Task<DeviceMemory?> FindAsync(IStateStore state, MonitorTerms terms, string name, CancellationToken cancellation) =>
+        (await new MonitorStore(state).LoadAsync(cancellation))
+        .FirstOrDefault(memory => memory.Dataset == terms.Dataset && memory.Name == ComposedText.Of(name));
+
+    private async Task<DeviceMemory> NewAsync(string name, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var others = (await new MonitorStore(agent).LoadAsync(cancellationToken)).Where(other => other.Dataset == _terms.Dataset).ToList();
+        var level = DeviceName.LevelsOf(name).First(free => !others.Exists(other => other.Level == free));
+        return new() { Name = name, OwnLevel = level == DeviceName.LevelOf(name) ? null : level, Dataset = _terms.Dataset, Since = now };
+    }
+
+    // An agent reads only the last seven days. The rows are moved there by whole days, so they keep their time of day.
+    private async Task StoreHistoryAsync(
+        string from, DateTimeOffset last, string to, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var rows = await new LiveHistory(replay.State, _terms.Dataset, _terms.Values)
+            .ReadAsync(from, last - LiveHistory.Remembered, last, cancellationToken);
+        var shift = TimeSpan.FromDays(Math.Floor((now - last).TotalDays));
+        var history = new LiveHistory(agent, _terms.Dataset, _terms.Values);
+        await history.DropAsync(to, cancellationToken);
+        await history.AddAsync([.. rows.Select(row => (to, row with { Time = row.Time + shift }))], cancellationToken);
+    }
+}
