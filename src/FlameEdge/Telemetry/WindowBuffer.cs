@@ -102,7 +102,7 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     {
         while (Count >= lengths.Samples)
         {
-            yield return [.. fields.Select(samples => samples.GetRange(0, lengths.Samples).ToArray())];
+            yield return Array.ConvertAll(fields, samples => CollectionsMarshal.AsSpan(samples)[..lengths.Samples].ToArray());
             foreach (var samples in fields)
             {
                 samples.RemoveRange(0, lengths.Step);

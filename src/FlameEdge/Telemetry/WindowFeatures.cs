@@ -47,8 +47,16 @@ public static class WindowFeatures
             }
 
             var shape = new Shape(present);
-            row.AddRange(settings.Features.Select(feature => Finite(shape.Value(feature))));
-            row.AddRange(Bands(settings, present.Length == samples.Length ? samples : Filled(samples, shape.Value("mean"))).Select(Finite));
+            foreach (var feature in settings.Features)
+            {
+                row.Add(Finite(shape.Value(feature)));
+            }
+
+            if (settings.Bands.Count > 1)
+            {
+                var whole = present.Length == samples.Length ? samples : Filled(samples, shape.Value("mean"));
+                row.AddRange(Bands(settings, whole).Select(Finite));
+            }
         }
 
         return [.. row];
@@ -66,11 +74,6 @@ public static class WindowFeatures
     // The newest samples that make a power of two; without their mean, which would leak into the lowest band.
     private static IEnumerable<double> Bands(TelemetrySettings settings, double[] samples)
     {
-        if (settings.Bands.Count < 2)
-        {
-            yield break;
-        }
-
         var length = 1 << BitOperations.Log2((uint)samples.Length);
         var newest = samples.AsSpan(samples.Length - length).ToArray();
         TensorPrimitives.Subtract(newest, TensorPrimitives.Sum<double>(newest) / length, newest);
@@ -98,7 +101,12 @@ public static class WindowFeatures
         {
             this.samples = samples;
             mean = TensorPrimitives.Sum<double>(samples) / samples.Length;
-            variance = samples.Sum(sample => (sample - mean) * (sample - mean)) / samples.Length;
+            foreach (var sample in samples)
+            {
+                variance += (sample - mean) * (sample - mean);
+            }
+
+            variance /= samples.Length;
         }
 
         public double Value(string feature) => feature switch

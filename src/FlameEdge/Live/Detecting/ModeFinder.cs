@@ -22,20 +22,18 @@ internal static class ModeFinder
     public static IReadOnlyList<OperatingMode> Find(IReadOnlyList<float[]> rows, int valueCount, int most, double usualPart)
     {
         var least = Math.Max(2, (int)Math.Ceiling(LeastPart * rows.Count));
-        var groups = new List<Group> { Group.Of(rows, valueCount, least) };
+        var groups = new List<Group> { new(SortedColumn.Of(rows, valueCount), rows.Count, least) };
         Group[] apart = [.. groups];
 
         // Of three modes in a row, two lie in one half and make it wide. So the cuts go on, and the groups are judged when they are all there.
         while (groups.Count < most && groups.MaxBy(group => group.Cut.Distance) is { } widest && widest.Cut.Distance > 0)
         {
-            var (value, at, _) = widest.Cut;
             groups.Remove(widest);
-            groups.Add(Group.Of([.. widest.Rows.Where(row => row[value] <= at)], valueCount, least));
-            groups.Add(Group.Of([.. widest.Rows.Where(row => row[value] > at)], valueCount, least));
+            groups.AddRange(widest.Halves(rows.Count));
             apart = AreApart(groups) ? [.. groups] : apart;
         }
 
-        return [.. apart.Select(group => OperatingMode.Of(group.Columns, group.Rows.Count, usualPart, isKept: false))];
+        return [.. apart.Select(group => OperatingMode.Of(group.Numbers, group.Count, usualPart, isKept: false))];
     }
 
     // Each two differ clearly in some value.
@@ -43,27 +41,8 @@ internal static class ModeFinder
         first.Item.Spreads.Zip(second.Spreads).Any(pair => Math.Abs(pair.First.Mean - pair.Second.Mean) > Apart * (pair.First.Deviation + pair.Second.Deviation + (Resolution * Math.Abs(pair.First.Mean))))));
 
     /// <summary>The windows' numbers by value, in order and without the missing ones.</summary>
-    public static float[][] Columns(IReadOnlyList<float[]> rows, int valueCount)
-    {
-        var columns = new float[valueCount][];
-        for (var value = 0; value < valueCount; value++)
-        {
-            var (column, count) = (new float[rows.Count], 0);
-            foreach (var row in rows)
-            {
-                if (float.IsFinite(row[value]))
-                {
-                    column[count++] = row[value];
-                }
-            }
-
-            Array.Resize(ref column, count);
-            Array.Sort(column);
-            columns[value] = column;
-        }
-
-        return columns;
-    }
+    public static float[][] Columns(IReadOnlyList<float[]> rows, int valueCount) =>
+        Array.ConvertAll(SortedColumn.Of(rows, valueCount), static column => column.Numbers);
 
     // The best place to cut a column in two. The windows that miss the value belong to neither half, so that few may.
     private static Cut Best(float[] column, int value, int rowCount, int least)
@@ -103,8 +82,19 @@ internal static class ModeFinder
 
     private static (double Mean, double Deviation) SpreadOf(float[] column)
     {
-        var mean = column.Length == 0 ? double.NaN : column.Average(number => (double)number);
-        return (mean, Math.Sqrt(column.Sum(number => (number - mean) * (number - mean)) / column.Length));
+        var (sum, squares) = (0.0, 0.0);
+        foreach (var number in column)
+        {
+            sum += number;
+        }
+
+        var mean = sum / column.Length;
+        foreach (var number in column)
+        {
+            squares += (number - mean) * (number - mean);
+        }
+
+        return (mean, Math.Sqrt(squares / column.Length));
     }
 
     private static (double Mean, double Deviation) Spread(int count, double sum, double squares)
@@ -116,14 +106,36 @@ internal static class ModeFinder
     // A value of the windows, the highest number of the lower half, and how far the halves are apart.
     private readonly record struct Cut(int Value, float At, double Distance);
 
-    private sealed record Group(IReadOnlyList<float[]> Rows, float[][] Columns, Cut Cut)
+    private sealed class Group(SortedColumn[] columns, int count, int least)
     {
-        public (double Mean, double Deviation)[] Spreads { get; } = Array.ConvertAll(Columns, SpreadOf);
+        private Cut? _cut;
 
-        public static Group Of(IReadOnlyList<float[]> rows, int valueCount, int least)
+        public int Count => count;
+
+        public float[][] Numbers => Array.ConvertAll(columns, static column => column.Numbers);
+
+        public (double Mean, double Deviation)[] Spreads { get; } = Array.ConvertAll(columns, static column => SpreadOf(column.Numbers));
+
+        public Cut Cut =>
+            _cut ??= columns.Select((column, value) => Best(column.Numbers, value, count, least)).MaxBy(static cut => cut.Distance);
+
+        public Group[] Halves(int rowCount)
         {
-            var columns = ModeFinder.Columns(rows, valueCount);
-            return new(rows, columns, columns.Index().Select(column => Best(column.Item, column.Index, rows.Count, least)).MaxBy(cut => cut.Distance));
+            var (numbers, rows) = columns[Cut.Value];
+            var at = Cut.At;
+            var low = Array.FindIndex(numbers, number => number > at);
+            return [Part(rows.AsSpan(..low), rowCount), Part(rows.AsSpan(low..), rowCount)];
+        }
+
+        private Group Part(ReadOnlySpan<int> rows, int rowCount)
+        {
+            var (isKept, kept) = (new byte[rowCount], rows.Length);
+            foreach (var row in rows)
+            {
+                isKept[row] = 1;
+            }
+
+            return new(Array.ConvertAll(columns, column => column.Part(isKept, kept)), kept, least);
         }
     }
 }

@@ -1,0 +1,90 @@
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>The numbers that some windows have for one value, in order and without the missing ones.</summary>
+/// <param name="Numbers">The numbers.</param>
+/// <param name="Rows">The window of each.</param>
+internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
+{
+    private const int DigitBits = 8, Digits = 1 << DigitBits, KeyBits = 32;
+    private const uint Sign = 1u << (KeyBits - 1);
+
+    /// <summary>The column of each value.</summary>
+    public static SortedColumn[] Of(IReadOnlyList<float[]> windows, int valueCount)
+    {
+        float[][] rows = [.. windows];
+        var (entries, spare) = (new ulong[rows.Length], new ulong[rows.Length]);
+        var columns = new SortedColumn[valueCount];
+        for (var value = 0; value < valueCount; value++)
+        {
+            var count = 0;
+            for (var row = 0; row < rows.Length; row++)
+            {
+                entries[count] = ((ulong)KeyOf(rows[row][value]) << KeyBits) | (uint)row;
+                count += float.IsFinite(rows[row][value]) ? 1 : 0;
+            }
+
+            Sort(entries.AsSpan(0, count), spare.AsSpan(0, count));
+            var column = columns[value] = new(new float[count], new int[count]);
+            for (var at = 0; at < count; at++)
+            {
+                column.Rows[at] = (int)entries[at];
+                column.Numbers[at] = rows[column.Rows[at]][value];
+            }
+        }
+
+        return columns;
+    }
+
+    /// <summary>The column of some of its windows, which needs no sorting.</summary>
+    /// <param name="isKept">[windows], 1 for those and 0 for the others.</param>
+    /// <param name="most">Their number.</param>
+    public SortedColumn Part(byte[] isKept, int most)
+    {
+        // Each entry is written, and the next overwrites one that is not kept: a branch here could not be predicted.
+        var (numbers, rows, count) = (new float[most], new int[most], 0);
+        for (var at = 0; at < Rows.Length && count < most; at++)
+        {
+            numbers[count] = Numbers[at];
+            rows[count] = Rows[at];
+            count += isKept[Rows[at]];
+        }
+
+        return count == most ? new(numbers, rows) : new(numbers[..count], rows[..count]);
+    }
+
+    // Rises with the number: a negative one has all bits flipped, and a positive one only its sign.
+    private static uint KeyOf(float number) =>
+        BitConverter.SingleToUInt32Bits(number) ^ ((uint)(BitConverter.SingleToInt32Bits(number) >> (KeyBits - 1)) | Sign);
+
+    // A radix sort by the upper half. For a week of rows it is several times as fast as Array.Sort, and sorting is most of a fit.
+    private static void Sort(Span<ulong> entries, Span<ulong> spare)
+    {
+        Span<int> starts = stackalloc int[Digits];
+        for (var shift = KeyBits; shift < 2 * KeyBits; shift += 2 * DigitBits)
+        {
+            Distribute(entries, spare, shift, starts);
+            Distribute(spare, entries, shift + DigitBits, starts);
+        }
+    }
+
+    private static void Distribute(ReadOnlySpan<ulong> from, Span<ulong> to, int shift, Span<int> starts)
+    {
+        starts.Clear();
+        foreach (var entry in from)
+        {
+            starts[(byte)(entry >> shift)]++;
+        }
+
+        for (int digit = 0, start = 0; digit < Digits; digit++)
+        {
+            var count = starts[digit];
+            starts[digit] = start;
+            start += count;
+        }
+
+        foreach (var entry in from)
+        {
+            to[starts[(byte)(entry >> shift)]++] = entry;
+        }
+    }
+}
