@@ -11,7 +11,7 @@ internal sealed record PlayedAlarm(string Device, LiveAlarm Alarm, DateTimeOffse
     public const string Unusual = "unusual";
 
     /// <summary>When it was posted.</summary>
-    public DateTimeOffset From => Alarm.Time;
+    public DateTimeOffset From => Alarm.Renewed ?? Alarm.Time;
 
     /// <summary>Its reason in words: the text without the device and, for unusual behaviour, without how long that had lasted.</summary>
     public string Why

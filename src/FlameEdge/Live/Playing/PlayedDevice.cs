@@ -35,7 +35,7 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
         }
 
         // A changed text of silence is the same alarm.
-        if (glance.Alarm?.Time == _alarm?.Time && glance.Alarm?.Kind == _alarm?.Kind)
+        if (IsSamePost(glance.Alarm, _alarm))
         {
             return;
         }
@@ -48,7 +48,15 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
         _alarm = glance.Alarm;
         if (_alarm?.Kind == PlayedAlarm.Unusual && _window is { } window)
         {
-            _window = window with { IsInAlarm = true, Posted = window.Posted ?? now };
+            // An alarm that goes on after a silence is still the same one.
+            var last = _ended.FindLastIndex(static ended => ended.IsUnusual);
+            var goesOn = last >= 0 && IsSamePost(_ended[last].Alarm, _alarm);
+            if (goesOn)
+            {
+                _ended.RemoveAt(last);
+            }
+
+            _window = window with { IsInAlarm = true, Posted = window.Posted ?? (goesOn ? null : now) };
         }
     }
 
@@ -60,6 +68,9 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
         return all.Where(alarm => alarm.IsUnusual || alarm.From <= LastRow)
             .Select(alarm => alarm.To <= LastRow ? alarm : alarm with { To = alarm.From > LastRow ? alarm.From : LastRow, IsOpen = true });
     }
+
+    private static bool IsSamePost(LiveAlarm? one, LiveAlarm? other) =>
+        (one?.Time, one?.Renewed, one?.Kind) == (other?.Time, other?.Renewed, other?.Kind);
 
     private void PassWindow()
     {
