@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Replaying;
 internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
 {
     private const int Width = 1400, PanelHeight = 130, HeadHeight = 44, MostPanels = 20, MostDevices = 6;
-    private const int Left = 90, Right = 30, Above = 22, Below = 26, TextSize = 14;
+    private const int Left = 90, Right = 50, Above = 22, Below = 26, TextSize = 14;
 
     // Higher scores are cut off, or the limit could not be seen.
     private const double HighestScore = 3;
@@ -101,7 +101,7 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
             Shade(plot, (alarm.From, alarm.To, alarm.IsUnusual ? Narrowest : 0), (low, high), alarm.IsUnusual ? Alarm : Silence);
         }
 
-        plot.Add.ScatterLine(points, isScore ? Ink : Signal).LineWidth = 1;
+        plot.Add.ScatterLine(points, isScore ? Ink : Signal).LineWidth = 1.5f;
         if (isScore)
         {
             plot.Add.HorizontalLine(1, 1, Alarm.WithAlpha(1.0), LinePattern.Dashed);

@@ -10,8 +10,12 @@ internal sealed class SignalTraces(RecordedRows rows)
     /// <summary>The field number of the scores.</summary>
     public const int Score = -1;
 
-    private const int Columns = 600;
+    private const int Columns = 800;
 
+    // A line has a gap where so many rows or windows are missing.
+    private const int GapSteps = 4;
+
+    private readonly long[] _windows = new long[rows.Devices.Count];
     private readonly DateTimeOffset _first = rows.First;
     private readonly TimeSpan _step = TimeSpan.FromTicks(((rows.Last - rows.First).Ticks / Columns) + 1);
 
@@ -31,18 +35,22 @@ internal sealed class SignalTraces(RecordedRows rows)
         }
     }
 
-    public void Add(PlayedWindow window) => Widen(ref _ranges[window.Device][0][ColumnOf(window.Time)], window.Score ?? double.NaN);
+    public void Add(PlayedWindow window)
+    {
+        _windows[window.Device]++;
+        Widen(ref _ranges[window.Device][0][ColumnOf(window.Time)], window.Score ?? double.NaN);
+    }
 
     /// <summary>The corners of a line that covers a signal's range in each column. A value of NaN is a gap.</summary>
     public IEnumerable<(DateTimeOffset Time, double Value)> LineOf(int device, int field)
     {
         // In a short recording, most columns lie between two rows.
-        var longest = (int)(4 * rows.Pace / _step) + 1;
+        var longest = (int)(GapSteps * (field == Score ? WindowStep(device) : rows.Pace) / _step) + 1;
         var last = int.MaxValue;
         foreach (var (column, (low, high)) in _ranges[device][field + 1].Index().Where(static range => range.Item.Low <= range.Item.High))
         {
             var time = _first + (_step * (column + 0.5));
-            if (column - last > longest && field != Score)
+            if (column - last > longest)
             {
                 yield return (time, double.NaN);
             }
@@ -60,6 +68,8 @@ internal sealed class SignalTraces(RecordedRows rows)
             range = (Math.Min(range.Low, number), Math.Max(range.High, number));
         }
     }
+
+    private TimeSpan WindowStep(int device) => rows.Pace * rows.Devices[device].Rows / Math.Max(1, _windows[device]);
 
     private int ColumnOf(DateTimeOffset time) => (int)((time - _first).Ticks / _step.Ticks);
 }

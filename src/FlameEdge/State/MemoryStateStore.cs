@@ -9,7 +9,7 @@ namespace FlameEdge.State;
 public sealed class MemoryStateStore : IStateStore
 {
     private readonly Lock gate = new();
-    private readonly Dictionary<(string Collection, string Key), byte[]> documents = [];
+    private readonly SortedDictionary<(string Collection, string Key), byte[]> documents = [];
     private readonly ConcurrentDictionary<WorkerId, MemoryBlobStore> blobs = new();
 
     /// <inheritdoc/>
@@ -29,8 +29,7 @@ public sealed class MemoryStateStore : IStateStore
     {
         lock (gate)
         {
-            var found = documents.Where(pair => pair.Key.Collection == collection).OrderBy(static pair => pair.Key);
-            return new([.. found.Select(static pair => KeyValuePair.Create(pair.Key.Key, pair.Value))]);
+            return new([.. documents.Where(pair => pair.Key.Collection == collection).Select(pair => KeyValuePair.Create(pair.Key.Key, pair.Value))]);
         }
     }
 

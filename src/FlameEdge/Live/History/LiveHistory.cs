@@ -14,7 +14,7 @@ namespace FlameEdge.Live.History;
 /// <param name="state">Where it is kept.</param>
 /// <param name="dataset">Whose devices.</param>
 /// <param name="values">The names of a window's values: rows of other values are left out.</param>
-internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyList<string> values)
+internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyList<string> values) : IWindowHistory
 {
     /// <summary>How far it reaches.</summary>
     public static readonly TimeSpan Remembered = TimeSpan.FromDays(Days);
@@ -29,6 +29,10 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     private const int RowHead = 5;
     private readonly string form = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(string.Join('\n', values))));
     private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> open = new(StringComparer.Ordinal);
+
+    /// <summary>How far back a device's history reaches. The part of its newest row has replaced the one seven days before.</summary>
+    public static DateTimeOffset OldestKept(DateTimeOffset now, DateTimeOffset newest, int devices, int valueCount) =>
+        StartOf(Math.Max(NumberOf(now) - PartsKept(devices, valueCount), NumberOf(newest) - Parts + 1));
 
     /// <summary>Adds a row for each of some devices; durable on completion.</summary>
     public async Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken)
@@ -115,10 +119,12 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     // A part takes the place of the one seven days before it: so none is left over from a time after which the device or the agent stood still.
     private string KeyOf(string level, long number) => $"{dataset}.{level}.{number % Parts}";
 
-    private long PartsKept()
+    private long PartsKept() => PartsKept(open.Count, values.Count);
+
+    private static long PartsKept(int devices, int valueCount)
     {
-        var bytes = (long)Math.Max(1, open.Count) * MinutesOfPart * (RowHead + (values.Count * sizeof(float)));
-        return Math.Min(Parts, (MostBytes - ((long)open.Count * StateHistory.MostBytes)) / bytes);
+        var bytes = (long)Math.Max(1, devices) * MinutesOfPart * (RowHead + (valueCount * sizeof(float)));
+        return Math.Min(Parts, (MostBytes - ((long)devices * StateHistory.MostBytes)) / bytes);
     }
 
     private async IAsyncEnumerable<(long Number, IReadOnlyList<HistoryRow> Rows)> PartsAsync(string level, DateTimeOffset from, DateTimeOffset to, [EnumeratorCancellation] CancellationToken cancellationToken)

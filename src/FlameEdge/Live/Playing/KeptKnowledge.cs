@@ -64,8 +64,7 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
     private async Task StoreHistoryAsync(
         string from, DateTimeOffset last, string to, DateTimeOffset now, CancellationToken cancellationToken)
     {
-        var rows = await new LiveHistory(replay.State, _terms.Dataset, _terms.Values)
-            .ReadAsync(from, last - LiveHistory.Remembered, last, cancellationToken);
+        var rows = await replay.History.ReadAsync(from, last - LiveHistory.Remembered, last, cancellationToken);
         var shift = TimeSpan.FromDays(Math.Floor((now - last).TotalDays));
         var history = new LiveHistory(agent, _terms.Dataset, _terms.Values);
         await history.DropAsync(to, cancellationToken);

@@ -34,7 +34,8 @@ internal sealed class Replay
         _intake = new(plan, _monitor, report);
         _devices = [.. plan.Devices.Select((name, place) => new PlayedDevice(place, name, takeWindow))];
         _ends = plan.Monitor.Alarm.ClearAfter is { } text && Durations.TryParse(text, out var end) ? [end, .. UsualEnds] : UsualEnds;
-        _run = new(_monitor, new()
+        History = new(Terms.Values.Count);
+        var host = new MonitorHost
         {
             Agent = new("replay"),
             Board = new NoBoard(),
@@ -45,13 +46,17 @@ internal sealed class Replay
             Refuse = static (_, _, _) => Task.CompletedTask,
             Tell = report,
             Time = _clock,
-        });
+        };
+        _run = new(_monitor, host, History);
     }
 
     /// <summary>What is watched.</summary>
     public MonitorTerms Terms { get; }
 
-    /// <summary>The history, and at the end all that an agent would have stored.</summary>
+    /// <summary>The windows of the last days.</summary>
+    public PlayedHistory History { get; }
+
+    /// <summary>At the end, the devices as an agent would have stored them.</summary>
     public IStateStore State { get; } = new MemoryStateStore();
 
     /// <summary>The recording's present time.</summary>

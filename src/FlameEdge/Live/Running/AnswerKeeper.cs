@@ -13,7 +13,7 @@ namespace FlameEdge.Live.Running;
 /// <param name="rows">Where labelled rows are kept.</param>
 /// <param name="usual">Passes answers on to a live site.</param>
 /// <param name="host">Where it runs.</param>
-internal sealed class AnswerKeeper(DatasetMonitor monitor, LiveHistory history, PeoplesRows rows, UsualFeed usual, MonitorHost host)
+internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, PeoplesRows rows, UsualFeed usual, MonitorHost host)
 {
     // A week of all devices takes long to read, and alarms must not wait for it.
     private static readonly TimeSpan LongestTurn = TimeSpan.FromSeconds(1);

@@ -10,7 +10,7 @@ namespace FlameEdge.Live.Running;
 /// <param name="history">The windows that are known.</param>
 /// <param name="shown">What the devices showed.</param>
 /// <param name="host">Where it runs.</param>
-internal sealed class HistoryReplies(DatasetMonitor monitor, LiveHistory history, StateHistory shown, MonitorHost host)
+internal sealed class HistoryReplies(DatasetMonitor monitor, IWindowHistory history, StateHistory shown, MonitorHost host)
 {
     private const int MostAtOnce = 8;
     private readonly Queue<(LiveTopic Topic, byte[] Payload)> waiting = new();

@@ -18,7 +18,7 @@ internal sealed class MonitorModel
     private const int MostWindows = 20_000;
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(10);
     private readonly DatasetMonitor monitor;
-    private readonly LiveHistory history;
+    private readonly IWindowHistory history;
     private readonly PeoplesRows labelled;
     private readonly MonitorHost host;
     private readonly IModelWatch? watch;
@@ -31,7 +31,7 @@ internal sealed class MonitorModel
     /// <param name="history">Windows to take a scale from, and to judge new models on.</param>
     /// <param name="labelled">Windows whose class people have told.</param>
     /// <param name="host">Where it runs.</param>
-    public MonitorModel(DatasetMonitor monitor, LiveHistory history, PeoplesRows labelled, MonitorHost host)
+    public MonitorModel(DatasetMonitor monitor, IWindowHistory history, PeoplesRows labelled, MonitorHost host)
     {
         (this.monitor, this.history, this.labelled, this.host) = (monitor, history, labelled, host);
         var terms = monitor.Terms;

@@ -18,7 +18,7 @@ internal sealed class MonitorRun
     private readonly DatasetMonitor monitor;
     private readonly MonitorHost host;
     private readonly MonitorStore store;
-    private readonly LiveHistory history;
+    private readonly IWindowHistory history;
     private readonly StateHistory shown;
     private readonly MonitorModel model;
     private readonly HistoryReplies replies;
@@ -35,10 +35,11 @@ internal sealed class MonitorRun
     /// <summary>Makes one.</summary>
     /// <param name="monitor">What watches.</param>
     /// <param name="host">Where it runs.</param>
-    public MonitorRun(DatasetMonitor monitor, MonitorHost host)
+    /// <param name="played">The history of a replay; null for that in the agent's state.</param>
+    public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
     {
         (this.monitor, this.host, store) = (monitor, host, new(host.State));
-        history = new(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
+        history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         shown = new(host.State, monitor.Terms.Dataset);
         labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
         model = new(monitor, history, labelled, host);

@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Running;
 /// <param name="monitor">Has the devices and their last windows.</param>
 /// <param name="history">Has their last seven days.</param>
 /// <param name="host">Where it runs.</param>
-internal sealed class UsualFeed(DatasetMonitor monitor, LiveHistory history, MonitorHost host)
+internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, MonitorHost host)
 {
     // For all devices of a dataset together. It matters only for hundreds of devices with wide windows.
     private const int MostBytes = 16 << 20;

@@ -10,8 +10,8 @@ namespace FlameEdge.Live.Playing.Reading;
 internal sealed class RecordingFile
 {
     // The cells in memory at a time.
-    private const int CellsOfSample = 1 << 17;
-    private const int CellsOfPart = 1 << 17;
+    private const int CellsOfSample = 1 << 16;
+    private const int CellsOfPart = 1 << 15;
     private const int FewestRows = 64;
 
     // A column with more texts than a monitor has devices names none.

@@ -1,0 +1,19 @@
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.History;
+
+/// <summary>The last seven days of a dataset's devices, a window of each minute.</summary>
+internal interface IWindowHistory
+{
+    /// <summary>Adds rows, each with its device as a topic's level.</summary>
+    Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken);
+
+    /// <summary>The rows of a device from one time to another, the oldest first.</summary>
+    Task<IReadOnlyList<HistoryRow>> ReadAsync(string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken);
+
+    /// <summary>Lets a device's rows of a time count as unusual, or as usual. True if that has changed some.</summary>
+    Task<bool> MarkAsync(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual, CancellationToken cancellationToken);
+
+    /// <summary>Forgets a device.</summary>
+    Task DropAsync(string level, CancellationToken cancellationToken);
+}
