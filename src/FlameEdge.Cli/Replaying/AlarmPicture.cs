@@ -101,7 +101,8 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
             Shade(plot, (alarm.From, alarm.To, alarm.IsUnusual ? Narrowest : 0), (low, high), alarm.IsUnusual ? Alarm : Silence);
         }
 
-        plot.Add.ScatterLine(points, isScore ? Ink : Signal).LineWidth = 1.5f;
+        // Smooth edges would take most of the time for a long recording.
+        plot.Add.ScatterLine(points, isScore ? Ink : Signal).LineStyle.AntiAlias = false;
         if (isScore)
         {
             plot.Add.HorizontalLine(1, 1, Alarm.WithAlpha(1.0), LinePattern.Dashed);

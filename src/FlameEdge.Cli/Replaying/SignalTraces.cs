@@ -10,7 +10,7 @@ internal sealed class SignalTraces(RecordedRows rows)
     /// <summary>The field number of the scores.</summary>
     public const int Score = -1;
 
-    private const int Columns = 800;
+    private const int Columns = 1260;
 
     // A line has a gap where so many rows or windows are missing.
     private const int GapSteps = 4;

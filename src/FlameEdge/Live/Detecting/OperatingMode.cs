@@ -68,18 +68,15 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     /// <returns>Null where the window shares no value with the mode.</returns>
     public double? Score(ReadOnlySpan<float> window)
     {
-        double? score = null;
+        var score = -1.0;
         for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
         {
             double low = lows[value], high = highs[value];
             var distance = Math.Abs((2 * window[value]) - low - high) / (high - low);
-            if (!double.IsNaN(distance))
-            {
-                score = Math.Max(score ?? 0, Math.Min(distance, MostScore));
-            }
+            score = distance > score ? distance : score;
         }
 
-        return score;
+        return score < 0 ? null : Math.Min(score, MostScore);
     }
 
     private static (float Low, float High) RangeOf(float[] column, double outside)

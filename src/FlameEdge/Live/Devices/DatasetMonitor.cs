@@ -33,7 +33,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         Model = new(gate, model, devices, posts, () => Now);
         Requests = new(gate, terms, model, devices, posts, questions, () => (Now, time.GetUtcNow()), () => Hurry());
         Overview = new(gate, devices, blind);
-        turns = new(devices, posts, questions, Requests.Answers, blind);
+        turns = new(devices, posts, questions, Requests.Answers, blind) { IsReplayed = terms.IsReplayed };
         Lessons = new(gate, devices, () => Now);
         Compared = new(gate, model, devices, () => (Now, time.GetUtcNow()));
     }

@@ -16,6 +16,9 @@ internal sealed class DeviceTurns(
     private TimeSpan _savedAt;
     private TimeSpan _turnedAt;
 
+    /// <inheritdoc cref="MonitorTerms.IsReplayed"/>
+    public bool IsReplayed { get; init; }
+
     /// <summary>The agent could not listen after the last turn.</summary>
     public void Excuse(TimeSpan now)
     {
@@ -63,8 +66,12 @@ internal sealed class DeviceTurns(
         }
 
         blind.Tick(now);
-        posts.Update(devices.All, now, utc);
-        var isAll = isLast || now - _savedAt >= SavedEvery;
+        if (!IsReplayed)
+        {
+            posts.Update(devices.All, now, utc);
+        }
+
+        var isAll = isLast || (!IsReplayed && now - _savedAt >= SavedEvery);
         _savedAt = isAll ? now : _savedAt;
         return new(devices.TakeMemories(isAll, isLast, now, utc), rows, posts.TakeDue())
         {

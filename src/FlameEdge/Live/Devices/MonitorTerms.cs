@@ -63,6 +63,9 @@ internal sealed record MonitorTerms
     /// <inheritdoc cref="MonitorHost.SendsHistory"/>
     public bool SendsHistory { get; init; } = true;
 
+    /// <summary>True in a replay, which needs no messages and no regular writes of its devices.</summary>
+    public bool IsReplayed { get; init; }
+
     /// <summary>True where devices are announced to Home Assistant.</summary>
     public bool IsAnnounced { get; init; }
 

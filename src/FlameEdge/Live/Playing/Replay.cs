@@ -29,7 +29,7 @@ internal sealed class Replay
     {
         _clock = new(start);
         _turnedAt = start;
-        Terms = MonitorTerms.Of(plan.Monitor, plan.Dataset) with { Model = null, HasDevices = true, IsAnnounced = false, IsMetered = true };
+        Terms = MonitorTerms.Of(plan.Monitor, plan.Dataset) with { Model = null, HasDevices = true, IsReplayed = true };
         _monitor = new(Terms, _clock);
         _intake = new(plan, _monitor, report);
         _devices = [.. plan.Devices.Select((name, place) => new PlayedDevice(place, name, takeWindow))];

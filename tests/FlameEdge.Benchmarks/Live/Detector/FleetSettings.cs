@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Live.Playing;
@@ -35,6 +36,7 @@ internal sealed record FleetSettings(int Samples, int Step, IReadOnlyList<string
             Window = new() { Samples = Samples, Step = Step },
             Features = [.. Features],
         };
-        return new(dataset, monitor.Deserialize(MonitorJson.Default.MonitorSettings)!, devices);
+        var reading = MonitorReading.Read(Encoding.UTF8.GetBytes($"[{monitor}]"));
+        return reading.Monitors is [var read] ? new(dataset, read, devices) : throw new InvalidDataException(reading.Refused[0].ToString());
     }
 }
