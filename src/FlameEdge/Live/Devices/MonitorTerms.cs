@@ -96,7 +96,7 @@ internal sealed record MonitorTerms
                 RaiseAfter = TimeOf(settings.Alarm.RaiseAfter),
                 ClearAfter = settings.Alarm.HasClearAfter ? TimeOf(settings.Alarm.ClearAfter) : null,
                 Checks = settings.Alarm.Checks is { } checks ? CheckSet.Of(checks) : CheckSet.All,
-                HasPeers = settings.Peers && dataset.HasDevices,
+                HasPeers = settings.Peers,
             },
         };
     }
