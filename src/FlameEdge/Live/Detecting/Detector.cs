@@ -12,6 +12,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     // On a slow device one window decides, so a check stays on down to this part of its limit.
     private const double SlowEnd = 0.8;
 
+    // With a lower end, the slow change of the seasons would keep `range` on for weeks.
+    private const double LowestEnd = 0.5;
+
     // A sensor that sends once in raiseAfter is slow, also if its messages come a little early.
     private const double SlowPart = 0.95;
 
@@ -104,8 +107,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         settings.Checks.Has(check) && (check != Check.Range || DoesRangeCount()) ? _ofLimit[(int)check] : double.NaN;
 
     // The modes learn nothing during an alarm. So `range` can wait for an ordinary score, and a fault near its limit stays one alarm.
-    private double EndOf(Check check) =>
-        !IsSlow ? 1 : check == Check.Range && range.Limit is { } limit ? Math.Min(SlowEnd, range.Ordinary / limit) : SlowEnd;
+    private double EndOf(Check check) => !IsSlow ? 1
+        : check == Check.Range && range.Limit is { } limit ? Math.Clamp(range.Ordinary / limit, LowestEnd, SlowEnd)
+        : SlowEnd;
 
     // Single windows of a slow device pass the limit of `range` far too often. It keeps an alarm, and raises one only for a lasting cause.
     private bool DoesRangeCount()

@@ -9,6 +9,12 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
     public const int Signals = 4;
 
     private const int FewestForMean = 2;
+
+    // In windows.
+    private const double LongerThanSpike = 1.25;
+
+    // As a part of the mean's distance from where it was before the alarm.
+    private const double StillAway = 0.25;
     private readonly HourProfile _profile = new(count, settings.Day);
     private readonly double[] _means = Row.Unknown<double>(count);
 
@@ -28,18 +34,17 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         var jumps = Of(BandSignal.Jump);
         var clocks = Of(BandSignal.Clock);
         var levels = Of(BandSignal.Level);
-        values.CopyTo(Of(BandSignal.Record));
+        var records = Of(BandSignal.Record);
         _profile.At(moment.Utc, clocks);
         for (var value = 0; value < count; value++)
         {
             var number = values[value];
             var before = double.IsNaN(_means[value]) ? number : _means[value];
             _calm[value] = moment.IsCalm && !double.IsNaN(_means[value]) ? before : _calm[value];
-
-            // The end of a fault is no jump.
-            before = Math.Abs(number - _calm[value]) < Math.Abs(number - before) ? _calm[value] : before;
+            before = EndsFault(number, records[value], before, _calm[value], part) ? _calm[value] : before;
             var after = before + (part * (number - before));
             _means[value] = float.IsNaN(number) ? _means[value] : after;
+            records[value] = number;
             jumps[value] = (float)(number - before);
             clocks[value] = number - clocks[value];
             levels[value] = (float)after;
@@ -63,6 +68,15 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         state.OfValues<double>(_calm);
         state.OfValues<float>(_last, Signals);
         _profile.Walk(state);
+    }
+
+    // A value that returns from a lasting fault makes no jump. A single spike has moved the mean by only its part of that window.
+    // Its trace stays, and joins the spikes of one fault into one alarm.
+    private static bool EndsFault(double number, double last, double mean, double calm, double part)
+    {
+        var moved = Math.Abs(mean - calm);
+        var wasAway = Math.Abs(last - calm);
+        return Math.Abs(number - calm) < Math.Abs(number - mean) && wasAway >= StillAway * moved && moved > LongerThanSpike * part * wasAway;
     }
 
     // How much this window counts in the moving means. After a break they begin anew, as plain means: what has changed in it is no jump.

@@ -59,11 +59,15 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     {
         float[] lows = [.. days.Select(day => day.Lows[at]).Order()];
         float[] highs = [.. days.Select(day => day.Highs[at]).Order()];
+        if (signal == BandSignal.Level && days.Count > 2)
+        {
+            // Otherwise one gross fault would hide a smaller, lasting one for a month.
+            lows[0] = lows[1];
+            highs[^1] = highs[^2];
+        }
 
-        // The level takes the middle day, so that one gross fault does not hide a smaller one for a month.
-        var isLevel = signal == BandSignal.Level;
-        var low = isLevel ? lows[days.Count / 2] : Quantiles.At<float>(lows, 1 - MostDays);
-        var high = isLevel ? highs[(days.Count - 1) / 2] : Quantiles.At<float>(highs, MostDays);
+        var low = Quantiles.At<float>(lows, 1 - MostDays);
+        var high = Quantiles.At<float>(highs, MostDays);
         foreach (var day in days.Where(static day => day.IsAccepted))
         {
             low = Math.Min(low, day.Lows[at]);
@@ -71,6 +75,6 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         }
 
         // A rare spike widens the band of its own value, so that it does not lift the limit of all values.
-        return ((low + high) / 2, Math.Max((high - low) / 2, isLevel ? 0 : ((double)highs[^1] - lows[0]) / 4));
+        return ((low + high) / 2, Math.Max((high - low) / 2, ((double)highs[^1] - lows[0]) / 4));
     }
 }
