@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>Finds a machine's operating modes among its windows: it cuts them in two at one value, again and again, and keeps the most groups that are clearly apart.</summary>
@@ -44,10 +46,9 @@ internal static class ModeFinder
     public static float[][] Columns(IReadOnlyList<float[]> rows, int valueCount) =>
         Array.ConvertAll(SortedColumn.Of(rows, valueCount), static column => column.Numbers);
 
-    // The best place to cut a column in two. The windows that miss the value belong to neither half, so that few may.
-    private static Cut Best(float[] column, int value, int rowCount, int least)
+    // The best place to cut a column in two, if it beats the best so far. The windows that miss the value belong to neither half.
+    private static Cut Best(float[] column, int value, int rowCount, int least, Cut best)
     {
-        var best = new Cut(value, 0, 0);
         if (rowCount - column.Length > LeastPart * rowCount || column.Length < 2 * least)
         {
             return best;
@@ -68,7 +69,8 @@ internal static class ModeFinder
             var step = column[low - 1] - middle;
             lowSum += step;
             lowSquares += step * step;
-            if (low >= least && column[low] > column[low - 1])
+            if (low >= least && column[low] > column[low - 1]
+                && MayBeat(best.Distance, (low, lowSum, lowSquares), (column.Length - low, sum - lowSum, squares - lowSquares)))
             {
                 var below = Spread(low, lowSum, lowSquares);
                 var above = Spread(column.Length - low, sum - lowSum, squares - lowSquares);
@@ -78,6 +80,17 @@ internal static class ModeFinder
         }
 
         return best;
+    }
+
+    // Rules out most places without a division or a root. All terms are multiplied by the squares of both counts.
+    // The square of the sum of two deviations is at least the larger variance and three times the smaller one.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool MayBeat(double distance, (double Count, double Sum, double Squares) low, (double Count, double Sum, double Squares) high)
+    {
+        var apart = (high.Sum * low.Count) - (low.Sum * high.Count);
+        var below = ((low.Squares * low.Count) - (low.Sum * low.Sum)) * high.Count * high.Count;
+        var above = ((high.Squares * high.Count) - (high.Sum * high.Sum)) * low.Count * low.Count;
+        return apart * apart >= distance * distance * (below + above + (2 * (below < above ? below : above)));
     }
 
     private static (double Mean, double Deviation) SpreadOf(float[] column)
@@ -117,7 +130,7 @@ internal static class ModeFinder
         public (double Mean, double Deviation)[] Spreads { get; } = Array.ConvertAll(columns, static column => SpreadOf(column.Numbers));
 
         public Cut Cut =>
-            _cut ??= columns.Select((column, value) => Best(column.Numbers, value, count, least)).MaxBy(static cut => cut.Distance);
+            _cut ??= columns.Index().Aggregate(default(Cut), (best, column) => Best(column.Item.Numbers, column.Index, count, least, best));
 
         public Group[] Halves(int rowCount)
         {
