@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
@@ -56,6 +55,6 @@ internal sealed record AgentFile(ReplaySettings Settings, bool HasMonitor, strin
     private static List<JsonObject> ItemsOf(AgentConfiguration agent, string list) =>
     [
         .. ((agent.Values.GetValueOrDefault(list)?.Node as SpecSequence)?.Items ?? []).OfType<SpecMapping>()
-            .Select(static item => JsonSerializer.Deserialize<JsonObject>(ConfigText.Json(item)) ?? []),
+            .Select(static item => JsonNode.Parse(ConfigText.Json(item)) as JsonObject ?? []),
     ];
 }

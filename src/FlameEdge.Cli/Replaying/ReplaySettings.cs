@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
@@ -69,7 +68,7 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
             throw new TopologyException($"--set {path}: {fault}");
         }
 
-        var changed = JsonSerializer.Deserialize<JsonObject>(ConfigText.Json(items.Node.Items[0])) ?? [];
+        var changed = JsonNode.Parse(ConfigText.Json(items.Node.Items[0])) as JsonObject ?? [];
         if (key.Inner is ["window", "samples" or "seconds"] && changed["window"] is JsonObject window && window.ContainsKey(key.Inner[1]))
         {
             // A window has one of both.

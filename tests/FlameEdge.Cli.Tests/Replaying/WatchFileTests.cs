@@ -6,6 +6,7 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Cli.Replaying;
 using FlameEdge.LiteDb;
 using FlameEdge.Models;
+using FlameEdge.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -91,15 +92,19 @@ public sealed class WatchFileTests : Tool
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Keep_writes_the_device_into_the_state_of_an_agent_that_does_not_run()
     {
         string[] keep = ["--file", Recording(), "--telemetry", Write("agent.json", Agent), "--state", Folder, "--keep", "press-7"];
 
-        var first = await WatchAsync(keep);
+        // Only the tool's own process reads and writes JSON without reflection.
+        string[] words = ["watch", "--out", Folder, "--set", "alarm.raiseAfter=1m", "--label", "state", "--format", "json", .. keep];
+        await using var tool = RunningProgram.Start(Path.Combine(AppContext.BaseDirectory, "flame-edge.dll"), words);
+        var first = await Outcome.OfAsync(tool);
         await using var state = LiteDbStateStore.Open(Path.Combine(Folder, "agent"), NullLogger.Instance);
         var whileRunning = await WatchAsync(keep);
 
-        Assert.Contains("Windows of 2 rows", first.Output, StringComparison.Ordinal);
+        Assert.StartsWith($$"""{"rows":{{Rows}},"windows":{{Rows / 2}},""", first.Output, StringComparison.Ordinal);
         Assert.Equal("presses.press-7", Assert.Single(await state.ListAsync("live", TestContext.Current.CancellationToken)).Key);
         whileRunning.IsRefusal(ExitCode.BadState, "Stop the agent");
     }
