@@ -1,10 +1,6 @@
-using System.Text;
 using FlameEdge.Agent;
 using FlameEdge.Cli;
-using FlameEdge.LiteDb;
 using FlameEdge.Mqtt;
-using FlameEdge.State;
-using Microsoft.Extensions.Logging.Abstractions;
 
 // Broker, agent and sensors are programs on machines of their own. Here one process stands in for them.
 const string Folder = "samples/live-pump";
@@ -19,10 +15,18 @@ if (await FlameEdgeHost.RunAsync(["run", Folder, "--out", Out]) is not ExitCode.
     return fault;
 }
 
-// An agent learns for a day what is usual before it reports what is not. This is what it knows of the pumps after a week.
-await using (var state = LiteDbStateStore.Open($"{Out}/agent/agent", NullLogger.Instance))
+// An agent learns for a day what is usual before it reports what is not. A recording of last week gives it a start.
+// The recording has only one window of each hour, and that is no silence.
+string[] keep =
+[
+    "watch", "--file", $"{Folder}/week.csv", "--device", "pump", "--telemetry", $"{Folder}/agent.json", "--set", "silentAfter=never",
+    "--keep", "pump-1", "pump-2", "pump-3", "pump-4", "--state", $"{Out}/agent", "--out", Out,
+];
+using var notes = new StringWriter();
+if (await FlameEdgeHost.RunAsync(keep, null, null, TextWriter.Null, notes, CancellationToken.None) is not ExitCode.Ok and var failure)
 {
-    await state.CommitAsync([.. File.ReadLines($"{Folder}/week.jsonl").Select((pump, index) => new StateChange("live", $"pumps.pump-{index + 1}", Encoding.UTF8.GetBytes(pump)))], CancellationToken.None);
+    await Console.Error.WriteAsync(notes.ToString());
+    return failure;
 }
 
 await using var broker = await EmbeddedBroker.StartAsync(new());
