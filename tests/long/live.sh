@@ -1,16 +1,30 @@
 # shellcheck shell=bash
-# Live monitors, and the pages that show them. All rows need mosquitto and its clients.
+# Live monitors, and the pages that show them. All rows but the first need mosquitto and its clients.
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 
-# ./test long live-figures [--data FOLDER] [--program PATH]
-# FOLDER has the benchmarks SKAB (skab/) and NAB (nab/) as they are published. The default is data in the reference data.
+# ./test long detector-figures [--data FOLDER] [SET…]
+# Plays recordings with known faults as `flame-edge watch --file` does, and writes docs/reports/detector.md. Takes three minutes.
+# With names of sets, such as made-step or nab, it prints only their figures.
+# FOLDER has skab/ and nab/ as they are published, and machines/ as the report describes it. The default is data in the reference data.
+detector_figures() {
+  local data=$shared/data
+  if [ "${1:-}" = --data ]; then
+    read_options --data '' "${@:1:2}"
+    shift 2
+  fi
+  build tests/FlameEdge.Benchmarks
+  run_benchmark detector "$data" "$@" | tee "$work/table"
+  [ "${PIPESTATUS[0]}" = 0 ] || exit 1
+  [ $# != 0 ] || write_report detector
+}
+
+# ./test long live-figures [--program PATH]
 # PATH is a native agent; without it one is published. Only root can limit the agent's memory; the report says if it was limited.
-# Writes docs/reports/live.md. Takes half an hour on two cores, and needs a quiet machine for the first half.
+# Writes docs/reports/live.md. Takes up to half an hour on two cores, and needs a quiet machine for the first half.
 live_figures() {
-  local data=$shared/data program='' agent answers load memory limited='' spoiled exchanges
-  read_options '--data --program' '' "$@"
-  [ -d "$data/skab" ] || [ -d "$data/nab" ] || fail "There are no recordings in $data: name their folder with --data."
+  local program='' agent answers load memory limited='' spoiled exchanges
+  read_options --program '' "$@"
   require mosquitto mosquitto_pub
   build tests/FlameEdge.Benchmarks
   make_memory_group
@@ -32,7 +46,6 @@ live_figures() {
   kill "$agent"
 
   # From here on the machine may be busy.
-  run_benchmark live-detector "$data" >"$work/detector" || exit 1
   spoiled=$(run_benchmark live-spoiled) || exit 1
   exchanges=$(run_benchmark live-exchanges 1000) || exit 1
   write_live_report

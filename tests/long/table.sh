@@ -19,6 +19,7 @@ canoe-released      released   A released agent and a current one help each othe
 certificates        fleet      A secured fleet whose certificates last two minutes runs for twenty
 codec-curves        learning   Accuracy against uploaded bytes for each codec
 dashboard           live       Tries every query of samples/monitoring with Prometheus
+detector-figures    live       Faults found and false alarms on recordings of machines
 docs                table      Runs the slow commands of the README, the docs and the samples
 engine-figures      learning   Speed and memory of both engines, side by side
 fleet-figures       fleet      An idle agent, ten agents at once, and 500 under one controller
@@ -28,7 +29,7 @@ fleet-storm         kills      An hour of broker restarts, dropped lines and kil
 kernel-figures      learning   The parameter kernels, compared with the speed of the memory
 kill-cycles         kills      Kills trainers, aggregators and the broker, and compares the bits of each round
 line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
-live-figures        live       Speed, memory, faults found and false alarms of live monitors
+live-figures        live       Speed and memory of live monitors, and their exchanges of models
 live-learning       learning   How well live sites learn when labels come late
 live-weeks          table      False alarms in five simulated weeks of fifty monitored machines
 live-year           table      A simulated year of live Canoe sites
