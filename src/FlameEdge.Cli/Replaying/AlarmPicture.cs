@@ -36,6 +36,7 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         var each = Math.Min(fields.Count, (MostPanels / devices.Count) - 1);
         var panels = devices.SelectMany(device => FieldsOf(device, each).Append(SignalTraces.Score).Select(field => (device, field))).ToList();
         using var surface = SKSurface.Create(new SKImageInfo(Width, HeadHeight + (panels.Count * PanelHeight)));
+        using var panel = SKSurface.Create(new SKImageInfo(Width, PanelHeight));
         surface.Canvas.Clear(SKColors.White);
         var part = each < fields.Count || devices.Count < names.Count
             ? $"   Shown: {devices.Count} of {names.Count} devices and {each} of {fields.Count} values, those with the most alarms."
@@ -44,13 +45,16 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         foreach (var (place, (device, field)) in panels.Index())
         {
             using var plot = PanelOf(device, field);
-            using var panel = SKImage.FromEncodedData(plot.GetImageBytes(Width, PanelHeight, ImageFormat.Bmp));
-            surface.Canvas.DrawImage(panel, 0, HeadHeight + (place * PanelHeight));
+            plot.Render(panel.Canvas, Width, PanelHeight);
+            surface.Canvas.DrawSurface(panel, 0, HeadHeight + (place * PanelHeight));
         }
 
-        using var image = surface.Snapshot();
-        using var png = image.Encode();
-        File.WriteAllBytes(path, png.ToArray());
+        using var pixels = surface.PeekPixels();
+        using var file = File.Create(path);
+        if (!pixels.Encode(file, new SKPngEncoderOptions(SKPngEncoderFilterFlags.NoFilters, zLibLevel: 3)))
+        {
+            throw new IOException($"{path} cannot be written; check the room on its disk");
+        }
     }
 
     private static double XOf(DateTimeOffset time) => time.UtcDateTime.ToOADate();

@@ -47,6 +47,7 @@ internal static class ModeFinder
         Array.ConvertAll(SortedColumn.Of(rows, valueCount), static column => column.Numbers);
 
     // The best place to cut a column in two, if it beats the best so far. The windows that miss the value belong to neither half.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static Cut Best(float[] column, int value, int rowCount, int least, Cut best)
     {
         if (rowCount - column.Length > LeastPart * rowCount || column.Length < 2 * least)
@@ -69,8 +70,8 @@ internal static class ModeFinder
             var step = column[low - 1] - middle;
             lowSum += step;
             lowSquares += step * step;
-            if (low >= least && column[low] > column[low - 1]
-                && MayBeat(best.Distance, (low, lowSum, lowSquares), (column.Length - low, sum - lowSum, squares - lowSquares)))
+            if (low >= least && MayBeat(best.Distance, (low, lowSum, lowSquares), (column.Length - low, sum - lowSum, squares - lowSquares))
+                && column[low] > column[low - 1])
             {
                 var below = Spread(low, lowSum, lowSquares);
                 var above = Spread(column.Length - low, sum - lowSum, squares - lowSquares);
@@ -90,7 +91,7 @@ internal static class ModeFinder
         var apart = (high.Sum * low.Count) - (low.Sum * high.Count);
         var below = ((low.Squares * low.Count) - (low.Sum * low.Sum)) * high.Count * high.Count;
         var above = ((high.Squares * high.Count) - (high.Sum * high.Sum)) * low.Count * low.Count;
-        return apart * apart >= distance * distance * (below + above + (2 * (below < above ? below : above)));
+        return apart * apart >= distance * distance * (below + above + (2 * double.MinNative(below, above)));
     }
 
     private static (double Mean, double Deviation) SpreadOf(float[] column)

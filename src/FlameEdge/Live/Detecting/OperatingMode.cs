@@ -90,7 +90,13 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         var middle = (low + high) / 2;
 
         // What is rare but comes every day, such as a door that opens, lies outside the range. A part of the deviation widens the range, or the scores of such events would hide all other values.
-        var deviation = Math.Sqrt(column.Sum(number => (number - middle) * (number - middle)) / column.Length);
+        var squares = 0.0;
+        foreach (var number in column)
+        {
+            squares += (number - middle) * (number - middle);
+        }
+
+        var deviation = Math.Sqrt(squares / column.Length);
         var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), Math.Max(LeastPart * Math.Abs(middle), Least));
         return ((float)Math.Max(middle - half, float.MinValue), (float)Math.Min(middle + half, float.MaxValue));
     }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>The numbers that some windows have for one value, in order and without the missing ones.</summary>
@@ -38,15 +40,18 @@ internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
     /// <summary>The column of some of its windows, which needs no sorting.</summary>
     /// <param name="isKept">[windows], 1 for those and 0 for the others.</param>
     /// <param name="most">Their number.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public SortedColumn Part(byte[] isKept, int most)
     {
         // Each entry is written, and the next overwrites one that is not kept: a branch here could not be predicted.
         var (numbers, rows, count) = (new float[most], new int[most], 0);
-        for (var at = 0; at < Rows.Length && count < most; at++)
+        var (allNumbers, allRows) = (Numbers, Rows);
+        for (var at = 0; at < allRows.Length && count < most; at++)
         {
-            numbers[count] = Numbers[at];
-            rows[count] = Rows[at];
-            count += isKept[Rows[at]];
+            var row = allRows[at];
+            numbers[count] = allNumbers[at];
+            rows[count] = row;
+            count += isKept[row];
         }
 
         return count == most ? new(numbers, rows) : new(numbers[..count], rows[..count]);
@@ -67,6 +72,7 @@ internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Distribute(ReadOnlySpan<ulong> from, Span<ulong> to, int shift, Span<int> starts)
     {
         starts.Clear();
