@@ -8,7 +8,11 @@ internal sealed class RisingField
     // A sensor that sends seldom may rise a few times by chance.
     private const int LeastRises = 12;
 
+    // A longer pause counts as this: a machine that warms up before and after a weekend has not risen for days.
+    private const double LongestStep = Day / LeastRises;
+
     private double _last = double.NaN;
+    private double _lastAt;
     private double _since;
     private int _rises;
 
@@ -20,6 +24,8 @@ internal sealed class RisingField
             return false;
         }
 
+        _since += Math.Max(0, seconds - _lastAt - LongestStep);
+        _lastAt = seconds;
         if (double.IsNaN(_last) || value < _last || seconds < _since)
         {
             (_since, _rises) = (seconds, 0);
