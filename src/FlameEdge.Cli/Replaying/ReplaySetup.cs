@@ -43,7 +43,8 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         var rows = RecordedRows.Open(options, cancellationToken);
         try
         {
-            var settings = agent is not null ? early : Assumed(name, FieldsOf(rows), rows.Pace < TimeSpan.FromSeconds(1)).With(request.Changes);
+            var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);
+            var settings = agent is not null ? early : Assumed(name, FieldsOf(rows), isFast).With(request.Changes);
             string[] devices = [.. rows.Devices.Select(static device => device.Name)];
             var plan = new ReplayPlan(Playable(settings.ReadDataset()), monitor, devices) { HasWindows = hasWindows };
             if (!hasWindows && !plan.Dataset.NumberFields.SequenceEqual(rows.Fields))

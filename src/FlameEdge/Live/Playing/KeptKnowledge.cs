@@ -17,7 +17,8 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
 
     /// <summary>True if the replay has learned a limit for alarms of this device.</summary>
     public static async Task<bool> IsLearnedAsync(Replay replay, string recorded, CancellationToken cancellationToken) =>
-        replay.Named(recorded)?.HasLimit == true && await FindAsync(replay.State, replay.Terms, recorded, cancellationToken) is not null;
+        replay.Named(recorded)?.StillHasLimit == true
+        && await FindAsync(replay.State, replay.Terms, recorded, cancellationToken) is not null;
 
     /// <summary>Stores what is usual, and the history. Both replace what the agent has of the device; its alarm and its pause stay.</summary>
     /// <param name="recorded">The device in the recording; see <see cref="IsLearnedAsync"/>.</param>

@@ -24,13 +24,17 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     /// <summary>True once one of its windows has had a score: the monitor has learned a limit for alarms.</summary>
     public bool HasLimit { get; private set; }
 
+    /// <summary>True if its last window had a score. The monitor forgets a device after a long gap.</summary>
+    public bool StillHasLimit { get; private set; }
+
     /// <summary>Takes what the device shows after a turn. One that the monitor does not know shows nothing.</summary>
     public void Look(DeviceGlance glance, DateTimeOffset now)
     {
         for (; NewWindows > 0; NewWindows--)
         {
             PassWindow();
-            HasLimit |= glance.Unusual is not null;
+            StillHasLimit = glance.Unusual is not null;
+            HasLimit |= StillHasLimit;
             _window = new(place, now, glance.Unusual, glance.Alarm?.Kind == PlayedAlarm.Unusual, null);
         }
 

@@ -78,7 +78,7 @@ internal static class DetectorFigures
             : "met";
         return Invariant($"| `{set.Name}` | {score.Faults.Count} | {score.Found} | {score.Chance:0.0} | {set.Goal?.Found} ")
             + Invariant($"| {set.Shown(score.FalseAlarmsPerWeek ?? 0):0.00} | {set.Shown(asked):0.##} | {set.Goal?.FalseAlarms} ")
-            + Invariant($"| {score.SoundInAlarm:0.0 %} | {score.Precision:0.00} | {score.PrecisionByChance:0.00} | {set.Goal?.Precision} ")
+            + Invariant($"| {score.SoundInAlarm:0.0 %} | {score.Precision:0.000} | {score.PrecisionByChance:0.00} | {set.Goal?.Precision} ")
             + $"| {verdict} |";
     }
 

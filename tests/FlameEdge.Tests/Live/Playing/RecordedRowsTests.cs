@@ -87,6 +87,15 @@ public sealed class RecordedRowsTests : IDisposable
     }
 
     [Fact]
+    public void A_row_of_a_clock_that_was_not_set_is_left_out()
+    {
+        using var rows = Open(Options(["time,oil", "2026-03-02 00:00,4", "1970-01-01 00:02,1", "2026-03-02 00:05,3"]));
+
+        Assert.Equal([(TimeOf(0), 4), (TimeOf(1), 3)], Read(rows));
+        Assert.Contains(rows.Notes, static note => note.StartsWith("press.csv:3: column 'time' holds", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void A_date_that_can_be_read_in_two_ways_is_reported()
     {
         var options = Options(["time,oil", "03/04/2026 10:00,1", "03/04/2026 11:00,5"]);

@@ -15,12 +15,16 @@ internal sealed class RecordedTimes
     // 1900 to 2200. Programs write dates outside these years in place of a missing one.
     private const double FirstSecond = -2_208_988_800, LastSecond = 7_258_118_400;
 
+    // A clock that was never set counts from 1970. Among times after 1980, those of that year are no times.
+    private const double UnsetSeconds = 365.0 * TimeSpan.SecondsPerDay, SetSeconds = 10 * UnsetSeconds;
+
     private static readonly string[] Parts = ["year", "month", "day", "hour", "minute", "second"];
 
     private readonly TimeStamps _stamps;
     private readonly double[]? _numbers;
     private readonly bool _isText;
     private readonly double _offset;
+    private readonly double _earliest;
 
     /// <param name="sample">Rows from all over the file, with all columns as numbers and as texts.</param>
     /// <param name="named">The columns of the time; empty to find them.</param>
@@ -41,6 +45,8 @@ internal sealed class RecordedTimes
         var areStamps = _numbers is null || TimeNumbers.OfStamps(_numbers) is not null;
         var areDays = !areStamps && TimeNumbers.Of(_numbers!) != _numbers; // Not null: they are no stamps.
         _offset = areDays ? SpreadsheetSeconds : 0;
+        var setRows = _stamps.Seconds.Count(seconds => seconds - _offset > SetSeconds);
+        _earliest = setRows * 2 > sample.Count ? UnsetSeconds : FirstSecond;
         AreSeconds = !areStamps && !areDays;
         IsLocal = _isText ? !LocalTimes.HasZone(first) : _numbers is null || areDays || (areStamps && IsDigitsOfDate(first));
         Guess = _isText ? GuessOf(sample, first) : null;
@@ -59,7 +65,8 @@ internal sealed class RecordedTimes
     public string? Guess { get; }
 
     /// <summary>The times of some rows; null for a row without one.</summary>
-    public DateTimeOffset?[] Of(CsvTable part) => Array.ConvertAll(SecondsOf(part), seconds => TimeOf(seconds - _offset));
+    public DateTimeOffset?[] Of(CsvTable part) =>
+        Array.ConvertAll(SecondsOf(part), seconds => seconds - _offset < _earliest ? null : TimeOf(seconds - _offset));
 
     // A double holds a time of these years to a quarter of a microsecond.
     private static DateTimeOffset? TimeOf(double seconds) => seconds is >= FirstSecond and <= LastSecond
