@@ -31,10 +31,12 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     public void Write(string path)
     {
         var (names, fields) = (outcome.Setup.Plan.Devices, outcome.Setup.Rows.Fields);
-        var devices = Enumerable.Range(0, names.Count).OrderByDescending(device => outcome.Unusual.Count(alarm => alarm.Device == names[device]))
+        var devices =
+            Enumerable.Range(0, names.Count).OrderByDescending(device => outcome.Unusual.Count(alarm => alarm.Device == names[device]))
             .Take(MostDevices).Order().ToList();
         var each = Math.Min(fields.Count, (MostPanels / devices.Count) - 1);
-        var panels = devices.SelectMany(device => FieldsOf(device, each).Append(SignalTraces.Score).Select(field => (device, field))).ToList();
+        var panels =
+            devices.SelectMany(device => FieldsOf(device, each).Append(SignalTraces.Score).Select(field => (device, field))).ToList();
         using var surface = SKSurface.Create(new SKImageInfo(Width, HeadHeight + (panels.Count * PanelHeight)));
         using var panel = SKSurface.Create(new SKImageInfo(Width, PanelHeight));
         surface.Canvas.Clear(SKColors.White);
@@ -95,7 +97,8 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         var (low, high) = isScore ? (0, HighestScore) : (values.Min() - margin, values.Max() + margin);
         var plot = PlotLook.Begin();
         plot.Axes.DateTimeTicksBottom().TickGenerator = new ScottPlot.TickGenerators.DateTimeAutomatic { LabelFormatter = LabelOf };
-        PlotLook.Label(plot, $"{name}: {(isScore ? "score, where 1 is the limit" : outcome.Setup.Rows.Fields[field])}", string.Empty, string.Empty);
+        PlotLook.Label(
+            plot, $"{name}: {(isScore ? "score, where 1 is the limit" : outcome.Setup.Rows.Fields[field])}", string.Empty, string.Empty);
         plot.Axes.Title.Label.FontSize = TextSize;
         plot.Axes.Title.Label.OffsetY = TextSize;
         plot.Axes.Bottom.TickLabelStyle.FontSize = plot.Axes.Left.TickLabelStyle.FontSize = TextSize - 2;
@@ -124,9 +127,11 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     private string LabelOf(DateTime time) =>
         time.ToString(_length > 10 ? "yyyy-MM-dd" : _length > 0.1 ? "MM-dd HH:mm" : "HH:mm:ss", CultureInfo.InvariantCulture);
 
-    private void Shade(Plot plot, (DateTimeOffset From, DateTimeOffset To, double Least) span, (double Low, double High) height, Color color)
+    private void Shade(
+        Plot plot, (DateTimeOffset From, DateTimeOffset To, double Least) span, (double Low, double High) height, Color color)
     {
-        var shade = plot.Add.Rectangle(XOf(span.From), Math.Max(XOf(span.To), XOf(span.From) + (span.Least * _length)), height.Low, height.High);
+        var shade =
+            plot.Add.Rectangle(XOf(span.From), Math.Max(XOf(span.To), XOf(span.From) + (span.Least * _length)), height.Low, height.High);
         shade.FillColor = color;
         shade.LineWidth = 0;
     }

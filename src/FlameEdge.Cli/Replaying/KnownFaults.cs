@@ -27,7 +27,8 @@ internal static class KnownFaults
                 + $"The recording has {RecordingRemarks.ListOf(devices.Keys)}.");
         }
 
-        var inside = faults[true].Where(fault => fault.To >= devices[fault.Device].First && fault.From <= devices[fault.Device].Last).ToList();
+        var inside =
+            faults[true].Where(fault => fault.To >= devices[fault.Device].First && fault.From <= devices[fault.Device].Last).ToList();
         if (faults[true].Count() - inside.Count is > 0 and var outside)
         {
             notes.Add($"Known faults before or after the rows of their device are left out: {outside}.");

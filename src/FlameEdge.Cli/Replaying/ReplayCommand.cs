@@ -72,7 +72,8 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
     {
         var faults = KnownFaults.Of(request, setup);
         var rules = ScoreRules.Of(setup.Plan, setup.Rows.Pace) with { From = request.ScoreFrom, Slack = request.Slack };
-        DeviceScore[] scores = faults is null ? [] : [.. setup.Rows.Devices.Select(one => new DeviceScore(one.Name, one.First, faults, rules))];
+        DeviceScore[] scores = faults is null ? []
+            : [.. setup.Rows.Devices.Select(one => new DeviceScore(one.Name, one.First, faults, rules))];
         await using var scoreFile = files.OpenScores();
         var replay = new Replay(setup.Plan, setup.Rows.First, TakeWindow, setup.Notes.Add);
         var count = setup.Rows.Count;

@@ -21,13 +21,15 @@ internal sealed class ReplayFiles
         {
             if (written is not null && (written.Length == 0 || read.Any(path => Path.GetFullPath(path) == Path.GetFullPath(written))))
             {
-                throw new TopologyException($"{option}: '{written}' cannot take a result, because it is no name or is read; name another place");
+                throw new TopologyException(
+                    $"{option}: '{written}' cannot take a result, because it is no name or is read; name another place");
             }
         }
     }
 
     /// <summary>A time as ISO 8601 in UTC, with a fraction of a second only if it has one.</summary>
-    public static string TextOf(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFF'Z'", CultureInfo.InvariantCulture);
+    public static string TextOf(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFF'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>The line of a window in the file of scores.</summary>
     public static string LineOf(string device, PlayedWindow window) => string.Create(

@@ -38,11 +38,14 @@ internal sealed class ReplayKeeper : IAsyncDisposable
         catch (StateException error)
         {
             throw new StateException(
-                $"--keep: {error.Message.TrimEnd('.')}. Stop the agent, run this command as its user, and name its folder with --state", error);
+                $"--keep: {error.Message.TrimEnd('.')}. Stop the agent, run this command as its user, and name its folder with --state",
+                    error);
         }
     }
 
-    /// <summary>Opens the agent's state, so that a running agent is noticed before the replay. Returns null without <c>--keep</c>.</summary>
+    /// <summary>
+    /// Opens the agent's state, so that a running agent is noticed before the replay. Returns null without <c>--keep</c>.
+    /// </summary>
     /// <exception cref="TopologyException">The agent could not use what is learned.</exception>
     /// <exception cref="StateException">The state cannot be opened.</exception>
     public static ReplayKeeper? Open(ReplayRequest request, AgentFile agent) => request.Kept.Count == 0 ? null : new(request, agent);
@@ -66,7 +69,8 @@ internal sealed class ReplayKeeper : IAsyncDisposable
         {
             if (!await KeptKnowledge.IsLearnedAsync(replay, RecordedAs(name, outcome.Setup), cancellationToken))
             {
-                throw new DatasetException($"--keep {name}: the recording ends without a limit for alarms of this device, so nothing is stored; "
+                throw new DatasetException(
+                    $"--keep {name}: the recording ends without a limit for alarms of this device, so nothing is stored; "
                     + "play two days or more, and end the rows of all devices at about the same time");
             }
         }
@@ -81,7 +85,8 @@ internal sealed class ReplayKeeper : IAsyncDisposable
 
             if (outcome.Unusual.Any(alarm => alarm.Device == recorded && alarm.IsOpen))
             {
-                outcome.Setup.Notes.Add($"{name} is in alarm at the end of the recording. If it still behaves so, the agent raises an alarm.");
+                outcome.Setup.Notes.Add(
+                    $"{name} is in alarm at the end of the recording. If it still behaves so, the agent raises an alarm.");
             }
 
             outcome.Kept.Add(name);

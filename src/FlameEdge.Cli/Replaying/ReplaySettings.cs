@@ -52,7 +52,8 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
             throw new TopologyException($"--set '{change}' is not key=value, such as window.samples=6");
         }
 
-        var key = KeyOf(path, text) ?? throw new TopologyException($"--set '{path}': name a key of the dataset or its monitor, such as window.samples");
+        var key = KeyOf(path, text)
+            ?? throw new TopologyException($"--set '{path}': name a key of the dataset or its monitor, such as window.samples");
         var problems = new SpecProblems();
         var value = ItemKey.ValueOf(text, $"--set {path}", problems);
         if (value is null || !problems.IsEmpty)

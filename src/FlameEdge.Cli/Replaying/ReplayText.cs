@@ -38,7 +38,8 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
 
         if (outcome.Kept.Count > 0)
         {
-            output.WriteLine($"The agent has what was learned of {RecordingRemarks.ListOf(outcome.Kept)}, and raises alarms from its start on.");
+            output.WriteLine(
+                $"The agent has what was learned of {RecordingRemarks.ListOf(outcome.Kept)}, and raises alarms from its start on.");
         }
 
         WriteSettings();
@@ -66,7 +67,8 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
             : "Each row is a window";
         var source = request.Telemetry is { } file ? $"from {file}" : "assumed";
         output.WriteLine($"{window}, with {string.Join(", ", dataset.Features)}; "
-            + Invariant($"false alarms asked for: {outcome.Setup.Plan.Monitor.Alarm.FalseAlarmsPerWeek} a week. The settings are {source}."));
+            + Invariant(
+                $"false alarms asked for: {outcome.Setup.Plan.Monitor.Alarm.FalseAlarmsPerWeek} a week. The settings are {source}."));
     }
 
     private void WriteAlarms(IReadOnlyList<PlayedAlarm> alarms)
@@ -84,7 +86,8 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         {
             var longest = alarms.OrderByDescending(static alarm => alarm.To - alarm.From).Take(MostSilences);
             output.WriteLine();
-            output.WriteLine($"Gaps and missing values raise {Counted(alarms.Count, "alarm")} of the kind 'silent', which count for no figure"
+            output.WriteLine(
+                $"Gaps and missing values raise {Counted(alarms.Count, "alarm")} of the kind 'silent', which count for no figure"
                 + (alarms.Count > MostSilences ? ". The longest:" : ":"));
             WriteTable(["device", "from", "lasted", "why"], longest.OrderBy(static alarm => alarm.From).Select(CellsOf));
         }

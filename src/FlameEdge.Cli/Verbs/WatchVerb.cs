@@ -15,7 +15,8 @@ internal static class WatchVerb
         verb.SetAction(async (parsed, cancellationToken) =>
         {
             var request = arguments.Read(parsed) ?? throw new TopologyException(
-                "watch needs a recording: name CSV files with --file, such as --file last-year.csv. `flame-edge live` shows running agents");
+                "watch needs a recording: name CSV files with --file, such as --file last-year.csv. "
+                    + "`flame-edge live` shows running agents");
             var streams = parsed.InvocationConfiguration;
             await new ReplayCommand(request, streams.Output, streams.Error, TimeProvider.System).RunAsync(cancellationToken);
             return ExitCode.Ok;

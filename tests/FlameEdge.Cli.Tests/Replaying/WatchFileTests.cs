@@ -12,7 +12,9 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Cli.Tests.Replaying;
 
-/// <summary><c>watch --file</c> on twelve days of a press. Its oil is hot on 11 March from 0 to 6 o'clock, and 8 March has no rows.</summary>
+/// <summary>
+/// <c>watch --file</c> on twelve days of a press. Its oil is hot on 11 March from 0 to 6 o'clock, and 8 March has no rows.
+/// </summary>
 public sealed class WatchFileTests : Tool
 {
     private const string Agent = """
@@ -36,7 +38,8 @@ public sealed class WatchFileTests : Tool
         Assert.Equal(ExitCode.Ok, code);
         Assert.All(expected, part => Assert.Contains(part, output, StringComparison.Ordinal));
         Assert.Contains("These count as faults: \"hot\".", error, StringComparison.Ordinal);
-        Assert.Contains(Lines("alarms.csv"), static line => line.StartsWith("press,unusual,2026-03-11T00:00:30Z,", StringComparison.Ordinal));
+        Assert.Contains(
+            Lines("alarms.csv"), static line => line.StartsWith("press,unusual,2026-03-11T00:00:30Z,", StringComparison.Ordinal));
         Assert.Equal("PNG"u8, File.ReadAllBytes(Path.Combine(Folder, "alarms.png")).AsSpan(1, 3));
     }
 
@@ -49,7 +52,8 @@ public sealed class WatchFileTests : Tool
             file.Write(File.ReadAllBytes(Recording()));
         }
 
-        var faults = Write("faults.csv", "device,from,to,what\nPress 2,2026-03-11,2026-03-11,hot\npress,2026-03-05,2026-03-05,none\nx,2026-03-05,2026-03-06,");
+        var faults = Write("faults.csv",
+            "device,from,to,what\nPress 2,2026-03-11,2026-03-11,hot\npress,2026-03-05,2026-03-05,none\nx,2026-03-05,2026-03-06,");
         var scores = Path.Combine(Folder, "scores.csv");
 
         var (_, output, _) = await WatchAsync("--file", Recording(), packed, "--faults", faults, "--scores", scores, "--format", "json");
@@ -61,7 +65,8 @@ public sealed class WatchFileTests : Tool
         Assert.Equal([null, "2026-03-11T00:00:30Z"], found);
         Assert.Contains("Known faults of other devices are left out: 1, of x.", output, StringComparison.Ordinal);
         Assert.Equal(1 + (2 * Rows), Lines("scores.csv").Length);
-        var cells = Lines("scores.csv").Single(static line => line.StartsWith("press,2026-03-11T01:00:00Z", StringComparison.Ordinal)).Split(',');
+        var cells =
+            Lines("scores.csv").Single(static line => line.StartsWith("press,2026-03-11T01:00:00Z", StringComparison.Ordinal)).Split(',');
         Assert.True(double.Parse(cells[2], CultureInfo.InvariantCulture) > 1 && cells[3] == "1");
     }
 
@@ -72,7 +77,8 @@ public sealed class WatchFileTests : Tool
     {
         var (_, output, _) = await WatchAsync("--file", Recording(), "--set", window, "--set", alarm, "--false-alarms-per-week", "0.1");
 
-        var pasted = ConfigLayer.OfJson("file", "agent.json", Encoding.UTF8.GetBytes(output[output.IndexOf("\n{", StringComparison.Ordinal)..]));
+        var pasted =
+            ConfigLayer.OfJson("file", "agent.json", Encoding.UTF8.GetBytes(output[output.IndexOf("\n{", StringComparison.Ordinal)..]));
         var agent = new AgentConfiguration([pasted, ConfigLayer.OfCommandLine([("name", "line-3", "--name")])], new());
         Assert.Empty(agent.Faults);
         var (dataset, monitor) = (Assert.Single(agent.Settings.Telemetry.Sources), Assert.Single(agent.Settings.Watched.Monitors));
@@ -163,9 +169,9 @@ public sealed class WatchFileTests : Tool
             let time = new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero).AddMinutes(10 * row)
             let isHot = time is { Day: 11, Hour: < 6 }
             where time.Day != 8
-            select string.Create(
-                CultureInfo.InvariantCulture,
-                $"{time:yyyy-MM-dd HH:mm},{(isHot ? 70 : 40) + random.NextDouble():0.00},{50 + random.NextDouble():0.00},{(isHot ? "hot" : "ok")}");
+            let oil = (isHot ? 70 : 40) + random.NextDouble()
+            let load = 50 + random.NextDouble()
+            select string.Create(CultureInfo.InvariantCulture, $"{time:yyyy-MM-dd HH:mm},{oil:0.00},{load:0.00},{(isHot ? "hot" : "ok")}");
         return Write("press.csv", $"time,oil,load [%],state\n{string.Join('\n', lines)}");
     }
 }

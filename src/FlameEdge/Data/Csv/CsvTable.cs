@@ -93,7 +93,9 @@ internal sealed class CsvTable
     public static CsvTable Read(DataFolder folder, string path, CsvColumns columns, CsvSpec spec) =>
         Sample(folder, path, columns, spec, step: 1).Table;
 
-    /// <summary>Reads one of every <paramref name="step"/> rows, from the first on. The form has the decimal marks that they show.</summary>
+    /// <summary>
+    /// Reads one of every <paramref name="step"/> rows, from the first on. The form has the decimal marks that they show.
+    /// </summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
     public static (CsvTable Table, CsvForm Form) Sample(DataFolder folder, string path, CsvColumns columns, CsvSpec spec, int step)
     {

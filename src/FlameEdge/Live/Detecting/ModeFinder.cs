@@ -86,7 +86,8 @@ internal static class ModeFinder
     // Rules out most places without a division or a root. All terms are multiplied by the squares of both counts.
     // The square of the sum of two deviations is at least the larger variance and three times the smaller one.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static bool MayBeat(double distance, (double Count, double Sum, double Squares) low, (double Count, double Sum, double Squares) high)
+    private static bool MayBeat(
+        double distance, (double Count, double Sum, double Squares) low, (double Count, double Sum, double Squares) high)
     {
         var apart = (high.Sum * low.Count) - (low.Sum * high.Count);
         var below = ((low.Squares * low.Count) - (low.Sum * low.Sum)) * high.Count * high.Count;

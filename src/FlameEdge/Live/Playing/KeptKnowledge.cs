@@ -20,7 +20,9 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
         replay.Named(recorded)?.StillHasLimit == true
         && await FindAsync(replay.State, replay.Terms, recorded, cancellationToken) is not null;
 
-    /// <summary>Stores what is usual, and the history. Both replace what the agent has of the device; its alarm and its pause stay.</summary>
+    /// <summary>
+    /// Stores what is usual, and the history. Both replace what the agent has of the device; its alarm and its pause stay.
+    /// </summary>
     /// <param name="recorded">The device in the recording; see <see cref="IsLearnedAsync"/>.</param>
     /// <param name="name">Its name at the agent; empty for the only device of a dataset.</param>
     /// <param name="now">The present time.</param>
@@ -50,7 +52,8 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
         return known is not null;
     }
 
-    private static async Task<DeviceMemory?> FindAsync(IStateStore state, MonitorTerms terms, string name, CancellationToken cancellation) =>
+    private static async Task<DeviceMemory?> FindAsync(
+        IStateStore state, MonitorTerms terms, string name, CancellationToken cancellation) =>
         (await new MonitorStore(state).LoadAsync(cancellation))
         .FirstOrDefault(memory => memory.Dataset == terms.Dataset && memory.Name == ComposedText.Of(name));
 

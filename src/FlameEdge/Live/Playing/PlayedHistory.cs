@@ -34,7 +34,8 @@ internal sealed class PlayedHistory(int valueCount) : IWindowHistory
     }
 
     /// <inheritdoc/>
-    public Task<IReadOnlyList<HistoryRow>> ReadAsync(string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken)
+    public Task<IReadOnlyList<HistoryRow>> ReadAsync(
+        string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken)
     {
         var first = RowsOf(level) is [_, ..] rows && Oldest(rows, to) is var oldest && oldest > from ? oldest : from;
         return Task.FromResult<IReadOnlyList<HistoryRow>>(RowsOf(level).FindAll(row => row.Time >= first && row.Time <= to));

@@ -4,7 +4,9 @@ using static System.FormattableString;
 
 namespace FlameEdge.Benchmarks.Live.Detector;
 
-/// <summary>How many faults of recorded machines the monitor finds, and how often it is wrong: the figures of docs/reports/detector.md.</summary>
+/// <summary>
+/// How many faults of recorded machines the monitor finds, and how often it is wrong: the figures of docs/reports/detector.md.
+/// </summary>
 internal static class DetectorFigures
 {
     // Beyond these the report names a set: so many times the false alarms that were asked for, and this share of sound time in alarm.
@@ -23,13 +25,15 @@ internal static class DetectorFigures
         var sets = DetectorSet.All.Where(set => names.Length == 0 || names.Contains(set.Name)).ToList();
         if (names.Except(sets.Select(static set => set.Name)).FirstOrDefault() is { } unknown)
         {
-            await error.WriteLineAsync($"There is no set '{unknown}'. Choose from {string.Join(", ", DetectorSet.All.Select(set => set.Name))}.");
+            await error.WriteLineAsync(
+                $"There is no set '{unknown}'. Choose from {string.Join(", ", DetectorSet.All.Select(set => set.Name))}.");
             return false;
         }
 
         if (sets.Find(set => !Directory.Exists(Path.Combine(data, set.Folder))) is { } lacking)
         {
-            await error.WriteLineAsync($"The set '{lacking.Name}' needs the folder {lacking.Folder} in {data}. Name another folder with --data.");
+            await error.WriteLineAsync(
+                $"The set '{lacking.Name}' needs the folder {lacking.Folder} in {data}. Name another folder with --data.");
             return false;
         }
 
@@ -68,7 +72,8 @@ internal static class DetectorFigures
         }
 
         var score = new ReplayScore(devices);
-        return score.Faults.Count == faults ? (score, asked, nab) : throw new InvalidDataException($"a fault of {set.Name} names no device");
+        return score.Faults.Count == faults ? (score, asked, nab)
+            : throw new InvalidDataException($"a fault of {set.Name} names no device");
     }
 
     private static string RowOf(DetectorSet set, ReplayScore score, double asked)
@@ -107,7 +112,8 @@ internal static class DetectorFigures
 
         if (score.Found < LeastGain * score.Chance)
         {
-            yield return Invariant($"On `{set.Name}` the alarms find {score.Found} faults, and chance finds {score.Chance:0.0}: this shows little.");
+            yield return Invariant(
+                $"On `{set.Name}` the alarms find {score.Found} faults, and chance finds {score.Chance:0.0}: this shows little.");
         }
 
         if (score.Faults.Count(static fault => fault.Windows == 0) is > 0 and var unseen)

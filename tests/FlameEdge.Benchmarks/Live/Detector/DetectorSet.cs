@@ -44,12 +44,15 @@ internal sealed record DetectorSet(string Name, string Folder, Func<string, IEnu
     /// <summary>False alarms a week as the report shows them. For SKAB they are those of an hour of the recording.</summary>
     public double Shown(double perWeek) => Folder == "skab" ? perWeek * SkabSlowed / HoursOfWeek : perWeek;
 
-    /// <summary>A record of SKAB with windows of 20 s, alarms after 30 s, and one false alarm an hour, all in the recording's time.</summary>
+    /// <summary>
+    /// A record of SKAB with windows of 20 s, alarms after 30 s, and one false alarm an hour, all in the recording's time.
+    /// </summary>
     public static RecordedFleet Skab(Recording recording, bool isRangeAlone)
     {
         var checks = isRangeAlone ? """, "checks": ["range"]""" : string.Empty;
         var alarm = $$"""{ "raiseAfter": "{{30 * SkabSlowed}}s", "clearAfter": "{{60 * SkabSlowed}}s"{{checks}} }""";
-        return (recording with { SampleSeconds = SkabSlowed }).ToFleet(new(SkabWindow, 1, Features, HoursOfWeek / SkabSlowed) { Alarm = alarm });
+        return (recording with { SampleSeconds = SkabSlowed })
+            .ToFleet(new(SkabWindow, 1, Features, HoursOfWeek / SkabSlowed) { Alarm = alarm });
     }
 
     private static IEnumerable<RecordedFleet> Whole(string folder) => [RecordedFleet.Read(folder)];

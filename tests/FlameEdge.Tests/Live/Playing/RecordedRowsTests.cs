@@ -28,7 +28,8 @@ public sealed class RecordedRowsTests : IDisposable
     [InlineData("time", "offset")]
     public void Every_form_of_time_gives_the_same_rows(string header, string form)
     {
-        using var rows = Open(Options(Enumerable.Range(0, Long).Select(row => $"{TextOf(TimeOf(row), form)},{row % 7}").Prepend($"{header},oil")));
+        using var rows =
+            Open(Options(Enumerable.Range(0, Long).Select(row => $"{TextOf(TimeOf(row), form)},{row % 7}").Prepend($"{header},oil")));
 
         Assert.Equal(["oil"], rows.Fields);
         Assert.Equal(Enumerable.Range(0, Long).Select(static row => (TimeOf(row), row % 7.0)), Read(rows));
@@ -53,7 +54,8 @@ public sealed class RecordedRowsTests : IDisposable
         string[] lines = ["time,oil", "2026-10-25 01:30,4", "2026-10-25 02:30,1", "2026-10-25 02:30,3", "2026-10-25 03:30,2"];
         var back = TimeZoneInfo.TransitionTime.CreateFixedDateRule(DateTime.MinValue.AddHours(3), 10, 25);
         var forth = TimeZoneInfo.TransitionTime.CreateFixedDateRule(DateTime.MinValue.AddHours(2), 3, 29);
-        var summer = TimeZoneInfo.AdjustmentRule.CreateAdjustmentRule(new(2026, 1, 1), new(2026, 12, 31), TimeSpan.FromHours(1), forth, back);
+        var summer =
+            TimeZoneInfo.AdjustmentRule.CreateAdjustmentRule(new(2026, 1, 1), new(2026, 12, 31), TimeSpan.FromHours(1), forth, back);
         var zone = TimeZoneInfo.CreateCustomTimeZone("plant", TimeSpan.FromHours(1), "plant", "winter", "summer", [summer]);
 
         using var rows = Open(Options(lines) with { Zone = zone });
@@ -101,7 +103,8 @@ public sealed class RecordedRowsTests : IDisposable
         var options = Options(["time,oil", "03/04/2026 10:00,1", "03/04/2026 11:00,5"]);
         using var rows = Open(options);
 
-        Assert.Contains(RecordingRemarks.Of(rows, options), static note => note.Contains("is read as 4 March 2026", StringComparison.Ordinal));
+        Assert.Contains(
+            RecordingRemarks.Of(rows, options), static note => note.Contains("is read as 4 March 2026", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -44,7 +44,9 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             : new([.. Enumerable.Range(0, table.Count).Select(row => OfParts(numbers, row))], DependsOnRules: false);
     }
 
-    /// <summary>Reads the texts of other rows of the same file in the same way. Few rows alone may fit another order of day and month.</summary>
+    /// <summary>
+    /// Reads the texts of other rows of the same file in the same way. Few rows alone may fit another order of day and month.
+    /// </summary>
     public double[] OfMore(CsvTable table, IReadOnlyList<string> columns)
     {
         TextColumn[] texts = [.. columns.Select(table.Texts).OfType<TextColumn>()];

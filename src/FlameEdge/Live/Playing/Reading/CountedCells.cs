@@ -7,7 +7,8 @@ internal sealed class CountedCells(string file)
 
     /// <summary>A line for each kind.</summary>
     public IEnumerable<string> Notes => _kinds.Select(kind =>
-        $"{file}:{kind.Value.Line}: column '{kind.Key.Column}' {(kind.Value.First.Length == 0 ? "is empty" : $"holds \"{kind.Value.First}\"")}; "
+        $"{file}:{kind.Value.Line}: "
+            + $"column '{kind.Key.Column}' {(kind.Value.First.Length == 0 ? "is empty" : $"holds \"{kind.Value.First}\"")}; "
         + $"{kind.Key.Effect}: {kind.Value.Count}.");
 
     /// <summary>Counts cells.</summary>

@@ -11,7 +11,8 @@ internal sealed class RecordedRows : IDisposable
     private readonly SortedRows _sorted;
     private readonly int[] _used;
 
-    private RecordedRows(RecordingOptions options, RecordingFile[] files, string[] fields, SortedRows sorted, CancellationToken cancellation)
+    private RecordedRows(
+        RecordingOptions options, RecordingFile[] files, string[] fields, SortedRows sorted, CancellationToken cancellation)
     {
         (Files, _sorted) = (files, sorted);
         var reader = new RecordingReader(options, fields);
@@ -87,7 +88,8 @@ internal sealed class RecordedRows : IDisposable
         {
             var rows = new RecordedRows(options, files, fields, sorted, cancellationToken);
             return rows.Count > 0 && rows.Fields.Count > 0 ? rows : throw new DatasetException(
-                $"{options.Paths[0]}: no row has a time and a number to watch; check the columns. {string.Join(' ', rows.Notes)}".TrimEnd());
+                $"{options.Paths[0]}: no row has a time and a number to watch; check the columns. "
+                    + string.Join(' ', rows.Notes));
         }
         catch
         {

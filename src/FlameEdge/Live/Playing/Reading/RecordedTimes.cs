@@ -79,7 +79,8 @@ internal sealed class RecordedTimes
         var clock = Array.Find(found, column => IsTimeOfDay(FirstOf(sample, column)));
         if (Array.Find(found, column => !IsTimeOfDay(FirstOf(sample, column))) is { } date)
         {
-            var hasHours = FirstOf(sample, date).Contains(':', StringComparison.Ordinal) || FirstOf(sample, date).Length > "yyyy-MM-dd".Length;
+            var hasHours =
+                FirstOf(sample, date).Contains(':', StringComparison.Ordinal) || FirstOf(sample, date).Length > "yyyy-MM-dd".Length;
             return clock is null || hasHours ? [date] : [date, clock];
         }
 
@@ -91,7 +92,8 @@ internal sealed class RecordedTimes
         var counted = sample.NumericColumns.OrderBy(static column => column.Index).FirstOrDefault(static column =>
             (ColumnUse.HasTimeName(column) || column.Name is "t" or "seconds") && ColumnUse.WhyNot(column) == ColumnUse.RowNumber);
         return (clock ?? counted?.Name) is { } name ? [name]
-            : throw SourceFile.Fault(sample.Path, "no column holds times; write times like 2025-01-31 14:05, or name the column with --time");
+            : throw SourceFile.Fault(
+                sample.Path, "no column holds times; write times like 2025-01-31 14:05, or name the column with --time");
     }
 
     private static string FirstOf(CsvTable sample, string column) =>
@@ -112,7 +114,8 @@ internal sealed class RecordedTimes
         var rows = Enumerable.Range(0, sample.Count).Where(row => double.IsFinite(_stamps.Seconds[row]));
         var differences = rows.Select(row => _stamps.SecondsOf(TextOf(sample, row), other) - _stamps.Seconds[row]);
         return differences.All(double.IsFinite) && differences.Any(static seconds => seconds != 0)
-            ? string.Create(CultureInfo.InvariantCulture, $"{first} is read as {TimeOf(_stamps.SecondsOf(first, _stamps.Order)):d MMMM yyyy}")
+            ? string.Create(
+                CultureInfo.InvariantCulture, $"{first} is read as {TimeOf(_stamps.SecondsOf(first, _stamps.Order)):d MMMM yyyy}")
             : null;
     }
 

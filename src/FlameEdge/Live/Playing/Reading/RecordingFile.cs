@@ -31,8 +31,8 @@ internal sealed class RecordingFile
         (Path, _options) = (path, options);
         var first = CsvTable.FormOf(DataFolder.Everywhere, path, options.Csv);
         _rowsOfPart = Math.Max(FewestRows, CellsOfPart / Math.Max(FewestRows / 4, first.Names.Count));
-        Rows = CsvTable.ReadParts(
-            path, new([], [], [], FindNumbers: false), options.Csv, first, _rowsOfPart, _ => cancellationToken.ThrowIfCancellationRequested());
+        var none = new CsvColumns([], [], [], FindNumbers: false);
+        Rows = CsvTable.ReadParts(path, none, options.Csv, first, _rowsOfPart, _ => cancellationToken.ThrowIfCancellationRequested());
         if (Rows == 0)
         {
             throw SourceFile.Fault(path, "the file has no rows below its header; export the recording again");

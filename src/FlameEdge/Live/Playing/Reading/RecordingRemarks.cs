@@ -35,7 +35,8 @@ internal static class RecordingRemarks
 
         if (options.Zone is null && rows.Files.Where(static file => file.Times.IsLocal).ToList() is [_, ..] local)
         {
-            yield return $"{NamesOf(local)}: the times name no zone, and count as UTC. For local times add --time-zone, such as Europe/Berlin.";
+            yield return $"{NamesOf(local)}: the times name no zone, and count as UTC. "
+                + "For local times add --time-zone, such as Europe/Berlin.";
         }
     }
 
@@ -60,13 +61,15 @@ internal static class RecordingRemarks
         }
         else if (rows.Files.FirstOrDefault(static file => file.NamesDevices) is { } file)
         {
-            yield return $"{file.Name} counts as one device. If column '{file.DeviceGuess}' names devices, add --device '{file.DeviceGuess}'.";
+            yield return $"{file.Name} counts as one device. If column '{file.DeviceGuess}' names devices, "
+                + $"add --device '{file.DeviceGuess}'.";
         }
     }
 
     private static IEnumerable<string> OfValues(RecordedRows rows)
     {
-        var counts = rows.AllFields.Select((name, field) => (Name: name, Values: rows.Devices.Sum(device => device.Values[field]))).ToList();
+        var counts =
+            rows.AllFields.Select((name, field) => (Name: name, Values: rows.Devices.Sum(device => device.Values[field]))).ToList();
         if (counts.FindAll(static field => field.Values == 0) is [_, ..] empty)
         {
             yield return $"These columns have no value: {ListOf(empty.Select(static field => $"'{field.Name}'"))}.";
@@ -83,14 +86,16 @@ internal static class RecordingRemarks
     {
         if (rows.Devices.Where(static device => device.Last - device.First < Enough).ToList() is [_, ..] brief)
         {
-            yield return $"Shorter than two days: {ListOf(brief.Select(static one => $"{one.Name} ({TimeWords.Of(one.Last - one.First)})"))}. "
+            yield return $"Shorter than two days: "
+                + $"{ListOf(brief.Select(static one => $"{one.Name} ({TimeWords.Of(one.Last - one.First)})"))}. "
                 + "The monitor learns for a day before its first alarm, so play a longer recording.";
         }
 
         foreach (var device in rows.Devices.Where(static device => device.LongestGap.Length > DeviceTurns.ForgottenAfter))
         {
             var (length, from) = device.LongestGap;
-            yield return string.Create(CultureInfo.InvariantCulture, $"{device.Name} has no row for {TimeWords.Of(length)} after {from:yyyy-MM-dd}. ")
+            yield return string.Create(
+                CultureInfo.InvariantCulture, $"{device.Name} has no row for {TimeWords.Of(length)} after {from:yyyy-MM-dd}. ")
                 + $"After {TimeWords.Of(DeviceTurns.ForgottenAfter)} of silence the monitor forgets a device, and learns it anew.";
         }
     }

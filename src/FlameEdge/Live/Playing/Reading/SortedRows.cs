@@ -98,7 +98,8 @@ internal sealed class SortedRows : IDisposable
     public void Dispose() => _file.Dispose();
 
     private static StateException Unwritable(Exception error) => new(
-        $"the rows cannot be sorted in {Path.GetTempPath()}: {error.Message.TrimEnd('.')}; name a folder with enough room in TMPDIR", error);
+        $"the rows cannot be sorted in {Path.GetTempPath()}: {error.Message.TrimEnd('.')}; name a folder with enough room in TMPDIR",
+            error);
 
     private static void Write(RecordedRow row, Span<byte> bytes)
     {
