@@ -41,8 +41,11 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
             var number = values[value];
             var before = double.IsNaN(_means[value]) ? number : _means[value];
             _calm[value] = moment.IsCalm && !double.IsNaN(_means[value]) ? before : _calm[value];
-            before = EndsFault(number, records[value], before, _calm[value], part) ? _calm[value] : before;
-            var after = before + (part * (number - before));
+            var isBack = EndsFault(number, records[value], before, _calm[value], moment.IsLearned ? part : 0);
+            before = isBack ? _calm[value] : before;
+
+            // The window in which a fault ends may still hold a part of it.
+            var after = isBack ? before : before + (part * (number - before));
             _means[value] = float.IsNaN(number) ? _means[value] : after;
             records[value] = number;
             jumps[value] = (float)(number - before);
@@ -70,8 +73,8 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         _profile.Walk(state);
     }
 
-    // A value that returns from a lasting fault makes no jump. A single spike has moved the mean by only its part of that window.
-    // Its trace stays, and joins the spikes of one fault into one alarm.
+    // A value that returns from a lasting or known fault makes no jump.
+    // A single spike has moved the mean by only its part. Its trace stays, and joins the spikes of one fault into one alarm.
     private static bool EndsFault(double number, double last, double mean, double calm, double part)
     {
         var moved = Math.Abs(mean - calm);
