@@ -43,12 +43,15 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     }
 
     /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
-    /// <remarks>During an alarm it stops at the limit. A day that ends in an alarm does not count: a new limit could end the alarm.</remarks>
-    public void Count(double score, TimeSpan age, bool isAlarm)
+    /// <param name="score">The score.</param>
+    /// <param name="age">How long the device has been watched in all, on a clock that is never set.</param>
+    /// <param name="isAlarm">True while the check is on. The score then stops at the limit.</param>
+    /// <param name="keepsLimit">True if a day that ends now does not count, because a higher limit could end the alarm.</param>
+    public void Count(double score, TimeSpan age, bool isAlarm, bool keepsLimit = false)
     {
         if (DayOf(age) is var day && day != _day)
         {
-            _highest = isAlarm && IsSettled ? 0 : _highest;
+            _highest = keepsLimit && IsSettled ? 0 : _highest;
             Close();
             _day = day;
         }

@@ -77,7 +77,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         _windowsAbove = judged?.OfLimit > 1 ? Math.Min(_windowsAbove + 1, WindowsBetweenModes) : 0;
         if (judged is { } found && isLearned && range.HasRange)
         {
-            range.Count(found.Score, age, alarms[Check.Range].IsOn);
+            // On a fast device `range` raises alarms alone. There only a higher limit ends a false one after a drift.
+            var isOn = alarms[Check.Range].IsOn;
+            range.Count(found.Score, age, isOn, keepsLimit: isOn && IsSlow);
         }
     }
 

@@ -95,11 +95,8 @@ internal sealed class UsualBehaviour
         return new(nearest.Score, nearest.Score / Limit, nearest.Mode);
     }
 
-    /// <summary>Counts a judged window for the day's highest score. During an alarm that one stops at the limit.</summary>
-    /// <param name="score">Its <see cref="Judgement.Score"/>.</param>
-    /// <param name="age">How long the device has been watched in all, on a clock that is never set.</param>
-    /// <param name="isAlarm">Whether the device has an alarm for unusual behaviour now.</param>
-    public void Count(double score, TimeSpan age, bool isAlarm) => _limit.Count(score, age, isAlarm);
+    /// <inheritdoc cref="DailyLimit.Count"/>
+    public void Count(double score, TimeSpan age, bool isAlarm, bool keepsLimit = false) => _limit.Count(score, age, isAlarm, keepsLimit);
 
     /// <summary>
     /// Learns the modes from the history, and after the first day also the first limit. A history that has shrunk, as after a break or
