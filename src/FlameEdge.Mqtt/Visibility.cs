@@ -8,6 +8,7 @@ using System.Runtime.CompilerServices;
 
 // Tests speak to the control connection as a hostile client would.
 [assembly: InternalsVisibleTo("FlameEdge.Mqtt.Tests")]
+[assembly: InternalsVisibleTo("FlameEdge.Fuzzing")]
 
 // docs/reference is made of the messages in the code.
 [assembly: InternalsVisibleTo("FlameEdge.Reference.Tests")]

@@ -26,6 +26,7 @@ fleet-figures       fleet      An idle agent, ten agents at once, and 500 under 
 fleet-kills         kills      Kills the agents, the controller and the broker of a fleet
 fleet-month         table      A simulated month of ten devices that are away, replaced, renamed and retired
 fleet-storm         kills      An hour of broker restarts, dropped lines and kills
+fuzz                transport  Gives every parser inputs that AFL++ makes, guided by the branches that they take
 kernel-figures      learning   The parameter kernels, compared with the speed of the memory
 kill-cycles         kills      Kills trainers, aggregators and the broker, and compares the bits of each round
 line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker

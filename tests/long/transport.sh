@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# How fast models travel, on good lines and on bad ones. All rows need mosquitto.
+# How fast models travel, on good lines and on bad ones, and what parsers do with odd bytes. All rows but fuzz need mosquitto.
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 
@@ -213,4 +213,73 @@ line_targets() {
 # line_target WHAT VALUE UNIT LIMIT
 line_target() {
   table_row "$1" "$2 $3" "$4 $3" "$(verdict "$2" "$4")"
+}
+
+# ./test long fuzz [SECONDS [TARGET…]]
+# Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 600. Then it runs the kept inputs again.
+# The targets are packets, codecs, canoe, state, notices, settings, data and onnx. Only a run of all writes docs/reports/fuzz.md.
+# The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz. With 0 seconds, it only runs those again: use this after a mend.
+# Fails if an input gives a finding. The folder "open" of its parser then has the input and the exception.
+fuzz() {
+  local seconds=${1:-600} targets=("${@:2}") target kind shares number folder code=0
+  local built=tests/FlameEdge.Fuzzing/bin/Release/net10.0
+  [[ $seconds =~ ^[0-9]+$ ]] || usage
+  tests/tools/install.sh afl++=afl-fuzz
+  require afl-fuzz
+  build tests/FlameEdge.Fuzzing
+  for kind in plain edges blocks; do
+    cp -r "$built" "$work/$kind"
+    [ $kind = plain ] || fuzz_step plain instrument "$work/$kind" $kind || exit 1
+  done
+  [ ${#targets[@]} -gt 0 ] || mapfile -t targets < <(fuzz_step plain targets)
+  for target in "${targets[@]}"; do
+    fuzz_step plain targets | grep -qxF -- "$target" || usage
+  done
+
+  # An input that asks for more than 2 GiB gets an exception, and leaves the machine usable.
+  export DOTNET_GCHeapHardLimit=0x80000000 DOTNET_PROCESSOR_COUNT=1
+  for target in "${targets[@]}"; do
+    mapfile -t shares < <(fuzz_step plain shares "$target" "$seconds")
+    for number in "${!shares[@]}"; do
+      folder=${FUZZ_FOLDER:-artifacts/fuzz}/$target-$number
+      [ "$seconds" = 0 ] || fuzz_parser "$target" "$number" "$folder" "${shares[number]}"
+      replay_parser "$target" "$number" "$folder" || code=1
+    done
+  done
+  [ $# -gt 1 ] || write_report fuzz arguments="${1:-}" afl="$(afl-fuzz -h | grep -om1 'afl-fuzz++[0-9a-z.]*' | cut -d+ -f3)"
+  return $code
+}
+
+# fuzz_step COPY ARGUMENT…
+fuzz_step() {
+  "$work/$1/FlameEdge.Fuzzing" "${@:2}"
+}
+
+# fuzz_parser TARGET NUMBER FOLDER SECONDS
+fuzz_parser() {
+  rm -rf "${3:?}"
+  fuzz_step plain seed "${@:1:3}" || exit 1
+  echo "$commit | $4" >"$3/origin"
+  # These switches leave the settings of the system as they are, and let AFL++ accept a program that it has not compiled.
+  AFL_SKIP_BIN_CHECK=1 AFL_SKIP_CPUFREQ=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1 AFL_NO_AFFINITY=1 AFL_NO_UI=1 AFL_FAST_CAL=1 \
+    AFL_FORKSRV_INIT_TMOUT=120000 afl-fuzz -i "$3/seeds" -o "$3/afl" -x "$3/dictionary" -t 5000 -G 65536 -V "$4" \
+    -- "$work/edges/FlameEdge.Fuzzing" fuzz "${@:1:3}" >"$3/log" 2>&1 || fail "AFL++ has failed: see $3/log"
+}
+
+# replay_parser TARGET NUMBER FOLDER: an input that made its process hang or crash gets a process of its own.
+replay_parser() {
+  local cells input found open
+  [ -f "$3/origin" ] || fail "$3 holds no run. Give more than 0 seconds first."
+  rm -rf "$3/open"
+  mkdir -p "$3/open" "$3/findings"
+  cells=$(fuzz_step blocks replay "$@") || fail "The inputs of $3 could not be run again."
+  found=$(find "$3/findings" -name '*.input' | wc -l)
+  for input in "$3"/afl/default/{crashes,hangs}/id*; do
+    [ -f "$input" ] || continue
+    found=$((found + 1))
+    timeout 5 "$work/plain/FlameEdge.Fuzzing" try "$@" "$input" || cp "$input" "$3/open/stop-$found.input"
+  done
+  open=$(find "$3/open" -name '*.input' | wc -l)
+  table_row "$1" "$cells" "$(cat "$3/origin")" "$found" "$open" | tee -a "$work/table"
+  [ "$open" = 0 ]
 }

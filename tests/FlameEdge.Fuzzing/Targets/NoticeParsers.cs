@@ -1,0 +1,82 @@
+using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Channels.Presence;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Exchange;
+using FlameEdge.Fuzzing.Inputs;
+using FlameEdge.Fuzzing.Running;
+using FlameEdge.Live.Devices;
+using FlameEdge.Models.Description;
+using FlameEdge.Testing;
+using FlameEdge.Tests.Control.Jobs;
+
+namespace FlameEdge.Fuzzing.Targets;
+
+/// <summary>The JSON that programs and people send each other.</summary>
+internal static class NoticeParsers
+{
+    private const string Intake = "Control.Jobs.NoticeIntake Control.Fleet.NoticeValues";
+
+    public static Parser[] All() => [.. Parsers().Select(static parser => parser with { Editor = JsonEditor.Apply })];
+
+    private static IEnumerable<Parser> Parsers()
+    {
+        var signer = new SignedNotices();
+        yield return Of("birth of an agent", $"{Intake} Control.Fleet.AgentBirth", BulletinTopic.OfFleet(new("a"), BulletinKind.Birth),
+            () => [FleetJson.Write(ScriptedFleet.Birth("a", "d-0"), FleetJson.Default.AgentBirth)]);
+        yield return Of("state of an agent", $"{Intake} Control.Fleet.AgentState", BulletinTopic.OfFleet(new("a"), BulletinKind.State),
+            () => [PlayedController.StateOfAgent()]);
+        yield return Of("task", $"{Intake} Control.Fleet.AgentTask", BulletinTopic.OfFleet(new("a"), BulletinKind.Task),
+            () => [FleetJson.Write(PlayedController.Running().TaskOf("a")!, FleetJson.Default.AgentTask)]);
+        yield return Of("request of an operator", "Control.Jobs.OperatorIntake Control.Jobs.JobRequests Control.Jobs.SubmissionChecks",
+            BulletinTopic.OfJob(new("demo"), new("op"), BulletinKind.Desired),
+            () => [Parts.Of(ScriptedFleet.Job(datasets: "[{'name':'all','onBoard':'d-*'}]")), Parts.Of("{'state':'stop'}")]);
+        yield return new("all keys of the fleet's notices", "Control.Fleet.FleetJson", FleetNotices, ReadAsEveryNotice);
+        yield return new("signature", "Mqtt.Signing.SignedText", () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")], signer.Check);
+        yield return new("presence", "Channels.Presence.PresenceJson Channels.Presence.PeerAddress Channels.ReplicaChoice",
+            () => [Parts.Of("{'session':'s','connection':1,'state':'online','incarnation':1,'samples':9,'to':'a','run':'r','peer':{}}")],
+            input => _ = (PresenceJson.ReadAlive(input), PresenceJson.ReadHere(input), PresenceJson.ReadGiven(input)));
+        yield return new("head of a model or an update", "Federated.Exchange.FederatedJson",
+            () => [Parts.Of("{'run':'r','base':'b','remainingSeconds':1,'stepExponent':1,'weightLimit':1,'largestValue':1,'samples':1}")],
+            input => _ = (FederatedJson.Read(input, FederatedJson.Default.ModelHead), FederatedJson.Read(input, FederatedJson.Default.UpdateHead)),
+            typeof(PayloadException));
+        yield return new("description of data", "Models.Description.DescriptionLimits Models.Description.ExactMomentsJson",
+            () => FileParsers.Descriptions().Select(DescriptionText.Write), input => DescriptionText.ReadDescription(input),
+            typeof(PayloadException));
+        yield return new("report on data", "Models.Description.DescriptionLimits Models.Description.DescriptionMerge",
+            () => FileParsers.Reports().Select(DescriptionText.Write), input => DescriptionMerge.Of([new("a", DescriptionText.ReadReport(input))]),
+            typeof(PayloadException), typeof(DatasetException));
+        yield return new("answer or command of a person", "Live.Answers.AnswerText Live.Devices.AnswerReader Live.Devices.DeviceCommands",
+            () => new[] { "{'from':'2026-01-01T11:00:00Z','to':'2026-01-01T12:00:01Z','class':'bad'}", "usual", "pause 8h", "history 8h a1" }
+                .Select(static text => Parts.Of(text)),
+            input => Ask(Encoding.UTF8.GetString(input)));
+    }
+
+    private static Parser Of(string name, string code, BulletinTopic topic, Func<IEnumerable<byte[]>> seeds) =>
+        new(name, code, seeds, input => PlayedController.Take(topic, input));
+
+    private static IEnumerable<byte[]> FleetNotices() => [.. PlayedController.Running().Board.Values, PlayedController.StateOfAgent()];
+
+    private static void ReadAsEveryNotice(byte[] input)
+    {
+        var types = FleetJson.Default;
+        _ = (FleetJson.Read(input, types.AgentBirth), FleetJson.Read(input, types.AgentState), FleetJson.Read(input, types.AgentTask));
+        _ = (FleetJson.Read(input, types.AgentMetrics), FleetJson.Read(input, types.AgentEvent), FleetJson.Read(input, types.JobStatus));
+        _ = (FleetJson.Read(input, types.ControllerConfig), FleetJson.Read(input, types.JobEvent), FleetJson.Read(input, types.JobDocument));
+    }
+
+    private static void Ask(string text)
+    {
+        var (clock, dataset) = (new TestClock(), PayloadParsers.Timed.Settings);
+        var terms = MonitorTerms.Of(new() { Dataset = dataset.Name }, dataset);
+        var monitor = new DatasetMonitor(terms, clock);
+        monitor.Restore([]);
+        monitor.Hear("a");
+        monitor.Take("a", new float[terms.Values.Count]);
+        clock.Advance(TimeSpan.FromSeconds(1));
+        monitor.Requests.Answer("a", text);
+        monitor.Requests.Command("a", text);
+        monitor.TakeDue();
+    }
+}
