@@ -126,6 +126,14 @@ public sealed class RightsFileTests : IDisposable
     }
 
     [Fact]
+    public async Task A_long_line_that_mosquitto_rejects_is_quoted_with_60_characters()
+    {
+        Text = $"user meter\ntopci {new string('x', 500)}\n";
+
+        (await CallAsync("mosquitto", "mill-1")).IsRefusal(ExitCode.BadJob, $"would reject the line 'topci {new string('x', 53)}…': it must");
+    }
+
+    [Fact]
     public async Task A_path_that_cannot_be_written_is_named()
     {
         string[] command = ["topology", "acl", "--agents", "mill-1", "--broker-type", "mosquitto", "--out"];

@@ -14,7 +14,8 @@ internal sealed class MosquittoFormat : IRightsFormat
             if (Problem(line) is { } problem)
             {
                 throw new TopologyException(
-                    $"{file} was not changed, because mosquitto would reject the line '{line}': {problem}. Correct or delete the line");
+                    $"{file} was not changed, because mosquitto would reject the line '{Excerpt.Of(line)}': {problem}. "
+                    + "Correct or delete the line");
             }
         }
     }
