@@ -18,7 +18,7 @@ internal static class RightsProbe
         try
         {
             await Deadline.TryAsync(
-                timeout, TimeProvider.System, async token => isRefused = await TryAsync(session, timeout, token), cancellationToken);
+                timeout, session.Time, async token => isRefused = await TryAsync(session, timeout, token), cancellationToken);
         }
         catch (Exception error) when (ConnectionTrouble.Is(error) && !cancellationToken.IsCancellationRequested)
         {
@@ -34,7 +34,7 @@ internal static class RightsProbe
         var (forbidden, own) = (Topic(options.Prefix), $"{options.Prefix}/fleet/{name}/probe/rights");
         var version = options.Versions.First(options.ProtocolWanted);
         await using var client = await ProbeClient.ConnectAsync(
-            options, name, $"{name}_rights", version, will: null, isLasting: false, TimeSpan.Zero, cancellationToken);
+            options, name, $"{name}_rights", version, will: null, isLasting: false, TimeSpan.Zero, session.Time, cancellationToken);
         var refusals = await client.Connection.TrySubscribeAsync([forbidden, own], cancellationToken);
         try
         {

@@ -14,20 +14,26 @@ internal sealed class ProbeClient : IAsyncDisposable
     private static readonly TimeSpan BetweenAttempts = TimeSpan.FromMilliseconds(250);
     private readonly ConcurrentQueue<(string Topic, long Bytes)> received = [];
     private readonly Wakeup arrivals = new();
+    private readonly TimeProvider time;
 
-    private ProbeClient() => Connection = new MqttConnection(1, Take, static () => { }, new MqttTrafficCounter());
+    private ProbeClient(TimeProvider time)
+    {
+        this.time = time;
+        Connection = new MqttConnection(1, Take, static () => { }, new MqttTrafficCounter());
+    }
 
     public MqttConnection Connection { get; }
 
     public int Count => received.Count;
 
     public static async Task<ProbeClient> ConnectAsync(
-        MqttOptions options, string user, string id, MqttProtocolVersion version, string? will, bool isLasting, TimeSpan willDelay, CancellationToken cancellationToken)
+        MqttOptions options, string user, string id, MqttProtocolVersion version, string? will, bool isLasting, TimeSpan willDelay,
+        TimeProvider time, CancellationToken cancellationToken)
     {
-        var client = new ProbeClient();
+        var client = new ProbeClient(time);
         try
         {
-            var build = new ClientOptionsBuilder(options, new AgentId(user), TimeProvider.System);
+            var build = new ClientOptionsBuilder(options, new AgentId(user), time);
             var attempt = isLasting ? build.Lasting(id, version, isFirst: false, will ?? string.Empty, [1]) : build.Passing(id, version);
             if (will is null)
             {
@@ -67,11 +73,11 @@ internal sealed class ProbeClient : IAsyncDisposable
     /// <summary>True when so many packets have come on a topic within the bound.</summary>
     public async Task<bool> HasAsync(string topic, int count, TimeSpan bound, CancellationToken cancellationToken)
     {
-        var start = TimeProvider.System.GetTimestamp();
+        var start = time.GetTimestamp();
         while (CountOf(topic) < count)
         {
-            var left = bound - TimeProvider.System.GetElapsedTime(start);
-            if (left <= TimeSpan.Zero || !await arrivals.WaitAsync(left, TimeProvider.System, cancellationToken))
+            var left = bound - time.GetElapsedTime(start);
+            if (left <= TimeSpan.Zero || !await arrivals.WaitAsync(left, time, cancellationToken))
             {
                 return false;
             }
@@ -94,7 +100,7 @@ internal sealed class ProbeClient : IAsyncDisposable
             }
             catch (MqttRefusedException refusal) when (refusal.IsTemporary && attempt < Attempts)
             {
-                await Task.Delay(BetweenAttempts, TimeProvider.System, Connection.Lost);
+                await Task.Delay(BetweenAttempts, time, Connection.Lost);
             }
         }
     }

@@ -37,5 +37,5 @@ internal sealed class ProbeClients(MqttOptions options, string name)
     }
 
     private Task<ProbeClient> ConnectAsync(string id, string? will, bool isLasting, TimeSpan willDelay, CancellationToken cancellationToken) =>
-        ProbeClient.ConnectAsync(options, name, id, Version, will, isLasting, willDelay, cancellationToken);
+        ProbeClient.ConnectAsync(options, name, id, Version, will, isLasting, willDelay, TimeProvider.System, cancellationToken);
 }
