@@ -21,6 +21,7 @@ internal sealed class RemoteConfiguration
     private readonly PolicyWatch rules;
     private readonly string file;
     private readonly string numberFile;
+    private readonly string signatureFile;
 
     /// <param name="local">The local configuration.</param>
     /// <param name="policy">What the device's owner allows.</param>
@@ -32,6 +33,7 @@ internal sealed class RemoteConfiguration
         this.rules = rules;
         file = FileOf(local.Settings);
         numberFile = Path.Combine(local.Settings.State, "config.number");
+        signatureFile = Path.Combine(local.Settings.State, "config.signed");
         var kept = Kept(local.Settings);
         started = TopicConfiguration.Of(local, local, policy, kept).Configuration;
         Present = TopicConfiguration.Of(local, started, policy, kept);
@@ -55,21 +57,28 @@ internal sealed class RemoteConfiguration
     {
         await foreach (var notice in bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(local.Settings.Name), BulletinKind.Config), cancellationToken))
         {
-            if (Fault(notice) is { } fault)
-            {
-                // The last text stays in force, and the retained state says why.
-                Present = Present with { Report = Present.Report with { Refused = [.. Present.Report.Refused.Where(key => key.Key != TopicConfiguration.Whole), new(TopicConfiguration.Whole, fault)] } };
-            }
-            else
-            {
-                var next = TopicConfiguration.Of(local, started, policy, notice.Json, Present.Text);
-                string[] removed = [.. Present.Configuration.Items.Except(next.Configuration.Items).Take(MostRemoved)];
-                Present = next with { Report = next.Report with { Removed = removed.Length > 0 ? removed : null } };
-                KeepOnDisk(notice.Signature);
-            }
-
-            await changed(Present);
+            await changed(Take(notice));
         }
+    }
+
+    /// <summary>Applies one message of the topic, or reports why not. Returns <see cref="Present"/>.</summary>
+    public TopicConfiguration Take(Bulletin notice)
+    {
+        notice = KeptSignature()?.Recognize(notice) ?? notice;
+        if (Fault(notice) is { } fault)
+        {
+            // The last text stays in force, and the retained state says why.
+            Present = Present with { Report = Present.Report with { Refused = [.. Present.Report.Refused.Where(key => key.Key != TopicConfiguration.Whole), new(TopicConfiguration.Whole, fault)] } };
+        }
+        else
+        {
+            var next = TopicConfiguration.Of(local, started, policy, notice.Json, Present.Text);
+            string[] removed = [.. Present.Configuration.Items.Except(next.Configuration.Items).Take(MostRemoved)];
+            Present = next with { Report = next.Report with { Removed = removed.Length > 0 ? removed : null } };
+            KeepOnDisk(notice.Signature);
+        }
+
+        return Present;
     }
 
     // The number on disk is that of the highest signed text, so that an old one that is sent again is recognised.
@@ -96,6 +105,17 @@ internal sealed class RemoteConfiguration
 
     private long KeptNumber() => File.Exists(numberFile) && long.TryParse(File.ReadAllText(numberFile), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
+    private AcceptedSignature? KeptSignature() =>
+        File.Exists(signatureFile) && File.ReadAllText(signatureFile).Split(' ', 2) is [var hash, var signer] ? new(signer, hash) : null;
+
+    private void KeepSignature(NoticeSignature? signature)
+    {
+        if (signature is { Signer: { } signer } && rules.Present.MayOperate(signer) && signature.Hash != KeptSignature()?.Hash)
+        {
+            DurableFile.Write(signatureFile, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes($"{signature.Hash} {signer}")));
+        }
+    }
+
     private void KeepNumber(NoticeSignature? signature)
     {
         if (signature is { Signer: { } signer, Number: var number } && rules.Present.MayOperate(signer) && number > KeptNumber())
@@ -111,6 +131,7 @@ internal sealed class RemoteConfiguration
         {
             Keep(Present.Text);
             KeepNumber(signature);
+            KeepSignature(signature);
         }
         catch (StateException exception)
         {

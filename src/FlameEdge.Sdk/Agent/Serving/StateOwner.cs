@@ -11,7 +11,7 @@ internal static class StateOwner
     private static readonly string[] s_identities = ["/etc/machine-id", "/proc/device-tree/serial-number", "/sys/class/dmi/id/product_uuid"];
 
     // All that an agent stores. Its data folder stays: it came with the disk on purpose, or is empty.
-    private static readonly string[] s_stored = ["agent", "jobs", "results", "incoming", "config.json", "config.number"];
+    private static readonly string[] s_stored = ["agent", "jobs", "results", "incoming", "config.json", "config.number", "config.signed"];
 
     /// <summary>This machine, by the system's identity and the board's serial number; empty where it has neither.</summary>
     public static string Machine() => string.Join('/', s_identities.Select(Read).Where(text => text.Length > 0));

@@ -57,6 +57,9 @@ internal sealed class ControllerCore
     /// <summary>The number of the last signed configuration, if there was one.</summary>
     public long? ConfigNumber { get; set; }
 
+    /// <summary>The last signed configuration, if there was one.</summary>
+    public AcceptedSignature? ConfigSignature { get; set; }
+
     /// <summary>The epochs that it has claimed and seen.</summary>
     public EpochClaims Claims { get; } = new();
 
@@ -81,6 +84,7 @@ internal sealed class ControllerCore
             Roster.Load(memory);
             Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
             ConfigNumber = memory.ConfigNumber;
+            ConfigSignature = memory.ConfigSignature;
             _stored = self!; // not null: it was read
         }
 
@@ -169,7 +173,7 @@ internal sealed class ControllerCore
 
     private StateChange? TakeOwnChange()
     {
-        var memory = Roster.ToMemory(Epoch) with { Numbers = Numbers.Highest, ConfigNumber = ConfigNumber };
+        var memory = Roster.ToMemory(Epoch) with { Numbers = Numbers.Highest, ConfigNumber = ConfigNumber, ConfigSignature = ConfigSignature };
         var json = FleetJson.Write(memory, ControllerJson.Default.ControllerMemory);
         if (json.AsSpan().SequenceEqual(_stored))
         {

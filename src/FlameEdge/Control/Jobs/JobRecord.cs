@@ -128,6 +128,9 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
 
     /// <summary>The number of the last signed configuration.</summary>
     public long? ConfigNumber { get; init; }
+
+    /// <summary>The last signed configuration.</summary>
+    public Channels.AcceptedSignature? ConfigSignature { get; init; }
 }
 
 /// <summary>What the controller reads of the notices of a job's top aggregator.</summary>

@@ -20,6 +20,7 @@ internal sealed class OperatorIntake(ControllerCore core)
     /// <returns>Why it has no effect; null where it has.</returns>
     public string? TakeConfig(Bulletin notice, Moment now)
     {
+        notice = core.ConfigSignature?.Recognize(notice) ?? notice;
         if (core.Senders.RequireSigned)
         {
             var signer = notice.Signature?.Signer ?? string.Empty;
@@ -42,6 +43,7 @@ internal sealed class OperatorIntake(ControllerCore core)
             }
 
             core.ConfigNumber = Math.Max(number, core.ConfigNumber ?? 0);
+            core.ConfigSignature = new(writer, notice.Signature.Hash);
         }
 
         var json = notice.Json.Span;

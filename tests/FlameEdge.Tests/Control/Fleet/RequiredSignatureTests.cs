@@ -61,6 +61,20 @@ public class RequiredSignatureTests
         Assert.True(fleet.Core.Fleet.Find("a")!.IsDraining);
     }
 
+    [Theory]
+    [InlineData("desk-5", null)]
+    [InlineData("another", "its certificate has ended")]
+    public void Only_the_accepted_configuration_outlasts_the_certificate_of_its_signer(string hash, string? fault)
+    {
+        Take(Config, """{"draining":["a"]}""", Signed("desk", 5));
+        fleet.Review().Restart();
+        fleet.Core.Rules = static () => new() { Operators = ["desk"], RequireSigned = true };
+
+        var notice = new Bulletin(Config, """{"draining":["a"]}"""u8.ToArray()) { Signature = new(null, 5, hash, "its certificate has ended") };
+
+        Assert.Equal(fault, new OperatorIntake(fleet.Core).TakeConfig(notice, default));
+    }
+
     [Fact]
     public void A_controller_takes_over_only_with_its_own_signature()
     {
@@ -88,7 +102,7 @@ public class RequiredSignatureTests
         Assert.All(fleet.Tasks, task => Assert.InRange(FleetJson.Write(task.Task, FleetJson.Default.AgentTask).Length, 1, BulletinTopic.MaximumRetainedBytes - NoticeSignature.MostBytes));
     }
 
-    private static NoticeSignature Signed(string signer, long number) => new(signer, number, "hash", null);
+    private static NoticeSignature Signed(string signer, long number) => new(signer, number, $"{signer}-{number}", null);
 
     private void Take(BulletinTopic topic, string json, NoticeSignature? signature) =>
         fleet.Core.Intake.Take(new(topic, Encoding.UTF8.GetBytes(json)) { Signature = signature }, new(fleet.Clock, ScriptedFleet.Start + fleet.Clock));
