@@ -26,7 +26,7 @@ internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
     public async Task RecallAsync(SharedSite site, CancellationToken cancellationToken)
     {
         if (await state.ReadAsync(Collection, owner.Value, cancellationToken) is not { } json
-            || JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite) is not { } entry)
+            || StoredContent.Read(owner.Value, () => JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite)) is not { } entry)
         {
             return;
         }
@@ -41,7 +41,7 @@ internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
         _blob = entry.Blob;
         if (await state.BlobsOf(owner).ReadAsync(entry.Blob, cancellationToken) is { } bytes)
         {
-            site.WithRelative(relative => relative.Read(new SnapshotReader(bytes)));
+            StoredContent.Read(owner.Value, () => site.WithRelative(relative => relative.Read(new SnapshotReader(bytes))));
         }
     }
 

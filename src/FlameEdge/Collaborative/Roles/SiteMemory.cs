@@ -29,7 +29,7 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
             return false;
         }
 
-        var entry = JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite);
+        var entry = StoredContent.Read(owner.Value, () => JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite));
         if (entry?.Format > Format)
         {
             throw new StateException($"the stored state of {owner} was written by a later version of FlameEdge (format {entry.Format}, this one reads {Format}). Use that version, or start in another folder to learn from the beginning");
@@ -37,7 +37,9 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
 
         blob = entry?.Blob;
         var bytes = blob is null ? null : await state.BlobsOf(owner).ReadAsync(blob, cancellationToken);
-        site.Read(new SnapshotReader(bytes ?? throw new StateException($"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning")));
+        var reader = new SnapshotReader(bytes ?? throw new StateException(
+            $"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning"));
+        StoredContent.Read(owner.Value, () => site.Read(reader));
         if (directory is not null && entry!.Trust is { } trust) // Read above.
         {
             directory.TrustCounts = trust;

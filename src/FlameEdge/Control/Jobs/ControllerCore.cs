@@ -76,7 +76,8 @@ internal sealed class ControllerCore
     public int LargestTask => BulletinTopic.MaximumWrittenBytes - (Senders.RequireSigned ? NoticeSignature.MostBytes : 0);
 
     /// <summary>Restores what was stored.</summary>
-    public void Load(byte[]? self, IEnumerable<byte[]> records)
+    /// <exception cref="Diagnostics.StateException">It is damaged.</exception>
+    public void Load(byte[]? self, IEnumerable<byte[]> records) => StoredContent.Read($"controller '{_options.Name}'", () =>
     {
         if (FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory) is { } memory)
         {
@@ -92,7 +93,7 @@ internal sealed class ControllerCore
         {
             _jobs[record.Job] = new JobLife(record, _options);
         }
-    }
+    });
 
     /// <summary>Claims the next epoch. The result must be stored before the epoch is published.</summary>
     public IReadOnlyList<StateChange> Claim()

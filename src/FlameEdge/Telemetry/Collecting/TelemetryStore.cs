@@ -23,6 +23,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 
     /// <summary>Fills a reservoir with what an earlier run kept, and notes the readings it had taken. Rows are read by the names of their features and classes.</summary>
     /// <returns>How many rows were deleted, because their windows, features or classes are of other settings.</returns>
+    /// <exception cref="Diagnostics.StateException">What is stored is damaged.</exception>
     public async Task<int> LoadAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
     {
         if (await state.ReadAsync(Collection, HeadKey, cancellationToken) is not { } json)
@@ -30,33 +31,14 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
             return 0;
         }
 
-        var head = JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryHead);
         var documents = await RowsAsync(cancellationToken);
-
-        // Heads of version 6f28c15 name no features and classes, so they are compared as a whole.
-        var stored = head?.Form ?? (head?.Meaning == Meaning() ? form : null);
-        if (head is null || stored?.CanBecome(form) != true)
+        var changes = StoredContent.Read($"telemetry '{settings.Name}'", () => Restore(json, documents, reservoir, taken));
+        if (changes.All.Count > 0)
         {
-            await state.CommitAsync([new StateChange(Collection, HeadKey, null), .. documents.Select(row => new StateChange(Collection, row.Key, null))], cancellationToken);
-            return documents.Count;
+            await state.CommitAsync(changes.All, cancellationToken);
         }
 
-        taken.Restore(head.Taken);
-        var rows = documents.Select(row => Read(row, stored)).OfType<(int Place, TelemetryRow Row)>().ToList();
-        if (stored.Matches(form))
-        {
-            reservoir.Restore(head.Seen, rows);
-            if (head.Form is null)
-            {
-                await state.CommitAsync([Head(head.Seen, taken)], cancellationToken);
-            }
-
-            return 0;
-        }
-
-        reservoir.Restore(stored.Convert(head.Seen, form), reservoir.Places(stored.Convert(rows, form)));
-        await RewriteAsync(documents, reservoir, taken, cancellationToken);
-        return documents.Count - reservoir.Count;
+        return changes.Deleted;
     }
 
     /// <summary>Notes a change.</summary>
@@ -82,17 +64,44 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         new(Collection, HeadKey, JsonSerializer.SerializeToUtf8Bytes(new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), form), TelemetryStoreJson.Default.TelemetryHead));
 
     // All rows change their form together: a kill leaves the old ones or the new ones.
-    private async Task RewriteAsync(IReadOnlyList<KeyValuePair<string, byte[]>> documents, TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
+    private List<StateChange> Rewritten(
+        IReadOnlyList<KeyValuePair<string, byte[]>> documents, TelemetryReservoir reservoir, TakenReadings taken)
     {
         var rows = reservoir.Placed.ToDictionary(entry => KeyOf(entry.Place), entry => entry.Row, StringComparer.Ordinal);
-        await state.CommitAsync(
-            [
-                Head(reservoir.Seen, taken),
-                .. documents.Where(document => !rows.ContainsKey(document.Key)).Select(document => new StateChange(Collection, document.Key, null)),
-                .. rows.Select(row => new StateChange(Collection, row.Key, Write(row.Value))),
-            ],
-            cancellationToken);
+        return
+        [
+            Head(reservoir.Seen, taken),
+            .. documents.Where(document => !rows.ContainsKey(document.Key)).Select(Deletion),
+            .. rows.Select(row => new StateChange(Collection, row.Key, Write(row.Value))),
+        ];
     }
+
+    // Returns the changes that bring the store to today's settings, and how many rows they delete.
+    private (List<StateChange> All, int Deleted) Restore(
+        byte[] json, IReadOnlyList<KeyValuePair<string, byte[]>> documents, TelemetryReservoir reservoir, TakenReadings taken)
+    {
+        var head = JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryHead);
+
+        // Heads of version 6f28c15 name no features and classes, so they are compared as a whole.
+        var stored = head?.Form ?? (head?.Meaning == Meaning() ? form : null);
+        if (head is null || stored?.CanBecome(form) != true)
+        {
+            return ([new(Collection, HeadKey, null), .. documents.Select(Deletion)], documents.Count);
+        }
+
+        taken.Restore(head.Taken);
+        var rows = documents.Select(row => Read(row, stored)).OfType<(int Place, TelemetryRow Row)>().ToList();
+        if (stored.Matches(form))
+        {
+            reservoir.Restore(head.Seen, rows);
+            return (head.Form is null ? [Head(head.Seen, taken)] : [], 0);
+        }
+
+        reservoir.Restore(stored.Convert(head.Seen, form), reservoir.Places(stored.Convert(rows, form)));
+        return (Rewritten(documents, reservoir, taken), documents.Count - reservoir.Count);
+    }
+
+    private static StateChange Deletion(KeyValuePair<string, byte[]> document) => new(Collection, document.Key, null);
 
     private async Task<IReadOnlyList<KeyValuePair<string, byte[]>>> RowsAsync(CancellationToken cancellationToken) =>
         [.. (await state.ListAsync(Collection, cancellationToken)).Where(entry => entry.Key.StartsWith($"{settings.Name}.", StringComparison.Ordinal))];
