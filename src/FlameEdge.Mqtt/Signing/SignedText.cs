@@ -53,7 +53,7 @@ internal static class SignedText
             byte[] body = [.. message[..at.Name].TrimEnd(" \t\r\n"u8).TrimEnd((byte)',').TrimEnd(" \t\r\n"u8), (byte)'}'];
             return (body, Read(message[at.Value..at.End]));
         }
-        catch (JsonException)
+        catch (Exception error) when (error is JsonException or InvalidOperationException) // The second for half a character in a key.
         {
             return null;
         }

@@ -50,7 +50,7 @@ internal static class NoticeTime
 
             return ((int)reader.TokenStartIndex, isEmpty);
         }
-        catch (JsonException)
+        catch (Exception error) when (error is JsonException or InvalidOperationException) // The second for half a character in a key.
         {
             return null;
         }

@@ -16,7 +16,7 @@ internal sealed class DynamicSecurityFormat : IRightsFormat
             return [.. Commands(JsonNode.Parse(text)).OfType<JsonObject>()
                 .Select(static command => new UserPart(UserOf(command), command.ToJsonString(), command["password"] is not null))];
         }
-        catch (Exception error) when (error is JsonException or ArgumentException)
+        catch (Exception error) when (error is JsonException or ArgumentException or InvalidOperationException)
         {
             throw new FormatException(error.Message, error);
         }

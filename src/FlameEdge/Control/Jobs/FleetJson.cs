@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using System.Text.Unicode;
 using FlameEdge.Control.Jobs;
 
 namespace FlameEdge.Control.Fleet;
@@ -41,14 +42,34 @@ public sealed partial class FleetJson : JsonSerializerContext
         try
         {
             var reader = new Utf8JsonReader(json, Bounds);
+            RequireText(reader);
             return JsonSerializer.Deserialize(ref reader, type);
         }
-        catch (Exception error) when (error is JsonException or NotSupportedException or ArgumentException) // The last for a repeated key.
+        catch (Exception error) when (error is JsonException or NotSupportedException or ArgumentException or InvalidOperationException)
         {
+            // The last two are for a repeated key, and for half a character.
             return null;
         }
     }
 
     /// <summary>The value as UTF-8.</summary>
     public static byte[] Write<T>(T value, JsonTypeInfo<T> type) => JsonSerializer.SerializeToUtf8Bytes(value, type);
+
+    // A job's text is kept as a JsonElement, which accepts bytes that are no characters and throws when they are used.
+    private static void RequireText(Utf8JsonReader reader)
+    {
+        while (reader.Read())
+        {
+            if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName
+                && (reader.ValueIsEscaped || !Utf8.IsValid(reader.ValueSpan)))
+            {
+                _ = reader.GetString();
+            }
+
+            if (reader.CurrentDepth == 0 && reader.TokenType is not (JsonTokenType.StartObject or JsonTokenType.StartArray))
+            {
+                return;
+            }
+        }
+    }
 }
