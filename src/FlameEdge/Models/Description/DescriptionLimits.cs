@@ -19,6 +19,7 @@ internal static class DescriptionLimits
     public static void Check(DataDescription description)
     {
         Require(description.Version == DataDescription.CurrentVersion, $"version {description.Version} is not known; update this program");
+        Present(description.Features, "features");
         Names(description.Classes, DescriptionText.MaxItems, "class");
         Require(description.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{description.ClassCount} classes are not possible");
         Common(description.Label, description.Missing, description.Scale, description.Standardize, description.Features, description.Shape, description.Rows);
@@ -32,6 +33,10 @@ internal static class DescriptionLimits
     {
         Require(report.Version == DataDescription.CurrentVersion, $"version {report.Version} is not known; update this program");
         Name(report.Source, "source");
+        Present(report.Classes, "classes");
+        Present(report.Columns, "columns");
+        Present(report.LeftOut?.Values, "leftOut");
+        Present(report.Warnings, "warnings");
         Require(report.Classes.Count <= DescriptionText.MaxItems && report.Classes.All(found => found is { Rows: >= 0 }), "its list of classes is too long, or a count is below 0");
         Names([.. report.Classes.Select(found => found.Name)], DescriptionText.MaxItems, "class");
         Names(report.NamedClasses ?? [], DescriptionText.MaxItems, "class");
@@ -41,7 +46,7 @@ internal static class DescriptionLimits
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
         Series(report.Hold, report.Series, report.Chosen);
         Moments(report.Moments, report.Shape?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
-        Require(report.LeftOut.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems, "it names too many columns");
+        Require(report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems, "it names too many columns");
     }
 
     private static void Common(string? label, IReadOnlyList<string>? missing, double scale, string standardize, IReadOnlyList<DescribedFeature> features, IReadOnlyList<int>? shape, long rows)
@@ -50,7 +55,7 @@ internal static class DescriptionLimits
         Names(missing ?? [], DescriptionText.MaxCategoryValues, "missing mark");
         Require(double.IsFinite(scale) && scale != 0 && rows >= 0, "its scale or its number of rows is not valid");
         Require(Standardizations.Contains(standardize), "its standardization is not known; update this program");
-        Require(features.Count <= DescriptionText.MaxItems && features.All(feature => feature is not null), $"it has more than {DescriptionText.MaxItems} features, or an empty one");
+        Require(features.Count <= DescriptionText.MaxItems, $"it has more than {DescriptionText.MaxItems} features");
         foreach (var feature in features)
         {
             Check(feature);
@@ -109,6 +114,10 @@ internal static class DescriptionLimits
             Require(columns?.Contains(one?.Column) == true, "it chooses a series by a column that is no series column");
         }
     }
+
+    // The generated reader gives null for a key that the text lacks, whatever the default of its property is.
+    private static void Present(IEnumerable<object?>? items, string key) =>
+        Require(items?.All(static item => item is not null) == true, $"'{key}' is missing, or holds null");
 
     private static void Names(IReadOnlyList<string> names, int most, string what)
     {
