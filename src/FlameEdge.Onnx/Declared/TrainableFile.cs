@@ -19,6 +19,7 @@ internal static class TrainableFile
         ClassifierHead.Remove(model.Graph);
         MergedTensors.Separate(model.Graph, name);
         LiftedConstants.Restore(model.Graph);
-        return new ForwardGraph(model, name);
+        var graph = new ForwardGraph(model, name);
+        return graph.Answers.Count > 0 ? graph : throw ModelFile.Damaged(name, "its graph has no output");
     }
 }

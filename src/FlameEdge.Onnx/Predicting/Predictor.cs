@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Training;
 using Microsoft.ML.OnnxRuntime;
 
@@ -12,11 +13,13 @@ public sealed class Predictor : IDisposable
     private readonly InferenceSession _session;
     private readonly RowInputs _inputs;
     private readonly RunOptions _options = new();
+    private readonly string _name;
     private StandardFigures? _figures;
 
     private Predictor(PredictorFile file, string name)
     {
         (Content, Description, Classes, Origin) = (file.Content, file.Description, file.Classes, file.Origin);
+        _name = name;
         _session = Sessions.Open(file.Content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
         _inputs = new RowInputs(_session.InputNames, Description);
     }
@@ -62,7 +65,7 @@ public sealed class Predictor : IDisposable
 
     /// <summary>Predicts the class of each row.</summary>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
-    /// <exception cref="ModelMismatchException">The file names other classes than it has outputs.</exception>
+    /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or names other classes than it has outputs.</exception>
     /// <exception cref="InvalidOperationException">The model gives measured values: <see cref="PredictNumbers"/>.</exception>
     public IReadOnlyList<Prediction> Predict(MeasuredRows rows) => Predict(rows, out _);
 
@@ -90,7 +93,7 @@ public sealed class Predictor : IDisposable
     /// <summary>Predicts the measured values of each row.</summary>
     /// <returns>[rows, <see cref="Labels"/>], each in its own unit; NaN if a feature is missing and the model has no replacement for it.</returns>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
-    /// <exception cref="ModelMismatchException">The file names other values than it has outputs.</exception>
+    /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or names other values than it has outputs.</exception>
     /// <exception cref="InvalidOperationException">The model gives classes: <see cref="Predict(MeasuredRows)"/>.</exception>
     public float[] PredictNumbers(MeasuredRows rows) => Labels.Count > 0 ? Run(rows, PredictorGraph.Values, Labels.Count) : throw new InvalidOperationException("the model gives classes, not measured values");
 
@@ -115,8 +118,17 @@ public sealed class Predictor : IDisposable
         }
 
         using var inputs = _inputs.Of(rows, _figures);
-        using var outputs = _session.Run(_options, inputs.Values, [output]);
-        var values = outputs[0].GetTensorDataAsSpan<float>().ToArray();
+        float[] values;
+        try
+        {
+            using var outputs = _session.Run(_options, inputs.Values, [output]);
+            values = outputs[0].GetTensorDataAsSpan<float>().ToArray();
+        }
+        catch (OnnxRuntimeException error)
+        {
+            throw ModelFile.Damaged(_name, $"ONNX Runtime cannot run it ({error.Message.ReplaceLineEndings(" ").TrimEnd('.', ' ')})");
+        }
+
         return values.Length == (long)rows.Count * width ? values
             : throw new ModelMismatchException($"the model has {values.Length / rows.Count} outputs and names {width} of them; the file is damaged, fetch it again");
     }
