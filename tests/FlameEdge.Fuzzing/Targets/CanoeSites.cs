@@ -53,7 +53,7 @@ internal sealed class CanoeSites
         return site;
     }
 
-    private static Site New(string name) => new(
+    public static Site New(string name) => new(
         new() { Name = name, Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners" },
         DenseNetwork.Drawn(1, [2, 12, 8, 3]),
         new() { ReplayPerClass = Batch },

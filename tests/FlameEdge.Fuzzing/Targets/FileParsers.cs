@@ -51,7 +51,7 @@ internal static class FileParsers
         Reports().Select(static report => DescriptionMerge.Of([new("rows", report)]).Description);
 
     private static Parser Of(string name, string code, Func<IEnumerable<byte[]>> seeds, Action<byte[]> read) =>
-        new(name, code, seeds, read, typeof(DatasetException));
+        new(name, code, seeds, read, typeof(DatasetException)) { Share = name.StartsWith("CSV", StringComparison.Ordinal) ? 2 : 1 };
 
     private static IEnumerable<byte[]> Tables() =>
     [

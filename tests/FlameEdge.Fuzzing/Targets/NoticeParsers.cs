@@ -32,8 +32,15 @@ internal static class NoticeParsers
         yield return Of("request of an operator", "Control.Jobs.OperatorIntake Control.Jobs.JobRequests Control.Jobs.SubmissionChecks",
             BulletinTopic.OfJob(new("demo"), new("op"), BulletinKind.Desired),
             () => [Parts.Of(ScriptedFleet.Job(datasets: "[{'name':'all','onBoard':'d-*'}]")), Parts.Of("{'state':'stop'}")]);
+        yield return Of("configuration of a controller", "Control.Jobs.OperatorIntake Control.Jobs.FleetRoster",
+            BulletinTopic.OfFleet(new("controller"), BulletinKind.Config),
+            () => [Parts.Of("{'draining':['a'],'replaced':{'b':'c'},'forgotten':{'a':true}}")]);
+        yield return Of("result of a round", "Rounds.ConfusionMatrixJson Control.Jobs.TopAggregatorReport Control.Jobs.JobProgress",
+            BulletinTopic.OfJob(new("demo"), new("a"), BulletinKind.Round),
+            () => [Parts.Of("{'state':'running','round':1,'accuracy':0.5,'seconds':1,'counted':2,'evaluationRows':4,"
+                + "'matrix':{'classes':[{'name':'x'},{'name':'y'}],'counts':[[1,1],[1,1]]}}")]);
         yield return new("all keys of the fleet's notices", "Control.Fleet.FleetJson", FleetNotices, ReadAsEveryNotice);
-        yield return new("signature", "Mqtt.Signing.SignedText", () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")], signer.Check);
+        yield return new("signature", "Mqtt.Signing.SignedText Channels.NoticeTime", () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")], signer.Check);
         yield return new("presence", "Channels.Presence.PresenceJson Channels.Presence.PeerAddress Channels.ReplicaChoice",
             () => [Parts.Of("{'session':'s','connection':1,'state':'online','incarnation':1,'samples':9,'to':'a','run':'r','peer':{}}")],
             input => _ = (PresenceJson.ReadAlive(input), PresenceJson.ReadHere(input), PresenceJson.ReadGiven(input)));
@@ -54,7 +61,7 @@ internal static class NoticeParsers
     }
 
     private static Parser Of(string name, string code, BulletinTopic topic, Func<IEnumerable<byte[]>> seeds) =>
-        new(name, code, seeds, input => PlayedController.Take(topic, input));
+        new(name, code, seeds, input => PlayedController.Take(topic, input)) { Share = topic.Kind == BulletinKind.Desired ? 4 : 2 };
 
     private static IEnumerable<byte[]> FleetNotices() => [.. PlayedController.Running().Board.Values, PlayedController.StateOfAgent()];
 

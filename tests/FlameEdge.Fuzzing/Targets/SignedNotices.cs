@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using FlameEdge.Channels;
 using FlameEdge.Mqtt.Signing;
 using FlameEdge.Testing;
 
@@ -27,6 +28,7 @@ internal sealed class SignedNotices
     /// <summary>Checks the signature that the input has. An input without one is signed first.</summary>
     public void Check(byte[] input)
     {
+        NoticeTime.AddTo(BulletinTopic.OfFleet(new("a"), BulletinKind.Task), input, _clock.GetUtcNow());
         var signed = SignedText.Split(input) ?? (SignedText.Body(input) is { } unsigned ? SignedText.Split(Sign(unsigned)) : null);
         if (signed is ({ } body, { } signature))
         {

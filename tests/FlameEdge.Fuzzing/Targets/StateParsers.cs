@@ -1,6 +1,6 @@
-using System.Buffers;
 using System.Text.Json;
 using FlameEdge.Channels.Transfer;
+using FlameEdge.Collaborative.Roles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Fuzzing.Inputs;
 using FlameEdge.Fuzzing.Running;
@@ -8,6 +8,7 @@ using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Fuzzing.Targets;
 
@@ -25,18 +26,16 @@ internal static class StateParsers
         var sensors = PayloadParsers.Timed;
         return
         [
-            new("memory of a Canoe site", "Collaborative.Snapshots.SnapshotReader", Snapshots, input => CanoeSites.Restore(input),
-                typeof(StateException)),
+            new("memory of a Canoe site", "Collaborative.Snapshots.SnapshotReader", Snapshots,
+                input => RecallAsync(input).GetAwaiter().GetResult(), typeof(StateException)),
             Of("open windows", Windows, sensors, "plant.readings"),
             Of("last values and counters", Windows, PayloadParsers.Forecast, "plant.readings"),
             Of("Sparkplug aliases", "Telemetry.Payloads.Sparkplug.SparkplugSenders", PayloadParsers.Sparkplug, "plant.births"),
             new("collected rows", "Telemetry.Collecting.TelemetryStore Telemetry.Collecting.TelemetryForm",
                 () => [StoreRowsAsync(sensors).GetAwaiter().GetResult()], input => LoadRowsAsync(sensors, input).GetAwaiter().GetResult(),
                 typeof(StateException)) { Editor = JsonEditor.Apply },
-            new("jobs of a controller", "Control.Jobs.ControllerJson", () => [PlayedController.Stored()], PlayedController.Load)
-            {
-                Editor = JsonEditor.Apply,
-            },
+            new("jobs of a controller", "Control.Jobs.ControllerJson", () => [PlayedController.Stored()], PlayedController.Load,
+                typeof(StateException)) { Editor = JsonEditor.Apply },
             new("journal of a transfer", "Channels.Transfer.AssemblyJournal", () => [Journal()],
                 input => AssemblyJournal.Open(Scratch.Write("journal", input), s_offer, new(Chunks)).Dispose()),
         ];
@@ -54,6 +53,14 @@ internal static class StateParsers
         var waiting = CanoeSites.Restore(sites.Asking);
         waiting.Deliver(sites.Answers[0], "helper");
         return [CanoeSites.SnapshotOf(waiting), CanoeSites.SnapshotOf(sites.Deliver(sites.Answers[0], 3))];
+    }
+
+    private static async Task RecallAsync(byte[] input)
+    {
+        var (state, owner) = (new MemoryStateStore(), new WorkerId("site_0"));
+        var blob = await state.BlobsOf(owner).PutAsync(new(input), default);
+        await state.CommitAsync([new(SiteMemory.Collection, owner.Value, Parts.Of($"{{'blob':'{blob}'}}"))], default);
+        await new SiteMemory(state, owner).RecallAsync(CanoeSites.New("target"), null, default);
     }
 
     private static async Task<byte[]> StoreAsync(PlayedSensors sensors, string key)
