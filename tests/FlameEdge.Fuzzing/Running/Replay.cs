@@ -22,7 +22,16 @@ internal static class Replay
     {
         var blocks = new ConcurrentDictionary<(int, string), bool>();
         var isTaken = new bool[Instrumentation.Edges.Length];
-        Trace.OnBranch = (number, method) => blocks.TryAdd((number, method), true);
+        var lastMethods = new string[Instrumentation.Edges.Length];
+        Trace.OnBranch = (number, method) =>
+        {
+            // To hash a name at every branch would take longer than the fuzzing.
+            if (!ReferenceEquals(lastMethods[number], method))
+            {
+                lastMethods[number] = method;
+                blocks.TryAdd((number, method), true);
+            }
+        };
         foreach (var input in inputs)
         {
             Instrumentation.Edges.Clear();
