@@ -74,6 +74,16 @@ public class HostileModelTests
     }
 
     [Fact]
+    public void A_graph_without_an_output_is_refused()
+    {
+        var model = ModelBytes.Classifier();
+        model.Graph.Output.Clear();
+
+        ModelBytes.WithFile(model, static path => Assert.Contains(
+            "has no output", Assert.Throws<ModelMismatchException>(() => Inspection.ModelInspection.Of(path)).Message, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void An_opened_long_chain_is_no_reason_to_refuse() => ModelBytes.WithFile(Chain(1500), path => Open(path).Dispose());
 
     private static ModelProto Chain(int length) => ModelBytes.Of(["N", 4], (w, x) =>

@@ -41,6 +41,7 @@ public class SignedTextTests
     [InlineData("""{"a":1}""")]
     [InlineData("""{"a":1,"signed":{}""")]
     [InlineData("not JSON")]
+    [InlineData("""{"\ud800":1}""")]
     public void Only_the_last_member_is_a_signature(string text) => Assert.Null(SignedText.Split(Encoding.UTF8.GetBytes(text)));
 
     [Theory]

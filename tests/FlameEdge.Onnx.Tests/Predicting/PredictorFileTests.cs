@@ -44,6 +44,19 @@ public class PredictorFileTests
     }
 
     [Fact]
+    public void A_predictor_that_opens_but_cannot_run_is_reported_as_damaged()
+    {
+        using var model = new LearnedModel(Description);
+        var file = ModelProto.Parser.ParseFrom(File.ReadAllBytes(model.PathOf("predictor.onnx")));
+        file.Graph.Output.Remove(file.Graph.Output.Single(static output => output.Name == "probabilities"));
+        using var predictor = Predictor.Open(file.ToByteArray(), "odd.onnx");
+
+        var error = Assert.Throws<ModelMismatchException>(() => predictor.Predict(new(1, [60, 1], [])));
+
+        Assert.StartsWith("odd.onnx: ONNX Runtime cannot run it", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_file_of_numbers_needs_no_second_set_of_operators()
     {
         using var numbers = new LearnedModel(Description);
