@@ -95,7 +95,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         signer = null;
         try
         {
-            if (signature.Protected != SignedText.Protected || signature.Header is not { Number: >= 0, X5c: [var text] })
+            if (signature.Protected != SignedText.Protected || signature.Header is not { Number: >= 0, X5c: [{ } text] })
             {
                 return "its signature has another form than ES256 with one certificate";
             }

@@ -56,6 +56,12 @@ public class SignedTextTests
     }
 
     [Fact]
+    public void A_signature_with_null_for_its_certificate_has_another_form() => Assert.Contains(
+        "another form",
+        NoticeSigner.Fault("fleet/a/task", [], Signature with { Header = new(1, [null!]) }, [], TimeProvider.System, out _),
+        StringComparison.Ordinal);
+
+    [Fact]
     public void Any_object_comes_back_as_it_was_signed()
     {
         var values = Gen.OneOf(Gen.String.Select(text => JsonSerializer.Serialize(text)), Gen.Double.Where(double.IsFinite).Select(number => JsonSerializer.Serialize(number)), Gen.Const("{\"signed\":[null]}"), Gen.Const("[]"));

@@ -1,3 +1,4 @@
+using System.Globalization;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Models.Description;
@@ -39,6 +40,9 @@ internal static class DescriptionLimits
         Present(report.Warnings, "warnings");
         Require(report.Classes.Count <= DescriptionText.MaxItems && report.Classes.All(found => found is { Rows: >= 0 }), "its list of classes is too long, or a count is below 0");
         Names([.. report.Classes.Select(found => found.Name)], DescriptionText.MaxItems, "class");
+        Require(
+            report.Labels != LabelKind.Numbers || report.Classes.All(static found => IsNumber(found.Name)),
+            "its classes are numbered, but one of them is no number");
         Names(report.NamedClasses ?? [], DescriptionText.MaxItems, "class");
         Require(report.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{report.ClassCount} classes are not possible");
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
@@ -91,6 +95,7 @@ internal static class DescriptionLimits
 
     private static void Labels(LabelKind kind, IReadOnlyList<DescribedLabel>? labels, double? ahead, IReadOnlyList<string>? time)
     {
+        Require(Enum.IsDefined(kind), "its kind of labels is not known; update this program");
         Require((kind == LabelKind.Measured) == (labels is not null) && labels is null or { Count: >= 1 and <= MostLabels }, "its measured labels are missing, too many, or of another kind");
         foreach (var label in labels ?? [])
         {
@@ -118,6 +123,8 @@ internal static class DescriptionLimits
     // The generated reader gives null for a key that the text lacks, whatever the default of its property is.
     private static void Present(IEnumerable<object?>? items, string key) =>
         Require(items?.All(static item => item is not null) == true, $"'{key}' is missing, or holds null");
+
+    private static bool IsNumber(string name) => double.TryParse(name, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number);
 
     private static void Names(IReadOnlyList<string> names, int most, string what)
     {

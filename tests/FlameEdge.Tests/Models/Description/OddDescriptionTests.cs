@@ -27,6 +27,16 @@ public sealed class OddDescriptionTests
     public void A_description_with_any_key_missing_or_odd_is_read_or_rejected() => AssertReadOrRejected(
         DescriptionText.Write(DescriptionMerge.Of([new("a", s_report)]).Description), static json => DescriptionText.ReadDescription(json));
 
+    [Theory]
+    [InlineData(LabelKind.Numbers, "no number")]
+    [InlineData((LabelKind)9, "kind of labels is not known")]
+    public void A_report_whose_classes_are_not_of_its_kind_is_rejected(LabelKind kind, string reason)
+    {
+        var json = DescriptionText.Write(s_report with { Labels = kind });
+
+        Assert.Contains(reason, Assert.Throws<PayloadException>(() => DescriptionText.ReadReport(json)).Message, StringComparison.Ordinal);
+    }
+
     private static void AssertReadOrRejected(byte[] sound, Action<byte[]> read)
     {
         read(sound);
