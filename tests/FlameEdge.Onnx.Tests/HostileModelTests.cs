@@ -83,6 +83,31 @@ public class HostileModelTests
             "has no output", Assert.Throws<ModelMismatchException>(() => Inspection.ModelInspection.Of(path)).Message, StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("Resize")]
+    [InlineData("Clip")]
+    [InlineData("Pad")]
+    [InlineData("Slice")]
+    [InlineData("Squeeze")]
+    [InlineData("Softmax")]
+    [InlineData("TopK")]
+    public void A_node_of_an_older_operator_set_without_inputs_is_refused(string type) =>
+        AssertRefused(ModelBytes.Of(["N", 4], (w, x) => x + w.Op(type, [default(Value)]), opset: 9).ToByteArray());
+
+    [Fact]
+    public void A_transposed_convolution_that_cannot_give_its_stated_shape_is_an_obstacle_to_training()
+    {
+        var model = ModelBytes.Of(["N", 2, 3, 3], static (w, x) => w.Op(
+            "ConvTranspose",
+            [x + ModelBytes.Weight(w, 1), ModelBytes.Weight(w, 2, 2, 3, 3)],
+            Attributes.Of("strides", [2L, 2]),
+            Attributes.Of("output_shape", [6L, 7])));
+        model.Graph.Input[0].Type.TensorType.Shape.Dim[3].DimValue = 1000;
+
+        ModelBytes.WithFile(model, static path => Assert.Contains(
+            "do not have the same axes", Inspection.ModelInspection.Of(path).Obstacle, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void An_opened_long_chain_is_no_reason_to_refuse() => ModelBytes.WithFile(Chain(1500), path => Open(path).Dispose());
 

@@ -94,6 +94,11 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
         {
             return refusal.Message;
         }
+        catch (Exception error) when (error is ArgumentOutOfRangeException or IndexOutOfRangeException)
+        {
+            // A rule takes inputs and axes by their place. ONNX Runtime checks some of their counts only when it runs the node.
+            return $"{node.OpType} '{node.Name}': its inputs and attributes do not have the same axes";
+        }
         finally
         {
             writer.Precision = DataType.Float;

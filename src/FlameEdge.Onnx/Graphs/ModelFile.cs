@@ -88,6 +88,7 @@ internal static class ModelFile
             throw new ModelMismatchException($"{where}: {model.Graph.Node.Count} nodes are more than the {SizeLimits.MaxNodes} that are allowed; use a smaller model");
         }
 
+        SizeLimits.CheckAxes(model.Graph, where);
         foreach (var tensor in model.Graph.Initializer)
         {
             Tensors.Check(tensor, where);

@@ -33,6 +33,8 @@ internal static class OlderOpsets
                 MoveToInputs(node, writer, "pads");
                 MoveNumbers(node, writer, "value");
                 break;
+            case "Resize" when opset < 11 && node.Input.Count < 2:
+                throw Refusal(node, where, "it lacks its scales; export the model again");
             case "Resize" when opset < 11:
                 return Resized(node, writer, graph);
             case "Scatter" when opset < 11:
@@ -137,7 +139,7 @@ internal static class OlderOpsets
 
     private static void Trim(NodeProto node)
     {
-        while (node.Input[^1].Length == 0)
+        while (node.Input is [.., ""])
         {
             node.Input.RemoveAt(node.Input.Count - 1);
         }

@@ -53,6 +53,19 @@ internal static class SizeLimits
         }
     }
 
+    /// <summary>Refuses an axis that no sample can have. ONNX Runtime allocates for each place of it when it optimizes the graph.</summary>
+    /// <exception cref="ModelMismatchException">An input or another value states such an axis.</exception>
+    public static void CheckAxes(GraphProto graph, string where)
+    {
+        foreach (var value in graph.Input.Concat(graph.ValueInfo).Concat(graph.Output))
+        {
+            if (value.Type?.TensorType?.Shape?.Dim.FirstOrDefault(static axis => axis.DimValue > MaxValuesPerSample) is { } axis)
+            {
+                throw ModelFile.Damaged(where, $"'{value.Name}' has an axis of {axis.DimValue} values");
+            }
+        }
+    }
+
     private static string?[]? Sizes(TensorInfo? type) =>
         type is null ? null : [.. type.Dimensions.Zip(type.Symbols, (size, symbol) => size >= 0 ? Text(size) : symbol.Length > 0 ? symbol : null)];
 

@@ -72,6 +72,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
         }
 
         // The runtime would open whatever file a tensor names.
+        SizeLimits.CheckAxes(model.Graph ?? new(), name);
         foreach (var tensor in model.Graph?.Initializer ?? [])
         {
             Tensors.Check(tensor, name);

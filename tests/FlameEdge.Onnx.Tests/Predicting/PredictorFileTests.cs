@@ -57,6 +57,19 @@ public class PredictorFileTests
     }
 
     [Fact]
+    public void A_predictor_with_a_huge_axis_is_refused_before_the_runtime_allocates_for_it()
+    {
+        using var model = new LearnedModel(Description);
+        var file = ModelProto.Parser.ParseFrom(File.ReadAllBytes(model.PathOf("predictor.onnx")));
+        file.Graph.Input[0].Type.TensorType.Shape.Dim[1].DimValue = int.MaxValue;
+        var bytes = file.ToByteArray();
+        Action[] ways = [() => Predictor.Open(bytes, "odd.onnx"), () => Graphs.ModelFile.Parse(bytes, "odd.onnx")];
+
+        Assert.All(ways, static open => Assert.Contains(
+            "an axis of 2147483647 values", Assert.Throws<ModelMismatchException>(open).Message, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void A_file_of_numbers_needs_no_second_set_of_operators()
     {
         using var numbers = new LearnedModel(Description);
