@@ -56,7 +56,8 @@ public sealed class EndedSignatureTests : IDisposable
 
     private RemoteConfiguration Start(string @operator = "desk")
     {
-        var local = new AgentConfiguration([ConfigLayer.OfCommandLine([("name", "press", "--name"), ("state", _folder.Path, "--state")])], new());
+        var options = ConfigLayer.OfCommandLine([("name", "press", "--name"), ("state", _folder.Path, "--state")]);
+        var local = new AgentConfiguration([options], new());
         var policy = new AgentPolicy { Controllers = ["boss"], Operators = [@operator], RequireSigned = true };
         return new(local, policy, new(null, policy, new TestClock(), NullLogger.Instance));
     }

@@ -26,7 +26,9 @@ switch (args)
         Console.WriteLine(Replay.Run(ParserOf(target, number), new(folder)));
         return 0;
     case ["try", var target, var number, var folder, var file]:
-        new ParserRun(ParserOf(target, number), new(folder), "open").Try(File.ReadAllBytes(file));
+        var (run, input) = (new ParserRun(ParserOf(target, number), new(folder), "open"), File.ReadAllBytes(file));
+        File.WriteAllBytes(Path.Combine(folder, "tried.content"), run.ContentOf(input));
+        run.Try(input);
         return 0;
     default:
         Console.Error.WriteLine("Start this program with ./test long fuzz.");

@@ -91,8 +91,8 @@ public sealed class BrokerProbeTests
     }
 
     private static Task<ProbeClient> LateAsync(MqttOptions options) =>
-        ProbeClient.ConnectAsync(options, "late", "late", MQTTnet.Formatter.MqttProtocolVersion.V500, will: null, isLasting: false, TimeSpan.Zero,
-            TimeProvider.System, TestContext.Current.CancellationToken);
+        ProbeClient.ConnectAsync(options, "late", "late", MQTTnet.Formatter.MqttProtocolVersion.V500, will: null, isLasting: false,
+            TimeSpan.Zero, TimeProvider.System, TestContext.Current.CancellationToken);
 
     [Theory]
     [InlineData("mosquitto", "5", false)]

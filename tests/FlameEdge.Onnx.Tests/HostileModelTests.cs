@@ -80,7 +80,8 @@ public class HostileModelTests
         model.Graph.Output.Clear();
 
         ModelBytes.WithFile(model, static path => Assert.Contains(
-            "has no output", Assert.Throws<ModelMismatchException>(() => Inspection.ModelInspection.Of(path)).Message, StringComparison.Ordinal));
+            "has no output",
+            Assert.Throws<ModelMismatchException>(() => Inspection.ModelInspection.Of(path)).Message, StringComparison.Ordinal));
     }
 
     [Theory]

@@ -236,7 +236,8 @@ fuzz() {
     fuzz_step plain targets | grep -qxF -- "$target" || usage
   done
 
-  # An input that asks for more than 2 GiB gets an exception, and leaves the machine usable.
+  # Limits of 2 GiB for .NET and 6 GiB for the whole process keep the machine usable.
+  ulimit -d $((6 << 20))
   export DOTNET_GCHeapHardLimit=0x80000000 DOTNET_PROCESSOR_COUNT=1
   for target in "${targets[@]}"; do
     mapfile -t shares < <(fuzz_step plain shares "$target" "$seconds")
@@ -277,9 +278,9 @@ replay_parser() {
   for input in "$3"/afl/default/{crashes,hangs}/id*; do
     [ -f "$input" ] || continue
     found=$((found + 1))
-    timeout 5 "$work/plain/FlameEdge.Fuzzing" try "$@" "$input" || cp "$input" "$3/open/stop-$found.input"
+    timeout 5 "$work/plain/FlameEdge.Fuzzing" try "$@" "$input" || cp "$3/tried.content" "$3/open/stop-$found.content"
   done
-  open=$(find "$3/open" -name '*.input' | wc -l)
+  open=$(find "$3/open" -name '*.content' | wc -l)
   table_row "$1" "$cells" "$(cat "$3/origin")" "$found" "$open" | tee -a "$work/table"
   [ "$open" = 0 ]
 }

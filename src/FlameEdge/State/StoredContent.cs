@@ -2,10 +2,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.State;
 
-/// <summary>Restores state whose checksum is right. Its readers trust it, so content that no version has written can fail anywhere.</summary>
+/// <summary>Restores state whose checksum is right. Its readers trust it, so content of no version can fail anywhere in them.</summary>
 internal static class StoredContent
 {
-    /// <summary>Runs a reader that works in memory only. <paramref name="owner"/> is what the message calls the owner of the state.</summary>
+    /// <summary>Runs a reader that works in memory only. <paramref name="owner"/> is for the message.</summary>
     /// <exception cref="StateException">The reader has failed.</exception>
     public static T Read<T>(string owner, Func<T> read)
     {
@@ -16,7 +16,8 @@ internal static class StoredContent
         catch (Exception error) when (error is PayloadException or not (FlameEdgeException or OutOfMemoryException))
         {
             throw new StateException(
-                $"the stored state of {owner} is damaged ({error.Message.TrimEnd('.')}). Restore a backup, or start in another folder", error);
+                $"the stored state of {owner} is damaged ({error.Message.TrimEnd('.')}). Restore a backup, or start in another folder",
+                error);
         }
     }
 

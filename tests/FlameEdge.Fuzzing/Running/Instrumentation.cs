@@ -49,7 +49,8 @@ internal static unsafe class Instrumentation
         .SelectMany(static method => method.Body.Instructions)
         .Select(static instruction => instruction.Operand)
         .OfType<string>()
-        .Where(static word => word.Length is > 0 and <= LongestWord && word.All(static one => one is > ' ' and <= '~' and not ('"' or '\\')))
+        .Where(static word => word.Length is > 0 and <= LongestWord)
+        .Where(static word => word.All(static one => one is > ' ' and <= '~' and not ('"' or '\\')))
         .Distinct(StringComparer.Ordinal);
 
     // The reader of ONNX's protobuf is generated, and uses edges that our checks need.

@@ -46,8 +46,9 @@ internal sealed class ParserFolder
         File.WriteAllLines(this["dictionary"], Words.Union(OddValues.Texts, StringComparer.Ordinal).Select(Quoted));
     }
 
-    public IEnumerable<byte[]> InputsIn(string folder, string pattern) =>
-        Directory.Exists(this[folder]) ? Directory.GetFiles(this[folder], pattern).Order(StringComparer.Ordinal).Select(File.ReadAllBytes) : [];
+    public IEnumerable<byte[]> InputsIn(string folder, string pattern) => Directory.Exists(this[folder])
+        ? Directory.GetFiles(this[folder], pattern).Order(StringComparer.Ordinal).Select(File.ReadAllBytes)
+        : [];
 
     private static string Quoted(string word) => $"\"{string.Concat(Parts.Bytes(word).Select(static one => $"\\x{one:x2}"))}\"";
 }

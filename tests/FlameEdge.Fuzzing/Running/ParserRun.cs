@@ -27,11 +27,14 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
         });
     }
 
+    /// <summary>The bytes that the parser gets for an input.</summary>
+    public byte[] ContentOf(byte[] input) => input is [> 0 and var seed, .. var edits] && parser.Editor is { } editor
+        ? editor(_seeds[(seed - 1) % _seeds.Length], Edit.AllIn(edits), _words)
+        : input[Math.Min(1, input.Length)..];
+
     public void Try(byte[] input)
     {
-        var content = input is [> 0 and var seed, .. var edits] && parser.Editor is { } editor
-            ? editor(_seeds[(seed - 1) % _seeds.Length], Edit.AllIn(edits), _words)
-            : input[Math.Min(1, input.Length)..];
+        var content = ContentOf(input);
         var most = parser.SpareBytes + (BytesPerByte * content.Length);
         try
         {

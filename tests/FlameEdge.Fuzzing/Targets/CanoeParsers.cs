@@ -19,7 +19,8 @@ internal static class CanoeParsers
         var sites = new Lazy<CanoeSites>(static () => new());
         var record = new SiteRecord
         {
-            Site = Site, Incarnation = 1, ModelHash = 2, Lineage = 3, InputContract = 4, Batches = 5, Classes = [ClassRecord.Of(1, 40, 0.5)],
+            Site = Site, Incarnation = 1, ModelHash = 2, Lineage = 3, InputContract = 4, Batches = 5,
+            Classes = [ClassRecord.Of(1, 40, 0.5)],
         };
         var request = new KnowledgeRequest
         {
@@ -46,7 +47,8 @@ internal static class CanoeParsers
             Of("ranking of helpers", "Ranking", RankingMessage.Write(1, [new(Site, [1, 2], 0.5)]), input => RankingMessage.Read(input)),
             Of("judgement", "Judgement", JudgementMessage.Write(new(Site, "site_2", 1, 2, Refusal.Harmful, -1)),
                 input => JudgementMessage.Read(input, Site)),
-            Of("request for a model", "Wish", WishMessage.Write(1, new(new(new sbyte[] { 1, -1 }), 1)), input => WishMessage.Read(input, 2)),
+            Of("request for a model", "Wish", WishMessage.Write(1, new(new(new sbyte[] { 1, -1 }), 1)),
+                input => WishMessage.Read(input, 2)),
         ];
     }
 

@@ -18,7 +18,8 @@ internal static class FileParsers
 
     private static readonly SourceSpec s_chosen = s_plain with
     {
-        Features = [new() { Column = "a" }, new() { Column = "wd", Kind = "compass" }, new() { Column = "year", Kind = "cycle", Period = 4 }],
+        Features =
+            [new() { Column = "a" }, new() { Column = "wd", Kind = "compass" }, new() { Column = "year", Kind = "cycle", Period = 4 }],
         Rows = new() { Before = [new("year", 2015)] },
     };
 
@@ -34,8 +35,8 @@ internal static class FileParsers
         Of("CSV file with times", "Data.Csv.Times", Series, input => Load(s_timed, "a.csv", input)),
         Of("CSV file by released rules", "Data.Released", () => [Parts.Of(Weather)],
             input => new DatasetLoader().LoadReleased(DatasetOf(s_chosen, "a.csv", input))),
-        Of("IDX file", "Data.IdxFile Data.IdxRows", () => [Parts.Join([0, 0, 8, 2, 0, 0, 0, 2, 0, 0, 0, 1, 5, 6], [0, 0, 8, 1, 0, 0, 0, 2, 0, 1])],
-            LoadImages),
+        Of("IDX file", "Data.IdxFile Data.IdxRows",
+            () => [Parts.Join([0, 0, 8, 2, 0, 0, 0, 2, 0, 0, 0, 1, 5, 6], [0, 0, 8, 1, 0, 0, 0, 2, 0, 1])], LoadImages),
         Of("gzip file", "Data.CheckedGzipStream", () => [Packed(Parts.Of(Weather))], input => Load(s_chosen, "a.csv.gz", input)),
         Of("rows in JSON", "Data.Csv.JsonRows", () => [Parts.Of("[{'a':1,'b':'x'},{'b':null,'c':true}]"), Parts.Of("{'a':1}\n{'a':2}")],
             input => JsonRows.Read(Scratch.Write("a.json", input)).Open().Dispose()) with { Editor = JsonEditor.Apply },
@@ -61,7 +62,8 @@ internal static class FileParsers
     ];
 
     private static IEnumerable<byte[]> Series() => new[] { "2026-01-01T12:0#:00+01:00", "21.05.2026 08:0#", "5/21/2026 8:0#:00 PM" }
-        .Select(static form => Enumerable.Range(0, 6).Select(minute => $"{form.Replace('#', (char)('0' + minute))},{minute},{minute % 4}.5\n"))
+        .Select(static form => Enumerable.Range(0, 6)
+            .Select(minute => $"{form.Replace('#', (char)('0' + minute))},{minute},{minute % 4}.5\n"))
         .Append(Enumerable.Range(0, 6).Select(static minute => $"{1_767_268_800 + (60 * minute)},{minute},{minute % 4}.5\n"))
         .Select(static rows => Parts.Of("at,a,label\n" + string.Concat(rows)));
 

@@ -40,22 +40,25 @@ internal static class NoticeParsers
             () => [Parts.Of("{'state':'running','round':1,'accuracy':0.5,'seconds':1,'counted':2,'evaluationRows':4,"
                 + "'matrix':{'classes':[{'name':'x'},{'name':'y'}],'counts':[[1,1],[1,1]]}}")]);
         yield return new("all keys of the fleet's notices", "Control.Fleet.FleetJson", FleetNotices, ReadAsEveryNotice);
-        yield return new("signature", "Mqtt.Signing.SignedText Channels.NoticeTime", () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")], signer.Check);
+        yield return new("signature", "Mqtt.Signing.SignedText Channels.NoticeTime",
+            () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")], signer.Check);
         yield return new("presence", "Channels.Presence.PresenceJson Channels.Presence.PeerAddress Channels.ReplicaChoice",
             () => [Parts.Of("{'session':'s','connection':1,'state':'online','incarnation':1,'samples':9,'to':'a','run':'r','peer':{}}")],
             input => _ = (PresenceJson.ReadAlive(input), PresenceJson.ReadHere(input), PresenceJson.ReadGiven(input)));
         yield return new("head of a model or an update", "Federated.Exchange.FederatedJson",
             () => [Parts.Of("{'run':'r','base':'b','remainingSeconds':1,'stepExponent':1,'weightLimit':1,'largestValue':1,'samples':1}")],
-            input => _ = (FederatedJson.Read(input, FederatedJson.Default.ModelHead), FederatedJson.Read(input, FederatedJson.Default.UpdateHead)),
+            input => _ = (FederatedJson.Read(input, FederatedJson.Default.ModelHead),
+                FederatedJson.Read(input, FederatedJson.Default.UpdateHead)),
             typeof(PayloadException));
         yield return new("description of data", "Models.Description.DescriptionLimits Models.Description.ExactMomentsJson",
             () => FileParsers.Descriptions().Select(DescriptionText.Write), input => DescriptionText.ReadDescription(input),
             typeof(PayloadException));
         yield return new("report on data", "Models.Description.DescriptionLimits Models.Description.DescriptionMerge",
-            () => FileParsers.Reports().Select(DescriptionText.Write), input => DescriptionMerge.Of([new("a", DescriptionText.ReadReport(input))]),
+            () => FileParsers.Reports().Select(DescriptionText.Write),
+            input => DescriptionMerge.Of([new("a", DescriptionText.ReadReport(input))]),
             typeof(PayloadException), typeof(DatasetException));
         yield return new("answer or command of a person", "Live.Answers.AnswerText Live.Devices.AnswerReader Live.Devices.DeviceCommands",
-            () => new[] { "{'from':'2026-01-01T11:00:00Z','to':'2026-01-01T12:00:01Z','class':'bad'}", "usual", "pause 8h", "history 8h a1" }
+            () => new[] { "{'from':'2026-01-01T11:00:00Z','to':'2026-01-01T12:00:01Z','class':'bad'}", "usual", "pause 8h", "history 8h a" }
                 .Select(static text => Parts.Of(text)),
             input => Ask(Encoding.UTF8.GetString(input)));
     }
@@ -70,7 +73,8 @@ internal static class NoticeParsers
         var types = FleetJson.Default;
         _ = (FleetJson.Read(input, types.AgentBirth), FleetJson.Read(input, types.AgentState), FleetJson.Read(input, types.AgentTask));
         _ = (FleetJson.Read(input, types.AgentMetrics), FleetJson.Read(input, types.AgentEvent), FleetJson.Read(input, types.JobStatus));
-        _ = (FleetJson.Read(input, types.ControllerConfig), FleetJson.Read(input, types.JobEvent), FleetJson.Read(input, types.JobDocument));
+        _ = (FleetJson.Read(input, types.ControllerConfig), FleetJson.Read(input, types.JobEvent));
+        _ = FleetJson.Read(input, types.JobDocument);
     }
 
     private static void Ask(string text)

@@ -25,7 +25,8 @@ internal static class PayloadParsers
 
     public static PlayedSensors Sparkplug => new(
         Labelled + "'format':'sparkplug','filter':'spBv1.0/#','fields':['x'],'window':{'samples':4}",
-        [.. "NBIRTH/n NDATA/n NDATA/n DBIRTH/n/d DDATA/n/d NDATA/n DDEATH/n/d NDEATH/n".Split(' ').Select(static end => $"spBv1.0/g/{end}")],
+        [.. "NBIRTH/n NDATA/n NDATA/n DBIRTH/n/d DDATA/n/d NDATA/n DDEATH/n/d NDEATH/n".Split(' ')
+            .Select(static end => $"spBv1.0/g/{end}")],
         SparkplugReports());
 
     private static PlayedSensors Lists => new(

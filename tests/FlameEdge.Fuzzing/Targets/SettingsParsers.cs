@@ -26,13 +26,15 @@ internal static class SettingsParsers
         var local = new AgentConfiguration([], new());
         Parser[] json =
         [
-            new("job in JSON", "Topology.Reading Topology.Checks Topology.JobKeys", () => Jobs().Select(AsJson), input => ReadJob("job.json", input))
+            new("job in JSON", "Topology.Reading Topology.Checks Topology.JobKeys", () => Jobs().Select(AsJson),
+                input => ReadJob("job.json", input))
             {
                 SpareBytes = JobBytes,
                 Share = 4,
             },
             new("folder of Flame", "Topology.Flame", () => [FlameFolder()], ReadFlameFolder) { SpareBytes = JobBytes },
-            new("configuration of an agent", "Agent.Configuration Telemetry.TelemetryChecks Telemetry.WindowChecks Live.Settings", Configurations,
+            new("configuration of an agent", "Agent.Configuration Telemetry.TelemetryChecks Telemetry.WindowChecks Live.Settings",
+                Configurations,
                 input => TopicConfiguration.Of(local.With(ConfigLayer.OfJson("file", "agent.json", input)), local, new(), input))
             {
                 Share = 3,
@@ -40,7 +42,8 @@ internal static class SettingsParsers
             new("policy", "Agent.Configuration.AgentPolicy Topology.Reading.JsonKeys Topology.Reading.JsonFile",
                 () => [Parts.Of("{'controllers':['boss'],'operators':['ann'],'requireSigned':true,'most':{'threads':2},'jobs':['a*']}")],
                 input => AgentPolicy.ReadOfFleet(Scratch.Write("policy.json", input)), typeof(TopologyException)),
-            new("firmware profile", "Control.Profiles.ProfileFile Control.Profiles.FirmwareProfileChecks Control.Profiles.SensorProfileChecks",
+            new("firmware profile",
+                "Control.Profiles.ProfileFile Control.Profiles.FirmwareProfileChecks Control.Profiles.SensorProfileChecks",
                 () => Samples("firmware-profiles", "profile.json"), ReadProfile, typeof(TopologyException)),
             new("rights file of a broker", "Mqtt.Access.Files", RightsFiles, RewriteRights),
         ];
@@ -83,7 +86,8 @@ internal static class SettingsParsers
             + "'funcTags':{'trainer':['fetch','upload'],'aggregator':['distribute','aggregate']}}]}",
         "{'name':'two','backend':'mqtt','dataSpecPath':'dataSpec.json','modelSpecPath':'modelSpec.json'}",
         "[{'role':'trainer','datasetGroups':{'eu':['d1','d2']}}]",
-        "{'hyperparameters':{'rounds':7,'batchSize':8},'selector':{'sort':'default','kwargs':{}},'optimizer':{'sort':'fedavg','kwargs':{}}}",
+        "{'hyperparameters':{'rounds':7,'batchSize':8},'selector':{'sort':'default','kwargs':{}},"
+            + "'optimizer':{'sort':'fedavg','kwargs':{}}}",
         "{'d1':{'id':'d1','url':'file://1','realm':'default/eu','computeId':'gateway'},'d2':{'url':'file://2'}}");
 
     private static void ReadFlameFolder(byte[] input)

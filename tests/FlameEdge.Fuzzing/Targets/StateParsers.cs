@@ -93,7 +93,8 @@ internal static class StateParsers
     private static async Task LoadRowsAsync(PlayedSensors sensors, byte[] input)
     {
         var (state, settings) = (new MemoryStateStore(), sensors.Settings);
-        var documents = Parts.Split(input).Select(static (json, index) => new StateChange(Rows, index == 0 ? "plant" : $"plant.{index}", json));
+        var documents = Parts.Split(input)
+            .Select(static (json, index) => new StateChange(Rows, index == 0 ? "plant" : $"plant.{index}", json));
         await state.CommitAsync([.. documents], default);
         await new TelemetryStore(state, settings).LoadAsync(new(settings.Reservoir, settings.Classes.Count), new(), default);
     }

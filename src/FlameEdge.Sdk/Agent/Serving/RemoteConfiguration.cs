@@ -68,7 +68,8 @@ internal sealed class RemoteConfiguration
         if (Fault(notice) is { } fault)
         {
             // The last text stays in force, and the retained state says why.
-            Present = Present with { Report = Present.Report with { Refused = [.. Present.Report.Refused.Where(key => key.Key != TopicConfiguration.Whole), new(TopicConfiguration.Whole, fault)] } };
+            var others = Present.Report.Refused.Where(key => key.Key != TopicConfiguration.Whole);
+            Present = Present with { Report = Present.Report with { Refused = [.. others, new(TopicConfiguration.Whole, fault)] } };
         }
         else
         {

@@ -174,7 +174,12 @@ internal sealed class ControllerCore
 
     private StateChange? TakeOwnChange()
     {
-        var memory = Roster.ToMemory(Epoch) with { Numbers = Numbers.Highest, ConfigNumber = ConfigNumber, ConfigSignature = ConfigSignature };
+        var memory = Roster.ToMemory(Epoch) with
+        {
+            Numbers = Numbers.Highest,
+            ConfigNumber = ConfigNumber,
+            ConfigSignature = ConfigSignature,
+        };
         var json = FleetJson.Write(memory, ControllerJson.Default.ControllerMemory);
         if (json.AsSpan().SequenceEqual(_stored))
         {

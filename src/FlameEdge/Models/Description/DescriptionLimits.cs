@@ -50,7 +50,8 @@ internal static class DescriptionLimits
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
         Series(report.Hold, report.Series, report.Chosen);
         Moments(report.Moments, report.Shape?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
-        Require(report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems, "it names too many columns");
+        Require(report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems,
+            "it names too many columns");
     }
 
     private static void Common(string? label, IReadOnlyList<string>? missing, double scale, string standardize, IReadOnlyList<DescribedFeature> features, IReadOnlyList<int>? shape, long rows)
@@ -124,7 +125,8 @@ internal static class DescriptionLimits
     private static void Present(IEnumerable<object?>? items, string key) =>
         Require(items?.All(static item => item is not null) == true, $"'{key}' is missing, or holds null");
 
-    private static bool IsNumber(string name) => double.TryParse(name, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number);
+    private static bool IsNumber(string name) =>
+        double.TryParse(name, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number);
 
     private static void Names(IReadOnlyList<string> names, int most, string what)
     {

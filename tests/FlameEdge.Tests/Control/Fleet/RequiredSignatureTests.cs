@@ -70,7 +70,8 @@ public class RequiredSignatureTests
         fleet.Review().Restart();
         fleet.Core.Rules = static () => new() { Operators = ["desk"], RequireSigned = true };
 
-        var notice = new Bulletin(Config, """{"draining":["a"]}"""u8.ToArray()) { Signature = new(null, 5, hash, "its certificate has ended") };
+        var notice =
+            new Bulletin(Config, """{"draining":["a"]}"""u8.ToArray()) { Signature = new(null, 5, hash, "its certificate has ended") };
 
         Assert.Equal(fault, new OperatorIntake(fleet.Core).TakeConfig(notice, default));
     }
