@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Collections;
 using FlameEdge.Onnx.Format;
 using Google.Protobuf;
@@ -72,7 +73,7 @@ internal static class GraphEditor
     private static ByteString With(ByteString values, int place, long number)
     {
         var bytes = values.ToByteArray();
-        BitConverter.TryWriteBytes(bytes.AsSpan(place % (bytes.Length / sizeof(long)) * sizeof(long)), number);
+        BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(place % (bytes.Length / sizeof(long)) * sizeof(long)), number);
         return ByteString.CopyFrom(bytes);
     }
 

@@ -22,6 +22,8 @@ internal static class PacketParsers
 {
     private const int ChunkBytes = 16;
     private const int Chunks = 3;
+    private const int KindAt = 5;
+    private const int HeadBytesAt = 60;
     private const int HashAt = 72;
     private const int ChecksumAt = 88;
     private const int LargestMessage = 1 << 20;
@@ -82,13 +84,14 @@ internal static class PacketParsers
         }
 
         var payload = packet[PacketHeader.Size..];
-        if (packet[5] == (byte)PacketKind.Whole)
+        if (packet[KindAt] == (byte)PacketKind.Whole)
         {
-            var head = Math.Clamp(BitConverter.ToInt32(packet, 60), 0, payload.Length);
+            var head = Math.Clamp(BitConverter.ToInt32(packet, HeadBytesAt), 0, payload.Length);
             BinaryPrimitives.WriteUInt128LittleEndian(packet.AsSpan(HashAt), ContentHash.Of(payload.AsSpan(0, head), new(payload[head..])));
         }
 
-        BitConverter.TryWriteBytes(packet.AsSpan(ChecksumAt), XxHash3.HashToUInt64([.. packet[..ChecksumAt], .. payload]));
+        var checksum = XxHash3.HashToUInt64([.. packet[..ChecksumAt], .. payload]);
+        BinaryPrimitives.WriteUInt64LittleEndian(packet.AsSpan(ChecksumAt), checksum);
         return packet;
     }
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Buffers.Binary;
 using System.Text;
 using FlameEdge.Collaborative;
 using FlameEdge.Collaborative.Networks;
@@ -17,7 +18,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.State;
 
 /// <summary>State that has the right checksum, but that no version has written.</summary>
-public sealed class DamagedStateTests
+public sealed class StoredContentTests
 {
     private const string Damaged = "is damaged";
 
@@ -35,7 +36,7 @@ public sealed class DamagedStateTests
         foreach (var (at, number) in Enumerable.Range(0, snapshot.Length - sizeof(int)).SelectMany(static at => new[] { (at, 0), (at, 1) }))
         {
             byte[] changed = [.. snapshot];
-            BitConverter.TryWriteBytes(changed.AsSpan(at), number);
+            BinaryPrimitives.WriteInt32LittleEndian(changed.AsSpan(at), number);
             errors.Add(await Record.ExceptionAsync(() => RecallAsync(changed)));
         }
 
@@ -46,7 +47,8 @@ public sealed class DamagedStateTests
     [Fact]
     public async Task Collected_rows_with_any_odd_value_are_restored_or_reported()
     {
-        var settings = new TelemetrySettings { Name = "t", Fields = ["x"], Features = ["mean"], Classes = ["a"], Window = new() { Samples = 2 } };
+        var settings = new TelemetrySettings { Name = "t", Fields = ["x"], Features = ["mean"], Classes = ["a"] };
+        settings.Window.Samples = 2;
         var sound = new MemoryStateStore();
         var store = new TelemetryStore(sound, settings);
         store.Put(0, new([1], 0));
