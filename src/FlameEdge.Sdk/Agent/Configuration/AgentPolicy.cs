@@ -62,11 +62,6 @@ internal sealed record AgentPolicy
             var text = JsonFile.ReadStrict(path);
             JsonKeys.RequireKnown(text, PolicyJson.Default.AgentPolicy);
             var policy = JsonKeys.Read(text, PolicyJson.Default.AgentPolicy) ?? throw new JsonException("the file holds only null.");
-            if (new[] { policy.Programs, policy.Jobs, policy.Controllers, policy.Operators, policy.ConfigKeys }.Any(names => names?.Contains(null!) == true))
-            {
-                throw new JsonException("a list of names holds null; write each name as text, or leave the key out.");
-            }
-
             return policy is { RequireSigned: true, Controllers: null } or { RequireSigned: true, Operators: null }
                 ? throw new JsonException("'requireSigned' needs the names whose signatures are accepted: list 'controllers' and 'operators'.")
                 : policy;

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -21,13 +22,36 @@ public static class JsonKeys
     /// <exception cref="JsonException">A key is missing, or its value is of the wrong kind.</exception>
     public static T? Read<T>(ReadOnlySpan<byte> utf8, JsonTypeInfo<T> type)
     {
+        T? value;
         try
         {
-            return JsonSerializer.Deserialize(utf8, type);
+            value = JsonSerializer.Deserialize(utf8, type);
         }
         catch (JsonException error)
         {
             throw new JsonException(Explained(error, utf8), error);
+        }
+
+        RequireItems(value, type, "the list");
+        return value;
+    }
+
+    // The serializer checks the nullability of properties, but not that of items.
+    private static void RequireItems(object? value, JsonTypeInfo type, string name)
+    {
+        if (value is not null && type.Kind == JsonTypeInfoKind.Object)
+        {
+            foreach (var property in type.Properties.Where(static property => property.Get is not null))
+            {
+                RequireItems(property.Get!(value), type.Options.GetTypeInfo(property.PropertyType), $"'{property.Name}'");
+            }
+        }
+        else if (value is IEnumerable items && type is { Kind: JsonTypeInfoKind.Enumerable, ElementType: { } element })
+        {
+            foreach (var item in items)
+            {
+                RequireItems(item ?? throw new JsonException($"{name} holds null; remove it."), type.Options.GetTypeInfo(element), name);
+            }
         }
     }
 
