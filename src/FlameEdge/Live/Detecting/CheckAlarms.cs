@@ -49,6 +49,9 @@ internal sealed class CheckAlarms
         }
     }
 
+    /// <summary>When the next check goes on or off without a further window; null if none does.</summary>
+    public TimeSpan? ChangesAt => _states.Min(static state => state.ChangesAt);
+
     /// <summary>The checks that are on.</summary>
     public CheckSet On
     {

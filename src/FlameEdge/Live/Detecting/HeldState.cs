@@ -23,6 +23,9 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
     /// <summary>What held at the last call.</summary>
     public bool IsSo => IsOn ? _changing is null : _changing is not null;
 
+    /// <summary>When it changes, unless something else holds before; null while it is not about to change.</summary>
+    public TimeSpan? ChangesAt => _changing + (IsOn ? ClearAfter : raiseAfter);
+
     /// <summary>Goes on where an earlier run stopped; without a memory it is off.</summary>
     public static HeldState Of(TimeSpan raiseAfter, TimeSpan clearAfter, HeldMemory? memory, TimeSpan now) =>
         new(raiseAfter, clearAfter, Before(now, memory?.OnSeconds)) { _changing = Before(now, memory?.ChangingSeconds) };

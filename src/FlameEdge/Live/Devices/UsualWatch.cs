@@ -64,6 +64,9 @@ internal sealed class UsualWatch
     /// <inheritdoc cref="CheckAlarms.ChangingSince"/>
     public TimeSpan? ChangingSince => alarms.ChangingSince;
 
+    /// <inheritdoc cref="CheckAlarms.ChangesAt"/>
+    public TimeSpan? ChangesAt => alarms.ChangesAt;
+
     /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
     public bool IsInDoubt => usual.IsSettled && detector.IsInDoubt;
 

@@ -105,8 +105,12 @@ internal sealed class WatchedDevice
     public TimeSpan SilentFor(TimeSpan now) => silence.Lasted(now);
 
     /// <inheritdoc cref="DeviceGlance.UntilDue"/>
-    public TimeSpan UntilDue(TimeSpan now) =>
-        fits.SecondsLeft(now) is > 0 and var fit && fit < silence.Left(now).TotalSeconds ? TimeSpan.FromSeconds(fit) : silence.Left(now);
+    public TimeSpan UntilDue(TimeSpan now)
+    {
+        var due = silence.Left(now);
+        due = fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds ? TimeSpan.FromSeconds(fit) : due;
+        return usual.ChangesAt - clock.Seen(now) is { } change && change < due ? change : due;
+    }
 
     /// <summary>The name in messages. A topic's level may be longer than a retained message.</summary>
     public string Shown => Name.Length == 0 ? terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];

@@ -1,22 +1,17 @@
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Running;
 using FlameEdge.State;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Playing;
 
 /// <summary>Plays a recording through the agent's own monitor, on the recording's clock. Nobody answers its alarms.</summary>
 internal sealed class Replay
 {
-    // Without clearAfter, an alarm ends at a later window, or so long after one.
-    private static readonly TimeSpan[] UsualEnds = [TimeSpan.FromMinutes(1), TimeSpan.FromHours(1)];
-
     private readonly SteppedClock _clock;
     private readonly DatasetMonitor _monitor;
     private readonly MonitorRun _run;
     private readonly ReplayIntake _intake;
     private readonly PlayedDevice[] _devices;
-    private readonly TimeSpan[] _ends;
     private readonly TurnTimes _turns = new();
     private DateTimeOffset _turnedAt;
     private bool _hasNews;
@@ -33,7 +28,6 @@ internal sealed class Replay
         _monitor = new(Terms, _clock);
         _intake = new(plan, _monitor, report);
         _devices = [.. plan.Devices.Select((name, place) => new PlayedDevice(place, name, takeWindow))];
-        _ends = plan.Monitor.Alarm.ClearAfter is { } text && Durations.TryParse(text, out var end) ? [end, .. UsualEnds] : UsualEnds;
         History = new(Terms.Values.Count);
         var host = new MonitorHost
         {
@@ -129,28 +123,14 @@ internal sealed class Replay
         {
             var glance = _monitor.Glance(device.Name) ?? new(null, null, TimeSpan.MaxValue);
             wait = glance.UntilDue < wait ? glance.UntilDue : wait;
-            if (device.LastRow == Now)
+            if (device.LastRow == Now && glance.Alarm is { Kind: not PlayedAlarm.Unusual })
             {
-                AskForTurns(glance);
+                _turns.Add(TurnTimes.After(Now, Terms.ClearAfter));
             }
 
             device.Look(glance, Now);
         }
 
         _turns.Due = TurnTimes.After(Now, wait);
-    }
-
-    // The score is rounded, so one that is just above the limit is 1.
-    private void AskForTurns(DeviceGlance glance)
-    {
-        if (glance.Unusual >= 1)
-        {
-            _turns.Add(TurnTimes.After(Now, Terms.RaiseAfter));
-        }
-
-        foreach (var end in glance.Alarm is null ? [] : _ends)
-        {
-            _turns.Add(TurnTimes.After(Now, end));
-        }
     }
 }
