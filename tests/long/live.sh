@@ -16,7 +16,9 @@ detector_figures() {
   build tests/FlameEdge.Benchmarks
   run_benchmark detector "$data" "$@" | tee "$work/table"
   [ "${PIPESTATUS[0]}" = 0 ] || exit 1
-  [ $# != 0 ] || write_report detector
+  [ $# = 0 ] || return 0
+  run_benchmark detector-speed >"$work/speed" || exit 1
+  write_report detector
 }
 
 # ./test long live-figures [--program PATH]

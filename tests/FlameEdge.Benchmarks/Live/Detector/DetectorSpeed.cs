@@ -1,0 +1,64 @@
+using System.Diagnostics;
+using FlameEdge.Live.Devices;
+using FlameEdge.Models;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Benchmarks.Live.Detector;
+
+/// <summary>What all six checks cost for a window of 40 values, with the ends of the days.</summary>
+internal static class DetectorSpeed
+{
+    private const int Values = 40;
+    private const int Days = 31;
+    private const int FirstDays = 7;
+    private const int WindowsOfDay = 8640;
+
+    /// <summary>Writes a table: the median of the days from the eighth on.</summary>
+    public static void Run(TextWriter output)
+    {
+        output.WriteLine("| window of 40 values | µs | bytes allocated | stored state, kB |\n|---|---:|---:|---:|");
+        Measure(output, "8 fields with the default features", new() { Fields = FieldsOf(8) });
+        Measure(output, "40 fields with `mean`", new() { Fields = FieldsOf(Values), Features = ["mean"] });
+    }
+
+    private static List<string> FieldsOf(int count) => [.. Enumerable.Range(0, count).Select(static field => $"f{field}")];
+
+    private static void Measure(TextWriter output, string name, TelemetrySettings dataset)
+    {
+        var watch = new UsualWatch(MonitorTerms.Of(new(), dataset), null, TimeSpan.Zero);
+        var random = new PortableRandom(1);
+        var days = new List<(double Microseconds, long Bytes)>();
+        for (var day = 0; day < Days; day++)
+        {
+            HistoryRow[] rows = [.. Enumerable.Range(day * WindowsOfDay, WindowsOfDay).Select(window => RowOf(window, random))];
+            var began = Stopwatch.GetTimestamp();
+            Take(watch, rows.AsSpan(0, 1));
+            var allocated = GC.GetAllocatedBytesForCurrentThread();
+            Take(watch, rows.AsSpan(1));
+            allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
+            days.Add((Stopwatch.GetElapsedTime(began).TotalMicroseconds / WindowsOfDay, allocated / WindowsOfDay));
+            watch.Learn(rows, TimeSpan.FromDays(day + 1));
+        }
+
+        var middle = days.Skip(FirstDays).Order().ElementAt((Days - FirstDays) / 2);
+        var state = watch.SaveChecks()?.Length / 1000;
+        output.WriteLine(FormattableString.Invariant($"| {name} | {middle.Microseconds:0.0} | {middle.Bytes} | {state} |"));
+    }
+
+    private static void Take(UsualWatch watch, ReadOnlySpan<HistoryRow> rows)
+    {
+        foreach (var row in rows)
+        {
+            watch.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time, isKnownFault: false);
+            watch.Tick(row.Time - DateTimeOffset.UnixEpoch);
+        }
+    }
+
+    private static HistoryRow RowOf(int window, PortableRandom random)
+    {
+        var load = random.Uniform(0, 10);
+        float[] values = [.. Enumerable.Range(0, Values).Select(_ => (float)(load + random.NextDouble()))];
+        return new(DateTimeOffset.UnixEpoch + (TimeSpan.FromDays(1) / WindowsOfDay * window), values, false);
+    }
+}
