@@ -104,7 +104,7 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
 /// <param name="Usual">The range that is usual for its check at present: lowest and highest.</param>
 public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> Usual)
 {
-    /// <summary>The check that has found it: <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> or <c>stuck</c>.</summary>
+    /// <summary>Its check: <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> or <c>stuck</c>.</summary>
     public string? Check { get; init; }
 
     /// <summary>What the other values, the last hour or the time of day predict. Missing for other checks.</summary>

@@ -13,7 +13,8 @@ public partial class FolderOrderTests
         ["Control"] = "., Content, Fleet | Gates, Jobs, Profiles",
         ["Data"] = ". | Csv, Released, Vibration | Loading",
         ["Hosting"] = ". | Agents",
-        ["Live"] = "., Answers, Detecting | Settings | Classifying, History, Questions | Numbers | Devices | HomeAssistant | Running | Playing",
+        ["Live"] = "., Answers, Detecting | Settings | Classifying, History, Questions | Numbers "
+            + "| Devices | HomeAssistant | Running | Playing",
         ["Models"] = "Description | . | Declared",
         ["Parameters"] = ". | Codecs",
         ["Telemetry"] = ". | Payloads, Readings | Collecting",

@@ -116,7 +116,8 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     // Single windows of a slow device pass the limit of `range` far too often. It keeps an alarm, and raises one only for a lasting cause.
     private bool DoesRangeCount()
     {
-        if (!IsSlow || Daily is null || alarms[Check.Range].IsOn || Daily.HasShifted || (range.HasModes && _windowsAbove >= WindowsBetweenModes))
+        var isBetweenModes = range.HasModes && _windowsAbove >= WindowsBetweenModes;
+        if (!IsSlow || Daily is null || alarms[Check.Range].IsOn || Daily.HasShifted || isBetweenModes)
         {
             return true;
         }

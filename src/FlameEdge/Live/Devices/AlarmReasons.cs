@@ -52,8 +52,11 @@ internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ran
         _ => daily?.Findings(check) ?? [],
     };
 
-    private Finding FindingOf(UsualRange range) =>
-        new(Check.Range, names[range.Value], range.Is, range.Low, range.High) { AlarmAbove = range.AlarmAbove, AlarmBelow = range.AlarmBelow };
+    private Finding FindingOf(UsualRange range) => new(Check.Range, names[range.Value], range.Is, range.Low, range.High)
+    {
+        AlarmAbove = range.AlarmAbove,
+        AlarmBelow = range.AlarmBelow,
+    };
 
     // A value that is stuck has no range of its own.
     private Finding WithRange(Finding stuck) => ranges.Where(range => names[range.Value] == stuck.Value).ToList() is [var usual, ..]

@@ -68,7 +68,8 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         }
     }
 
-    /// <summary>Takes an answer; true if it is about the present alarm. One that names another class corrects an alarm for a class.</summary>
+    /// <summary>Takes an answer. One that names another class corrects an alarm for a class.</summary>
+    /// <returns>True if it is about the present alarm.</returns>
     public bool Judge(GivenAnswer answer)
     {
         if ((_interrupted ?? Present) is not { } alarm || alarm.Time > answer.To)

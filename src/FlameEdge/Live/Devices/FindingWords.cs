@@ -8,7 +8,7 @@ internal static class FindingWords
 {
     private const int FewestDigits = 3;
 
-    /// <summary>Such as <c>gearOil is 58, expected 52 from power and gearBearing</c>. Null for <c>range</c>, whose numbers tell all.</summary>
+    /// <summary>Such as <c>gearOil is 58, expected 52 from power and gearBearing</c>. Null for <c>range</c>.</summary>
     public static string? Of(Finding finding)
     {
         var name = ValueChoice.FieldOf(finding.Value);
@@ -17,7 +17,8 @@ internal static class FindingWords
         {
             Check.Stuck => $"{name} has been {Numbers(finding.Is)[0]} for {TimeWords.Of(finding.Stillness.Lasted)}, "
                 + $"otherwise at most {TimeWords.Of(finding.Stillness.Longest)}",
-            Check.Relation when Numbers(finding.Is, expected) is var texts => $"{name} is {texts[0]}, expected {texts[1]}{Sources(finding)}",
+            Check.Relation when Numbers(finding.Is, expected) is var texts =>
+                $"{name} is {texts[0]}, expected {texts[1]}{Sources(finding)}",
             Check.Record when Numbers(finding.Is, finding.Low, finding.High) is var texts =>
                 $"{name} is {texts[0]}, on most days {texts[1]} to {texts[2]}",
             Check.Jump => Jump(name, finding.Is - expected, finding.Is > expected ? finding.High - expected : expected - finding.Low),
@@ -32,8 +33,11 @@ internal static class FindingWords
         return $"{name} {(change > 0 ? "rose" : "fell")} by {texts[0]}, on most days by at most {texts[1]}";
     }
 
-    private static string Sources(Finding finding) => finding.From.Count == 0 ? string.Empty : " from " + string.Join(
-        " and ", finding.From.Select(static source => $"{(source.IsPeers ? "the peers' " : string.Empty)}{ValueChoice.FieldOf(source.Value)}"));
+    private static string Sources(Finding finding)
+    {
+        var names = finding.From.Select(static source => (source.IsPeers ? "the peers' " : null) + ValueChoice.FieldOf(source.Value));
+        return finding.From.Count == 0 ? string.Empty : $" from {string.Join(" and ", names)}";
+    }
 
     private static string[] Numbers(params double[] numbers)
     {

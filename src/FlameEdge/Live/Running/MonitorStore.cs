@@ -29,7 +29,8 @@ internal sealed class MonitorStore(IStateStore state)
         [
             .. from device in entries.GroupBy(static entry => entry.Key, static entry => Read(entry.Value), StringComparer.Ordinal)
                from memory in device.OfType<DeviceMemory>().Take(1)
-               select memory with { Checks = checks.TryGetValue(device.Key, out var json) ? Read(json, DeviceJson.Default.ByteArray) : null },
+               let json = checks.GetValueOrDefault(device.Key)
+               select memory with { Checks = json is null ? null : Read(json, DeviceJson.Default.ByteArray) },
         ];
     }
 

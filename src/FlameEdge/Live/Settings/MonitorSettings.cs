@@ -60,7 +60,9 @@ public sealed class AlarmSettings
     /// <summary>False alarms for unusual behaviour that you accept, for each device: 0.05 to 5 a week.</summary>
     public double FalseAlarmsPerWeek { get; set; } = 1;
 
-    /// <summary>How long a class or unusual behaviour must last before there is an alarm. For a machine with several modes, longer than a window.</summary>
+    /// <summary>
+    /// How long a class or unusual behaviour must last before there is an alarm. For a machine with several modes, longer than a window.
+    /// </summary>
     public string RaiseAfter { get; set; } = "30s";
 
     /// <summary>

@@ -44,7 +44,8 @@ public sealed class CheckRestartTests
         for (var hour = 0; hour < 48; hour++)
         {
             await _gear.RunAsync(Hour);
-            versions.Add(Convert.ToHexString(Assert.Single(await Agent.State.ListAsync(MonitorStore.Checks, CancellationToken.None)).Value));
+            var stored = await Agent.State.ListAsync(MonitorStore.Checks, CancellationToken.None);
+            versions.Add(Convert.ToHexString(Assert.Single(stored).Value));
         }
 
         Assert.Equal(3, versions.Count);

@@ -23,7 +23,8 @@ public sealed class DailyChecksTests
         Assert.Equal([3, 2, 1, 2, 4, 2, 1, 2, 3], inverse.Select(static number => Math.Round(4 * number, 9)));
     }
 
-    // With one day at 1: exp(0.2 u) * 2, where u = -ln(-ln(20/21)) + ln(ln 2) = 2.6537. At 0.1 a week u is 4.9782, and the tail adds 3.9133.
+    // With one day at 1: exp(0.2 u) * 2, where u = -ln(-ln(20/21)) + ln(ln 2) = 2.6537.
+    // At 0.1 a week u is 4.9782, and the tail adds 3.9133.
     [Theory]
     [InlineData(1, 3.400)]
     [InlineData(0.1, 11.839)]

@@ -5,7 +5,7 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Tests.Live.Checks;
 
-/// <summary>A gearbox with a changing load, whose temperatures follow that load. It sends every 20 minutes, to a monitor with defaults.</summary>
+/// <summary>A gearbox whose temperatures follow its changing load. It sends every 20 minutes, to a monitor with defaults.</summary>
 internal sealed class PlayedGear
 {
     public static readonly TimeSpan Hour = TimeSpan.FromHours(1);

@@ -79,7 +79,8 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
     {
         var moved = Math.Abs(mean - calm);
         var wasAway = Math.Abs(last - calm);
-        return Math.Abs(number - calm) < Math.Abs(number - mean) && wasAway >= StillAway * moved && moved > LongerThanSpike * part * wasAway;
+        var isNearer = Math.Abs(number - calm) < Math.Abs(number - mean);
+        return isNearer && wasAway >= StillAway * moved && moved > LongerThanSpike * part * wasAway;
     }
 
     // How much this window counts in the moving means. After a break they begin anew, as plain means: what has changed in it is no jump.

@@ -78,7 +78,7 @@ internal sealed class DailyBands
         Array.ForEach(Array.FindAll(_bands, static band => band.IsKnown), static band => band.Limit.EndDay());
     }
 
-    /// <summary>People call an alarm of this time usual: the bands include the extremes of its days for as long as they keep them.</summary>
+    /// <summary>People call an alarm of this time usual: the bands include the extremes of its days, while they keep them.</summary>
     public void Accept(DateTimeOffset from, DateTimeOffset to)
     {
         if (HasDay && _today.Overlaps(from, to))

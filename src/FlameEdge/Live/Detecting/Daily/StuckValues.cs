@@ -57,7 +57,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         OfLimit = highest;
     }
 
-    /// <summary>Learns the day. It does not count for a value that has passed its limit, and that limit stays while the run lasts.</summary>
+    /// <summary>Learns the day. It does not count for a value beyond its limit, and that limit stays while the run lasts.</summary>
     public void EndDay()
     {
         for (var value = 0; value < names.Length; value++)
