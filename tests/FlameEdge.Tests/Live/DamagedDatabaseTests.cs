@@ -106,7 +106,7 @@ public sealed class DamagedDatabaseTests
     // These collections have no files.
     private async Task LoseDatabaseAsync()
     {
-        foreach (var name in new[] { "live", "live_history", "live_states", "live_questions" })
+        foreach (var name in new[] { "live", "live_checks", "live_history", "live_states", "live_questions" })
         {
             var rows = await _agent.State.ListAsync(name, CancellationToken.None);
             await _agent.State.CommitAsync([.. rows.Select(row => new StateChange(name, row.Key, null))], CancellationToken.None);

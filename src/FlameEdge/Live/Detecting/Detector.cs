@@ -47,7 +47,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     }
 
     /// <summary>True while a check is on or may be about to go on. The modes must not learn then.</summary>
-    public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0);
+    public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0) || (IsSlow && Daily?.HasShifted == true);
 
     // Its windows are so far apart that one of them is enough for an alarm.
     private bool IsSlow => pace.Step > TimeSpan.Zero && pace.Step >= settings.RaiseAfter * SlowPart;

@@ -79,6 +79,19 @@ public sealed class SlowSensorTests
     }
 
     [Fact]
+    public async Task A_fault_that_begins_just_below_the_limit_is_not_learned_before_it_passes_it()
+    {
+        await PlayAsync(3 * Day, () => Around(4));
+        var limit = _agent.Monitor.Overview.UsualOf("a")[0].AlarmAbove!.Value;
+        await PlayAsync(12 * Hour, () => limit - 0.3 + _random.Uniform(-0.1, 0.1));
+        Assert.Empty(_agent.Raised);
+
+        await PlayAsync(Hour, () => limit + 0.2);
+
+        Assert.Equal("range", Alarm?.Because[0].Check);
+    }
+
+    [Fact]
     public async Task A_usual_value_at_the_wrong_hour_raises_an_alarm()
     {
         await PlayAsync((8 * Day) + (2 * Hour), () => Around(DailyCourse()));
