@@ -47,10 +47,12 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     }
 
     /// <summary>True while a check is on or may be about to go on. The modes must not learn then.</summary>
-    public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0) || (IsSlow && Daily?.HasShifted == true);
+    public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0) || HasShifted;
 
     // Its windows are so far apart that one of them is enough for an alarm.
     private bool IsSlow => pace.Step > TimeSpan.Zero && pace.Step >= settings.RaiseAfter * SlowPart;
+
+    private bool HasShifted => IsSlow && Daily?.HasShifted == true;
 
     /// <summary>Whether a check is chosen and has a limit.</summary>
     public bool IsReady(Check check) =>
@@ -96,7 +98,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     {
         for (var check = Check.Stuck; check <= Check.Range; check++)
         {
-            alarms.Update(check, ShareOf(check) > (alarms[check].IsOn ? EndOf(check) : 1), pace.Step, now);
+            alarms.Update(check, ShareOf(check) > (alarms[check].IsOn ? EndOf(check) : BeginningOf(check)), pace.Step, now);
         }
 
         _isLasting = now - alarms[Check.Range].Since >= settings.Hour * LastingHours;
@@ -108,6 +110,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     private double ShareOf(Check check) =>
         settings.Checks.Has(check) && (check != Check.Range || DoesRangeCount()) ? _ofLimit[(int)check] : double.NaN;
 
+    // A shifted level confirms `range`. Otherwise chance would decide whether a lasting fault at its limit is found.
+    private double BeginningOf(Check check) => check == Check.Range && HasShifted ? SlowEnd : 1;
+
     // The modes learn nothing during an alarm. So `range` can wait for an ordinary score, and a fault near its limit stays one alarm.
     private double EndOf(Check check) => !IsSlow ? 1
         : check == Check.Range && range.Limit is { } limit ? Math.Clamp(range.Ordinary / limit, LowestEnd, SlowEnd)
@@ -117,7 +122,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     private bool DoesRangeCount()
     {
         var isBetweenModes = range.HasModes && _windowsAbove >= WindowsBetweenModes;
-        if (!IsSlow || Daily is null || alarms[Check.Range].IsOn || Daily.HasShifted || isBetweenModes)
+        if (!IsSlow || Daily is null || alarms[Check.Range].IsOn || HasShifted || isBetweenModes)
         {
             return true;
         }

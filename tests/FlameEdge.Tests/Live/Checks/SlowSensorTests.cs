@@ -79,16 +79,15 @@ public sealed class SlowSensorTests
     }
 
     [Fact]
-    public async Task A_fault_that_begins_just_below_the_limit_is_not_learned_before_it_passes_it()
+    public async Task A_lasting_fault_just_below_the_limit_raises_an_alarm_and_is_not_learned()
     {
         await PlayAsync(3 * Day, () => Around(4));
         var limit = _agent.Monitor.Overview.UsualOf("a")[0].AlarmAbove!.Value;
-        await PlayAsync(12 * Hour, () => limit - 0.3 + _random.Uniform(-0.1, 0.1));
-        Assert.Empty(_agent.Raised);
 
-        await PlayAsync(Hour, () => limit + 0.2);
+        await PlayAsync(Day, () => limit - _random.Uniform(0.05, 0.2));
 
         Assert.Equal("range", Alarm?.Because[0].Check);
+        Assert.InRange(_agent.Monitor.Overview.UsualOf("a")[0].High, 4.4, 4.8);
     }
 
     [Fact]
