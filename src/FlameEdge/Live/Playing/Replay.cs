@@ -4,7 +4,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Live.Playing;
 
-/// <summary>Plays a recording through the agent's own monitor, on the recording's clock. Nobody answers its alarms.</summary>
+/// <summary>Plays a recording through the agent's own monitor, on the recording's clock. Its alarms get no answers.</summary>
 internal sealed class Replay
 {
     private readonly SteppedClock _clock;
