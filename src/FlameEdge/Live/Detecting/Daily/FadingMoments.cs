@@ -1,4 +1,6 @@
+using System.Numerics;
 using System.Numerics.Tensors;
+using System.Runtime.InteropServices;
 
 namespace FlameEdge.Live.Detecting.Daily;
 
@@ -22,8 +24,7 @@ internal sealed class FadingMoments(int length)
         TensorPrimitives.Add(_sums, row, _sums);
         for (int i = 0, start = 0; i < length; start += ++i)
         {
-            var products = _products.AsSpan(start, i + 1);
-            TensorPrimitives.MultiplyAdd(row[..(i + 1)], row[i], products, products);
+            AddProducts(row, row[i], _products.AsSpan(start, i + 1));
         }
     }
 
@@ -50,5 +51,21 @@ internal sealed class FadingMoments(int length)
         state.Number(ref _count);
         state.Numbers<double>(_sums);
         state.Numbers<double>(_products);
+    }
+
+    // The rows are so short that the checks of TensorPrimitives would cost more than the products.
+    private static void AddProducts(ReadOnlySpan<double> row, double factor, Span<double> products)
+    {
+        var numbers = MemoryMarshal.Cast<double, Vector<double>>(row);
+        var sums = MemoryMarshal.Cast<double, Vector<double>>(products);
+        for (var at = 0; at < sums.Length; at++)
+        {
+            sums[at] += numbers[at] * factor;
+        }
+
+        for (var at = sums.Length * Vector<double>.Count; at < products.Length; at++)
+        {
+            products[at] += row[at] * factor;
+        }
     }
 }
