@@ -58,7 +58,8 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
         if (outcome.Setup.Plan.Devices.Where(device => replay.Named(device)?.HasLimit != true).ToList() is [_, ..] young)
         {
             yield return $"No alarm for unusual behaviour was possible for {RecordingRemarks.ListOf(young)}: "
-                + "the monitor has not learned a limit. It needs a day with at least 12 windows.";
+                + "the monitor has not learned a limit. It needs a day with at least 12 windows."
+                + (outcome.Setup.Plan.Monitor.Alarm.Checks is null ? null : " Some of the 'checks' need more days, or two fields.");
         }
 
         if (outcome.Score?.Faults.Count(static fault => fault.Windows == 0) is > 0 and var unseen)

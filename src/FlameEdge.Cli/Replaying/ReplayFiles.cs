@@ -21,8 +21,8 @@ internal sealed class ReplayFiles
         {
             if (written is not null && (written.Length == 0 || read.Any(path => Path.GetFullPath(path) == Path.GetFullPath(written))))
             {
-                throw new TopologyException(
-                    $"{option}: '{written}' cannot take a result, because it is no name or is read; name another place");
+                var problem = written.Length == 0 ? "the file name is empty" : $"'{written}' is an input and would be overwritten";
+                throw new TopologyException($"{option}: {problem}; name another place");
             }
         }
     }
