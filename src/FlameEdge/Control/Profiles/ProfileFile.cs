@@ -50,8 +50,13 @@ internal static class ProfileFile
     }
 }
 
-/// <summary>JSON of profiles, generated ahead of time. A key nobody knows is a mistake here: it would be a limit that is not kept.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow, NumberHandling = JsonNumberHandling.AllowReadingFromString,
+/// <summary>JSON of profiles, generated ahead of time. An unknown key is an error: it could be a limit that is not kept.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    NumberHandling = JsonNumberHandling.AllowReadingFromString,
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(FirmwareProfile))]
 [JsonSerializable(typeof(SensorProfile))]

@@ -21,7 +21,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     // After so many windows far from all modes, a machine is not just changing from one to another.
     private const int WindowsBetweenModes = 12;
 
-    // What `range` has seen for so many hours stays an alarm. If the other checks learned it, its repair would raise the next one.
+    // The other checks stop learning when `range` has been on for so many hours. Otherwise the repair would raise a new alarm.
     private const int LastingHours = 6;
     private readonly double[] _ofLimit = Row.Unknown<double>(CheckSet.Names.Length);
     private int _windowsAbove;
