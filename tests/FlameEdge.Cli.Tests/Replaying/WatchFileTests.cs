@@ -44,6 +44,18 @@ public sealed class WatchFileTests : Tool
     }
 
     [Fact]
+    public async Task Missing_cells_get_one_note_that_names_no_topic()
+    {
+        var file = Write("holes.csv", "time,oil,load\n2026-03-01 00:00,40,\n2026-03-01 00:10,,7\n2026-03-01 00:20,41,8\n");
+
+        var (code, _, error) = await WatchAsync("--file", file);
+
+        Assert.Equal(ExitCode.Ok, code);
+        Assert.Contains("Values are missing", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("sensors/+", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Scripts_get_the_alarms_of_packed_files_and_each_score()
     {
         var packed = Path.Combine(Folder, "Press 2.csv.gz");

@@ -25,7 +25,7 @@ internal sealed class ReplayIntake
         _plan = plan;
         _monitor = monitor;
         _drops = new(plan.Dataset.Name, report);
-        _rows = new(plan.Dataset, fields, _drops) { Observer = monitor };
+        _rows = new(plan.Dataset, fields, _drops) { Observer = monitor, WarnsOfEmptyFields = false };
         _readings = new(plan.Dataset, fields, _rows, _drops, new());
         _signs = new(plan.Dataset);
         _devices = [.. plan.Devices.Select(_readings.Create)];

@@ -22,6 +22,9 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     /// <summary>Sees all windows, labelled or not; null for none.</summary>
     public IWindowObserver? Observer { get; set; }
 
+    /// <summary>False if the caller reports missing values itself.</summary>
+    public bool WarnsOfEmptyFields { get; init; } = true;
+
     /// <summary>Learns from them while they come; null for none.</summary>
     public IWindowLearner? Learner { get; set; }
 
@@ -116,7 +119,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
             {
                 hasValues = true;
             }
-            else if (!settings.Counters.Contains(field))
+            else if (WarnsOfEmptyFields && !settings.Counters.Contains(field))
             {
                 drops.Warn($"empty {field}",
                     $"field '{field}' has had no value for a whole window and counts as missing there; "
