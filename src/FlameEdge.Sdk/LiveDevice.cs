@@ -33,6 +33,10 @@ public sealed record LiveDevice
     /// <summary>True while its agent is lost. The other values are then out of date.</summary>
     public bool IsLost { get; init; }
 
+    /// <summary>True while it sends without an alarm, and its agent does not yet know what is usual for it.</summary>
+    /// <remarks><see cref="LiveState.LearningUntil"/> has the expected end.</remarks>
+    public bool IsLearning { get; init; }
+
     /// <summary>True if the agent does not monitor it any more. It comes no more after that.</summary>
     public bool IsGone { get; init; }
 
@@ -50,6 +54,7 @@ public sealed record LiveDevice
         Question = device.Question?.Value,
         Refusal = device.Refusal?.Value,
         IsLost = device.IsLost,
+        IsLearning = device.IsLearning,
         IsGone = device.Condition == DeviceCondition.Gone,
     };
 }

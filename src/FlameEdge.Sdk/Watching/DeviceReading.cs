@@ -35,6 +35,9 @@ internal sealed record DeviceReading(DeviceId Id)
         _ => DeviceCondition.Ok,
     };
 
+    /// <summary>True while it sends without an alarm, and its agent does not yet know what is usual for it.</summary>
+    public bool IsLearning => this is { Condition: DeviceCondition.Ok, State.Value.LearningUntil: not null };
+
     /// <summary>The alarm in words, without the device; empty without one.</summary>
     public string Text => State?.Value is { Text.Length: > 0 } state ? state.Text : Alarm?.Value.Text is not { } text ? string.Empty : text.StartsWith($"{Name}: ", StringComparison.Ordinal) ? text[(Name.Length + 2)..] : text;
 }

@@ -24,6 +24,15 @@ public sealed record LiveState
     /// <summary>Measured values by name, such as <c>power</c>, if a model predicts them.</summary>
     public IReadOnlyDictionary<string, LiveNumber>? Numbers { get; init; }
 
+    /// <summary>When the agent expects to know what is usual for the device. Missing once it does.</summary>
+    public DateTimeOffset? LearningUntil { get; init; }
+
+    /// <summary>When the sensor's last value came.</summary>
+    public DateTimeOffset? Heard { get; init; }
+
+    /// <summary>At most eight values of the last window, the most unusual first. Missing if metered, or without <c>history</c>.</summary>
+    public IReadOnlyDictionary<string, double>? Values { get; init; }
+
     /// <summary><c>true</c> if the device sends no values.</summary>
     public bool Silent { get; init; }
 
@@ -56,7 +65,20 @@ public sealed record LiveState
 /// <param name="Class">The answer: a class, <c>usual</c> or <c>unusual</c>.</param>
 /// <param name="Rows">Number of windows that count for it. For a class these are the rows to learn from, at most 200.</param>
 /// <param name="Time">When the agent kept it.</param>
-public sealed record LiveAnswer(string Class, int Rows, DateTimeOffset Time);
+public sealed record LiveAnswer(string Class, int Rows, DateTimeOffset Time)
+{
+    /// <summary>Beginning of the time that the answer covers.</summary>
+    public DateTimeOffset? From { get; init; }
+
+    /// <summary>End of that time.</summary>
+    public DateTimeOffset? To { get; init; }
+
+    /// <summary>The class of the time before it, if the answer had <c>before</c>.</summary>
+    public string? Before { get; init; }
+
+    /// <summary>Number of rows that were kept of that class.</summary>
+    public int? BeforeRows { get; init; }
+}
 
 /// <summary>A measured value beside what a model predicts.</summary>
 public sealed record LiveNumber
@@ -123,11 +145,16 @@ public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> 
 /// <summary>A question to people about a device.</summary>
 /// <param name="Id">Mark of the question, for the answer.</param>
 /// <param name="Time">When the device showed it.</param>
-/// <param name="Guess">The most likely class.</param>
-/// <param name="Confidence">How sure the model is, from 0 to 1.</param>
+/// <param name="Guess">The most likely class; <c>unusual</c> for a change.</param>
+/// <param name="Confidence">How sure the model is, from 0 to 1; 0 for a change.</param>
 /// <param name="Classes">Possible answers.</param>
 /// <param name="Because">The values that differ most from what is usual.</param>
-public sealed record LiveQuestion(string Id, DateTimeOffset Time, string Guess, double Confidence, IReadOnlyList<string> Classes, IReadOnlyList<LiveReason> Because);
+public sealed record LiveQuestion(
+    string Id, DateTimeOffset Time, string Guess, double Confidence, IReadOnlyList<string> Classes, IReadOnlyList<LiveReason> Because)
+{
+    /// <summary>A change in words, such as <c>vib_rms went from 1.8 to 4.0 at 18:28</c>. Missing if a model asks.</summary>
+    public string? Text { get; init; }
+}
 
 /// <summary>The model that names the classes of a dataset's devices, or predicts their measured values.</summary>
 public sealed record LiveModel
@@ -155,6 +182,18 @@ public sealed record LiveModel
 
     /// <summary>How well a model does that learns all the time.</summary>
     public LiveLearning? Live { get; init; }
+
+    /// <summary>The dataset's <c>fields</c>.</summary>
+    public IReadOnlyList<string>? Fields { get; init; }
+
+    /// <summary>The dataset's <c>window</c>.</summary>
+    public LiveWindowLength? Window { get; init; }
+
+    /// <summary>The dataset's <c>features</c>.</summary>
+    public IReadOnlyList<string>? Features { get; init; }
+
+    /// <summary>The dataset's <c>classes</c>, and after them those that people have added.</summary>
+    public IReadOnlyList<string>? DatasetClasses { get; init; }
 
     /// <summary>Time of this message.</summary>
     public DateTimeOffset Time { get; init; }

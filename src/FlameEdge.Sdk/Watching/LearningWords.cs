@@ -1,0 +1,27 @@
+using System.Globalization;
+
+namespace FlameEdge.Watching;
+
+/// <summary>How people read that an agent does not yet know what is usual for a device.</summary>
+internal static class LearningWords
+{
+    /// <summary>People read it in place of <c>ok</c>. In JSON the condition stays <c>ok</c>.</summary>
+    public const string Word = "learning";
+
+    /// <summary>The same in a few words.</summary>
+    public const string Activity = "learns what is usual";
+
+    private const int MostHours = 48;
+
+    /// <summary>Such as <c>learns what is usual, 23 h left</c>. A time that has passed is left out.</summary>
+    public static string Text(DateTimeOffset until, DateTimeOffset now) => (until - now) switch
+    {
+        { TotalHours: >= MostHours } left => Left(left.TotalDays, "d"),
+        { TotalHours: >= 1 } left => Left(left.TotalHours, "h"),
+        { TotalMinutes: >= 1 } left => Left(left.TotalMinutes, "min"),
+        _ => Activity,
+    };
+
+    private static string Left(double count, string unit) =>
+        string.Create(CultureInfo.InvariantCulture, $"{Activity}, {(long)count} {unit} left");
+}
