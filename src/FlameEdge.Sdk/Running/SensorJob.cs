@@ -1,0 +1,45 @@
+namespace FlameEdge.Running;
+
+/// <summary>Writes the job that lets all agents with one telemetry dataset learn together. The job has the dataset's name.</summary>
+internal static class SensorJob
+{
+    /// <param name="dataset">The dataset's name on all agents.</param>
+    /// <param name="isShared">True for one federated model, false for a live Canoe job.</param>
+    public static string Yaml(string dataset, bool isShared) => (isShared ? Shared(dataset) : Canoe(dataset)).ReplaceLineEndings("\n");
+
+    private static string Canoe(string dataset) =>
+        $$"""
+        # Each gateway learns from its own sensors, and borrows the faults that others know.
+        job: "{{dataset}}"
+        topology:
+          roles:
+            - { name: site, isDataConsumer: true }
+          channels:
+            - { name: metadata, pair: [site, site], funcTags: { site: [announce] } }
+            - { name: packet, pair: [site, site], funcTags: { site: [exchange] } }
+        datasets:
+          - { name: "{{dataset}}", onBoard: "{{dataset}}" }
+        model: { kind: mlp, hidden: [64, 32] }
+        canoe: { live: true, preset: sensors }
+
+        """;
+
+    private static string Shared(string dataset) =>
+        $$"""
+        # All gateways train one model from their labelled rows, again every hour.
+        job: "{{dataset}}"
+        topology:
+          roles:
+            - { name: trainer, isDataConsumer: true }
+            - { name: aggregator }
+          channels:
+            - { name: param, pair: [trainer, aggregator] }
+        datasets:
+          - { name: "{{dataset}}", onBoard: "{{dataset}}", standardize: pooled, holdOut: 20% }
+        model: { kind: softmax }
+        training: { learningRate: 0.5, epochs: 2 }
+        rounds: { count: 20 }
+        fleet: { repeat: 1h }
+
+        """;
+}
