@@ -15,10 +15,15 @@ internal static class ViewProgram
     /// <summary>Runs it until it ends or is cancelled. It also ends if this process does, because its input ends then.</summary>
     /// <param name="settings">What it reads as its configuration; those without a value are left out.</param>
     /// <param name="streams">Where its lines go.</param>
+    /// <param name="shown">Gives the line to write for a line of its output, or null to leave it out.</param>
     /// <param name="cancellationToken">Ends it.</param>
     /// <returns>Its exit code.</returns>
     /// <exception cref="TopologyException">It is not there, or cannot run on this machine.</exception>
-    public static async Task<int> RunAsync(IEnumerable<(string Key, string? Value)> settings, InvocationConfiguration streams, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(
+        IEnumerable<(string Key, string? Value)> settings,
+        InvocationConfiguration streams,
+        Func<string, string?> shown,
+        CancellationToken cancellationToken)
     {
         var program = Path.Combine(AppContext.BaseDirectory, "flame-edge-view.dll");
         if (!File.Exists(program))
@@ -34,7 +39,9 @@ internal static class ViewProgram
             RedirectStandardError = true,
         };
         using var process = Process.Start(start)!; // Not null without a shell.
-        var copied = Task.WhenAll(CopyAsync(process.StandardOutput, streams.Output), CopyAsync(process.StandardError, streams.Error));
+        var copied = Task.WhenAll(
+            CopyAsync(process.StandardOutput, streams.Output, shown),
+            CopyAsync(process.StandardError, streams.Error, static line => line));
         try
         {
             await process.WaitForExitAsync(cancellationToken);
@@ -76,12 +83,15 @@ internal static class ViewProgram
     }
 
     // Line by line, so that a reader gets the address at once.
-    private static async Task CopyAsync(StreamReader from, TextWriter to)
+    private static async Task CopyAsync(StreamReader from, TextWriter to, Func<string, string?> shown)
     {
         while (await from.ReadLineAsync() is { } line)
         {
-            await to.WriteLineAsync(line);
-            await to.FlushAsync();
+            if (shown(line) is { } text)
+            {
+                await to.WriteLineAsync(text);
+                await to.FlushAsync();
+            }
         }
     }
 }

@@ -1,0 +1,42 @@
+using System.CommandLine;
+
+namespace FlameEdge.Cli.Verbs;
+
+/// <summary>Where the page is served, and for whom: the options of <c>view</c> and <c>watch</c>.</summary>
+internal sealed class PageArguments
+{
+    private readonly Option<int?> _port = new("--port") { HelpName = "PORT" };
+    private readonly Option<string> _address = new("--address")
+    {
+        Description = "address at which browsers reach the page; 0.0.0.0 for all of this machine. "
+            + "Others than 127.0.0.1 and ::1 need a password and TLS",
+        DefaultValueFactory = _ => "127.0.0.1",
+        HelpName = "IP",
+    };
+
+    private readonly Option<string?> _password =
+        FileOption("--page-password-file", "file whose first line is the password that browsers ask for");
+    private readonly Option<string?> _certificate = FileOption("--page-cert-file", "PEM file with the page's certificate, for TLS");
+    private readonly Option<string?> _key = FileOption("--page-key-file", "PEM file with the key of that certificate");
+
+    /// <param name="verb">Gets the options.</param>
+    /// <param name="defaultPort">Which port the verb takes by default, for its help.</param>
+    public PageArguments(Command verb, string defaultPort)
+    {
+        _port.Description = $"port of the page; 0 for a free one. By default {defaultPort}";
+        Option[] all = [_port, _address, _password, _certificate, _key];
+        Array.ForEach(all, verb.Add);
+    }
+
+    /// <summary>What was written.</summary>
+    public PageSettings Read(ParseResult parsed) => new(parsed.GetValue(_port))
+    {
+        Address = parsed.GetValue(_address),
+        PasswordFile = parsed.GetValue(_password),
+        CertificateFile = parsed.GetValue(_certificate),
+        KeyFile = parsed.GetValue(_key),
+    };
+
+    private static Option<string?> FileOption(string name, string description) =>
+        new(name) { Description = description, HelpName = "FILE" };
+}

@@ -1,0 +1,38 @@
+using FlameEdge.Mqtt;
+
+namespace FlameEdge.Cli.Verbs;
+
+/// <summary>Where the page is served, and for whom.</summary>
+/// <param name="Port">Its port, if the user has chosen one.</param>
+internal sealed record PageSettings(int? Port)
+{
+    public string? Address { get; init; }
+
+    public string? PasswordFile { get; init; }
+
+    public string? CertificateFile { get; init; }
+
+    public string? KeyFile { get; init; }
+
+    /// <summary>The configuration of the page's program.</summary>
+    /// <param name="mqtt">The broker and the login.</param>
+    /// <param name="name">The page's name at the broker, if it needs one.</param>
+    public IEnumerable<(string Key, string? Value)> For(MqttOptions mqtt, string? name = null) =>
+    [
+        ("FlameEdge:Mqtt:Broker", mqtt.Broker.OriginalString),
+        ("FlameEdge:Mqtt:Prefix", mqtt.Prefix),
+        ("FlameEdge:Mqtt:User", mqtt.User),
+        ("FlameEdge:Mqtt:PasswordFile", mqtt.PasswordFile),
+        ("FlameEdge:Mqtt:CaFile", mqtt.CaFile),
+        ("FlameEdge:Mqtt:CertificateFile", mqtt.CertificateFile),
+        ("FlameEdge:Mqtt:KeyFile", mqtt.KeyFile),
+        ("FlameEdge:Mqtt:Protocol", mqtt.Protocol),
+        ("FlameEdge:Mqtt:BrokerProfile", mqtt.BrokerProfile),
+        ("FlameEdge:Client:Name", name),
+        ("View:Port", $"{Port ?? 0}"),
+        ("View:Address", Address),
+        ("View:PasswordFile", PasswordFile),
+        ("View:CertificateFile", CertificateFile),
+        ("View:KeyFile", KeyFile),
+    ];
+}
