@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Systemd;
 using FlameEdge.Control.Fleet;
@@ -29,6 +30,11 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
     private static readonly TimeSpan BetweenSigns = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan DiskPause = TimeSpan.FromSeconds(30);
     private readonly ILogger logger = loggers.CreateLogger<AgentService>();
+    private readonly Channel<AgentConfiguration> locals =
+        Channel.CreateBounded<AgentConfiguration>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+
+    /// <summary>Replaces the local configuration while the agent runs. Only keys that the broker could set too take effect.</summary>
+    public void Change(AgentConfiguration configuration) => locals.Writer.TryWrite(configuration);
 
     /// <inheritdoc/>
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => RunAsync(stoppingToken);
@@ -89,6 +95,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             stoppingToken,
             agent.RunAsync,
             token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
+            token => config.FollowAsync(locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
             token => ReportStateFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
             token => WatchAsync(agent, watch, token));

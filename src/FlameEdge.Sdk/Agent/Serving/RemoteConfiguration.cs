@@ -1,11 +1,13 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
+using System.Threading.Channels;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Agent.Serving;
 
@@ -15,13 +17,14 @@ internal sealed class RemoteConfiguration
     // Their names must fit into the agent's state.
     private const int MostRemoved = 32;
 
-    private readonly AgentConfiguration local;
+    private readonly AsyncLock changing = new();
     private readonly AgentConfiguration started;
     private readonly AgentPolicy policy;
     private readonly PolicyWatch rules;
     private readonly string file;
     private readonly string numberFile;
     private readonly string signatureFile;
+    private AgentConfiguration local;
 
     /// <param name="local">The local configuration.</param>
     /// <param name="policy">What the device's owner allows.</param>
@@ -57,7 +60,24 @@ internal sealed class RemoteConfiguration
     {
         await foreach (var notice in bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(local.Settings.Name), BulletinKind.Config), cancellationToken))
         {
+            using var held = await changing.EnterAsync(cancellationToken);
             await changed(Take(notice));
+        }
+    }
+
+    /// <summary>Puts each new local configuration below the topic's text, until cancelled.</summary>
+    /// <param name="locals">Configurations without faults.</param>
+    /// <param name="changed">Gets what holds from then on.</param>
+    /// <param name="cancellationToken">Ends it.</param>
+    public async Task FollowAsync(
+        ChannelReader<AgentConfiguration> locals, Func<TopicConfiguration, Task> changed, CancellationToken cancellationToken)
+    {
+        await foreach (var next in locals.ReadAllAsync(cancellationToken))
+        {
+            using var held = await changing.EnterAsync(cancellationToken);
+            local = next;
+            Present = Present with { Configuration = TopicConfiguration.Of(local, started, policy, Present.Text).Configuration };
+            await changed(Present);
         }
     }
 
