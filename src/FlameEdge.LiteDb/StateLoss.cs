@@ -108,6 +108,7 @@ internal static class StateLoss
         "live_models" => "the models of jobs, which the controller sends again",
         "budget" => "the count of today's bytes",
         PeoplesRows.Collection => "people's answers",
+        Telemetry.AddedClasses.Collection => "the classes that people have added",
         _ => $"the records '{collection}'",
     };
 }

@@ -180,6 +180,9 @@ public sealed record LiveModel
     /// <summary>Why the model cannot be used.</summary>
     public string? Refused { get; init; }
 
+    /// <summary>Why there is no model yet. This is no fault.</summary>
+    public string? Waiting { get; init; }
+
     /// <summary>How well a model does that learns all the time.</summary>
     public LiveLearning? Live { get; init; }
 

@@ -15,4 +15,13 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
 
     /// <summary>True if it is only about the last window of that time.</summary>
     public bool IsAboutLast { get; init; }
+
+    /// <summary>True if the class is to be added to the dataset.</summary>
+    public bool AddsClass { get; init; }
+
+    /// <summary>The class of an equally long time before it; null for none.</summary>
+    public string? Before { get; init; }
+
+    /// <summary>True if it replaces only earlier answers of its own class.</summary>
+    public bool KeepsOtherClasses { get; init; }
 }

@@ -13,4 +13,8 @@ internal interface IFollowedDatasets
 
     /// <summary>Hands the learner what people have answered since it was asked last.</summary>
     Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken);
+
+    /// <summary>Makes a neighbour's class one of the dataset, unless it is one. Returns why it is refused, or null.</summary>
+    /// <exception cref="StateException">The state cannot be written.</exception>
+    Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken);
 }

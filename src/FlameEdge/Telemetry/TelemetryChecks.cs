@@ -116,12 +116,12 @@ internal static class TelemetryChecks
     private static IEnumerable<(string Key, bool IsSound, string Why)> Labels(TelemetrySettings settings)
     {
         var label = settings.Label;
-        var isUnlabelled = settings.Classes.Count == 0 && !label.IsGiven && label.Otherwise is null;
+        var isUnlabelled = settings.Classes.Count <= 1 && !label.IsGiven && label.Otherwise is null;
         var sources = new[] { label.Topic is not null, label.Field is not null, label.Rules.Count > 0 }.Count(static isGiven => isGiven);
         yield return ("classes",
             isUnlabelled || (settings.Classes.Count is >= 2 and <= 1000 && settings.Classes.Distinct().Count() == settings.Classes.Count),
-            "name two or more different classes, or leave out classes and label: "
-            + "then monitors watch the dataset, and no job learns from it");
+            "name two or more different classes. Without a label, one or none is enough: "
+            + "monitors then watch the dataset, and jobs learn only from people's answers");
         yield return (
             "classes",
             settings.Classes.TrueForAll(IsName),

@@ -79,7 +79,8 @@ public sealed class TelemetrySettings
     /// <summary>Rising limits in Hz, such as <c>[10, 50, 200]</c>. Each pair of neighbours gives one more feature of each field: log10 of the power between them.</summary>
     public List<double> Bands { get; set; } = [];
 
-    /// <summary>Names of the classes, in the model's order. Without them, the label's fields are measured values; without a label too, the dataset is only watched.</summary>
+    /// <summary>Names of the classes, in the model's order. Without a label one is enough, such as <c>["ok"]</c>: answers can add more.
+    /// Without classes, the label's fields are measured values; without a label too, the dataset is only watched.</summary>
     public List<string> Classes { get; set; } = [];
 
     /// <summary>Where the class of a row comes from, or the measured values to learn. Without it, jobs learn only from rows that people have labelled.</summary>
@@ -125,6 +126,14 @@ public sealed class TelemetrySettings
     /// <summary>Unknown keys; they are refused.</summary>
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Unknown { get; set; }
+
+    /// <summary>A shallow copy with other classes.</summary>
+    internal TelemetrySettings With(IEnumerable<string> classes)
+    {
+        var copy = (TelemetrySettings)MemberwiseClone();
+        copy.Classes = [.. classes];
+        return copy;
+    }
 }
 
 /// <summary>How many samples make a row. Write <c>samples</c> or <c>seconds</c>.</summary>

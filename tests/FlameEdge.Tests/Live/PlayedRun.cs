@@ -17,6 +17,7 @@ internal sealed class PlayedRun
     private readonly MonitorSettings settings;
     private readonly OpenClassifier open;
     private MonitorRun run;
+    private AddedClasses? added;
 
     public PlayedRun(MonitorSettings? settings = null, TelemetrySettings? dataset = null, IStateStore? state = null, OpenClassifier? open = null)
     {
@@ -39,6 +40,8 @@ internal sealed class PlayedRun
     /// <summary>Why something that people wrote has no effect.</summary>
     public List<string> Refused { get; } = [];
 
+    public List<string> Log { get; } = [];
+
     /// <summary>The live site that learns from the dataset; null for none.</summary>
     public IWindowLearner? Learner { get; set; }
 
@@ -47,9 +50,10 @@ internal sealed class PlayedRun
     /// <summary>Models of jobs, as the agent brings them.</summary>
     public JobModels Models { get; private set; } = null!; // Set by the first start.
 
-    /// <summary>The program is killed, and starts again.</summary>
+    /// <summary>The program is killed, and starts again. From then on classes can be added.</summary>
     public async Task RestartAsync()
     {
+        added = await AddedClasses.LoadAsync(State, Dataset.Name, CancellationToken.None);
         run = Start();
         Monitor.Restore(await new MonitorStore(State).LoadAsync(CancellationToken.None));
     }
@@ -71,7 +75,7 @@ internal sealed class PlayedRun
         }
     }
 
-    private MonitorRun Start() => new(new(MonitorTerms.Of(settings, Dataset), Time), new()
+    private MonitorRun Start() => new(new(MonitorTerms.Of(settings, Dataset) with { Added = added }, Time), new()
     {
         Models = Models = new(State),
         Agent = new("line-3"),
@@ -86,7 +90,7 @@ internal sealed class PlayedRun
             Refused.Add($"{topic}: {why}");
             return Task.CompletedTask;
         },
-        Tell = static _ => { },
+        Tell = Log.Add,
         Time = Time,
     });
 }

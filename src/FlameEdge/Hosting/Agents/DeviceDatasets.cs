@@ -19,6 +19,10 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
     public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) => Followed(dataset).TellAnswersAsync(access.Resolve(dataset), cancellationToken);
 
     /// <inheritdoc/>
+    public Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
+        Followed(dataset).AddClassAsync(access.Resolve(dataset), name, cancellationToken);
+
+    /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) => faults.GuardAsync(async () =>
     {
         var own = access.Resolve(dataset);

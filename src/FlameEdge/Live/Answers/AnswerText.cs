@@ -13,6 +13,12 @@ internal sealed record AnswerText
     /// <summary>A class of the dataset, <c>usual</c> or <c>unusual</c>.</summary>
     public required string Class { get; init; }
 
+    /// <summary><c>true</c> adds the class to the dataset, if it is new.</summary>
+    public bool Add { get; init; }
+
+    /// <summary>The class of an equally long time before the answered one, such as <c>ok</c>.</summary>
+    public string? Before { get; init; }
+
     /// <summary>Mark of the question or of the alarm.</summary>
     public string? Id { get; init; }
 

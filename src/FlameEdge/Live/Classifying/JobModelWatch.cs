@@ -29,6 +29,9 @@ internal sealed class JobModelWatch(
     public LiveModel Describe(LiveModel told) => memory is null ? told : told with
     {
         Model = memory.Current is { } current ? NameOf(current) : told.Model,
+        Waiting = memory.Current is null && name.Version is null
+            ? $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here"
+            : null,
         Previous = memory.Previous is { } previous ? NameOf(previous) : null,
         Trial = memory.Trial is { } trial ? new(NameOf(trial.Hash), trial.Until) : null,
     };
@@ -56,7 +59,7 @@ internal sealed class JobModelWatch(
 
         return memory switch
         {
-            { Current: null } when newest is null => isMissingTold ? null : throw Missing(),
+            { Current: null } when newest is null => isMissingTold || name.Version is null ? null : throw Missing(),
             { Current: null } => await SwitchAsync(newest, cancellationToken),
             { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken), // An operator has brought it back.
             { Trial: { } trial, Current: { } used } => await JudgeAsync(trial, used, cancellationToken),
@@ -69,9 +72,7 @@ internal sealed class JobModelWatch(
     private ModelMismatchException Missing()
     {
         isMissingTold = true;
-        return new(name.Version is null
-            ? $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here"
-            : $"the controller has no model '{name}': it keeps the last two of a job");
+        return new($"the controller has no model '{name}': it keeps the last two of a job");
     }
 
     private async Task<IWindowClassifier?> OpenAsync(string hash, CancellationToken cancellationToken)

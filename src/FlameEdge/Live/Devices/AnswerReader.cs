@@ -1,7 +1,6 @@
 using FlameEdge.Live.Answers;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
-using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
 
@@ -34,15 +33,10 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
             return AnswerText.Form;
         }
 
-        var names = new ClassNames([.. classes.Select(ComposedText.Of)]);
-        var found = names.Find(ComposedText.Of(written.Class)) is { } index ? classes[index] : null;
-        var raisesAlarm = found is not null && terms.AlarmClasses.Select(ComposedText.Of).Contains(ComposedText.Of(found));
-        bool? isUsual = written.Class == "usual" ? true : written.Class == "unusual" || raisesAlarm ? false : null;
-        if (found is null && isUsual is null)
+        var (meaning, problem) = AnswerMeaning.Of(written, classes, terms);
+        if (meaning is null)
         {
-            return classes.Count == 0
-                ? $"the dataset has no 'classes', so {ReceivedText.Quote(written.Class)} has no meaning; write usual or unusual"
-                : $"{ReceivedText.Quote(written.Class)} is none of the classes {names.All}{names.Hint(written.Class)}; write one of them, usual or unusual";
+            return problem;
         }
 
         if (written.Given(utc) is not { } given)
@@ -50,9 +44,9 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
             return "'at' must be a time with Z or an offset, such as 2026-11-23T14:00:00Z";
         }
 
-        var (answers, why) = About(meant, level, written, isUsual == true, given);
+        var (answers, why) = About(meant, level, written, meaning.IsUsual == true, given);
         return answers.Count == 0 ? why
-            : Given.TryAdd([.. answers.Select(answer => answer with { Class = found, IsUsual = isUsual })]) ? null : "too many answers came at once; answer again in a moment";
+            : Given.TryAdd([.. answers.Select(meaning.AddTo)]) ? null : "too many answers came at once; answer again in a moment";
     }
 
     private static (IReadOnlyList<GivenAnswer> Answers, string Why) About(

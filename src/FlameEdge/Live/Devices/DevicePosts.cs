@@ -14,7 +14,8 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     private readonly PostedStates posted = new(terms.IsMetered);
     private readonly SharedAlarm shared = new(terms.Dataset);
     private readonly ImpairmentAlarm impaired = new(terms.Dataset);
-    private ModelOutputs outputs = new(terms.Classes) { IsAssumed = true };
+    private ModelOutputs outputs = new(terms.AllClasses) { IsAssumed = true };
+    private int addedClasses = terms.Added?.Count ?? 0;
     private DateTimeOffset sharedSince = begun;
     private bool isSharedAnnounced;
     private bool isSharedPosted;
@@ -126,6 +127,12 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         {
             Post(device, now, utc);
         }
+
+        if (terms.Added is { Count: var count } && count != addedClasses)
+        {
+            addedClasses = count;
+            PostClasses(devices);
+        }
     }
 
     /// <summary>The messages in order; then they count as posted.</summary>
@@ -134,6 +141,28 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         LivePost[] taken = [.. due];
         due.Clear();
         return taken;
+    }
+
+    // All messages that list the dataset's classes.
+    private void PostClasses(IReadOnlyCollection<WatchedDevice> devices)
+    {
+        outputs = outputs.IsAssumed ? outputs with { Classes = terms.AllClasses } : outputs;
+        AnnounceAgain(devices);
+        foreach (var (level, alarm) in alarms)
+        {
+            if (alarm is not null && AlarmPeriod.IdOf(alarm) is not null)
+            {
+                due.Add(new(level, LiveKind.Alarm, LivePost.Of(WithAnswers(alarm))));
+            }
+        }
+
+        foreach (var (level, question) in questions)
+        {
+            if (question is not null)
+            {
+                due.Add(new(level, LiveKind.Question, LivePost.Of(WithAnswers(question.Text))));
+            }
+        }
     }
 
     private void Share(IReadOnlyCollection<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
@@ -192,9 +221,12 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
 
     private LiveAlarm WithAnswers(LiveAlarm alarm)
     {
-        var classes = terms.Classes.Count > 0 ? terms.Classes : outputs.Classes;
+        var classes = terms.Classes.Count > 0 ? terms.AllClasses : outputs.Classes;
         return AlarmPeriod.IdOf(alarm) is { } id ? alarm with { Id = id, Classes = classes.Count > 0 ? classes : null } : alarm;
     }
+
+    private LiveQuestion WithAnswers(LiveQuestion question) =>
+        terms.Classes.Count > 0 ? question with { Classes = terms.AllClasses } : question;
 
     // A question waits during a pause. It also waits during an alarm, because people would take its answers for the alarm's.
     private static OpenQuestion? ShownQuestion(WatchedDevice device) =>
@@ -206,7 +238,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         if (questions.GetValueOrDefault(device.Level) != shown)
         {
             questions[device.Level] = shown;
-            due.Add(new(device.Level, LiveKind.Question, shown is null ? null : LivePost.Of(shown.Text)));
+            due.Add(new(device.Level, LiveKind.Question, shown is null ? null : LivePost.Of(WithAnswers(shown.Text))));
         }
     }
 

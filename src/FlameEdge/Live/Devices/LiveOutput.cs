@@ -35,6 +35,20 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
             : Of(question.Because.Count > 0 ? question with { Because = [] } : question with { Classes = [.. question.Classes.Take(question.Classes.Count * 3 / 4)] });
     }
 
+    /// <summary>If the message is too long, the dataset's settings are left out as a whole, and then classes from the end.</summary>
+    public static byte[] Of(LiveModel model)
+    {
+        var json = JsonSerializer.SerializeToUtf8Bytes(model, LiveJson.Default.LiveModel);
+        return model switch
+        {
+            _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
+            { Fields: not null } => Of(model with { Fields = null, Window = null, Features = null, DatasetClasses = null }),
+            { Classes: { Count: > 0 } classes } when classes.Take(classes.Count * 3 / 4).ToList() is var fewer =>
+                Of(model with { Classes = fewer, Alarms = model.Alarms?.Intersect(fewer).ToList() }),
+            _ => json,
+        };
+    }
+
     /// <summary>Measured values are left out from the end until the message fits.</summary>
     public static byte[] Of(LiveState state)
     {

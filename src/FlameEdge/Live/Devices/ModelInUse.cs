@@ -25,7 +25,7 @@ internal sealed class ModelInUse
     public bool IsUnjudged { get; set; }
 
     /// <summary>The classes that answers can name. A dataset without classes may have a model that knows some.</summary>
-    public IReadOnlyList<string> AnswerClasses(MonitorTerms terms) => terms.Classes.Count > 0 ? terms.Classes : Classes;
+    public IReadOnlyList<string> AnswerClasses(MonitorTerms terms) => terms.Classes.Count > 0 ? terms.AllClasses : Classes;
 
     /// <summary>Uses this one; null for none. The one before is closed.</summary>
     public void Use(IWindowClassifier? model)

@@ -51,8 +51,23 @@ internal sealed record MonitorTerms
     /// <summary>The dataset's classes, for a model that does not name its own.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
 
-    /// <summary>Classes that raise an alarm.</summary>
-    public IReadOnlyList<string> AlarmClasses { get; init; } = [];
+    /// <summary>The classes that were added to the dataset; null if none can be, as in a replay.</summary>
+    public AddedClasses? Added { get; init; }
+
+    /// <summary>The dataset's classes at present, with the added ones.</summary>
+    public IReadOnlyList<string> AllClasses => Added?.After(Classes) ?? Classes;
+
+    /// <summary>The classes that the settings choose for alarms; null for all but the first.</summary>
+    public IReadOnlyList<string>? ChosenClasses { get; init; }
+
+    /// <summary>Classes that raise an alarm at present.</summary>
+    public IEnumerable<string> AlarmClasses => ChosenClasses ?? AllClasses.Skip(1);
+
+    /// <summary>The dataset's features, as its settings name them.</summary>
+    public IReadOnlyList<string> Features { get; init; } = [];
+
+    /// <summary>The dataset's window, as its settings name it.</summary>
+    public LiveWindowLength Window { get; init; } = new();
 
     /// <summary>Questions to people, for the whole dataset; none where something else gives labels.</summary>
     public int QuestionsPerDay { get; init; }
@@ -84,7 +99,9 @@ internal sealed record MonitorTerms
             Model = settings.Model,
             QuestionsPerDay = dataset.Label.IsGiven ? 0 : settings.QuestionsPerDay,
             Classes = dataset.Classes,
-            AlarmClasses = settings.Alarm.Classes ?? [.. dataset.Classes.Skip(1)],
+            ChosenClasses = settings.Alarm.Classes,
+            Features = [.. dataset.Features],
+            Window = new() { Samples = dataset.Window.Samples, Seconds = dataset.Window.Seconds, Step = dataset.Window.Step },
             SilentAfter = settings.SilentAfter is { } text ? TimeOf(text) : null,
             RaiseAfter = TimeOf(settings.Alarm.RaiseAfter),
             ClearAfter = TimeOf(settings.Alarm.ClearAfter),
@@ -127,9 +144,11 @@ internal sealed record MonitorTerms
     /// <summary>Whether both watch the same in the same way.</summary>
     public bool IsSame(MonitorTerms other) =>
         WithoutLists() == other.WithoutLists()
-        && Form.Key() == other.Form.Key() && Classes.SequenceEqual(other.Classes) && AlarmClasses.SequenceEqual(other.AlarmClasses);
+        && Form.Key() == other.Form.Key() && Classes.SequenceEqual(other.Classes)
+        && (ChosenClasses is { } chosen ? other.ChosenClasses?.SequenceEqual(chosen) == true : other.ChosenClasses is null);
 
-    private MonitorTerms WithoutLists() => this with { Form = Nothing, Fields = [], Labels = [], Classes = [], AlarmClasses = [] };
+    private MonitorTerms WithoutLists() =>
+        this with { Form = Nothing, Fields = [], Features = [], Labels = [], Classes = [], ChosenClasses = null };
 
     private static TimeSpan TimeOf(string text) => Durations.TryParse(text, out var time) ? time : TimeSpan.MaxValue;
 }

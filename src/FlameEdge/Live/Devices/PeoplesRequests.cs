@@ -61,7 +61,8 @@ internal sealed class PeoplesRequests(
     /// <param name="windows">What the device showed at that time.</param>
     /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
     /// <param name="rows">How many rows were kept for the answer.</param>
-    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0)
+    /// <param name="beforeRows">How many were kept for the time before it; null if the answer names no class for that time.</param>
+    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0, int? beforeRows = null)
     {
         lock (gate)
         {
@@ -72,7 +73,13 @@ internal sealed class PeoplesRequests(
             {
                 devices.Mark(device, answer.From, answer.To, isUnusual: answer.IsUsual == false);
                 device.Judge(answer, windows, isFitDue);
-                device.Answer = new(answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual"), rows, utc);
+                device.Answer = new(answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual"), rows, utc)
+                {
+                    From = answer.From,
+                    To = answer.To,
+                    Before = answer.Before,
+                    BeforeRows = beforeRows,
+                };
                 devices.Note(device);
             }
         }

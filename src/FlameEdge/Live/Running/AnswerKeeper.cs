@@ -18,6 +18,9 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
     // A week of all devices takes long to read, and alarms must not wait for it.
     private static readonly TimeSpan LongestTurn = TimeSpan.FromSeconds(1);
 
+    // Older windows are no longer "before" an answered time.
+    private static readonly TimeSpan LongestBreak = TimeSpan.FromHours(6);
+
     /// <summary>Keeps what has come since the last turn; what takes too long is left for the next one.</summary>
     public async Task KeepAsync(CancellationToken cancellationToken)
     {
@@ -59,16 +62,51 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             answer = answer with { From = shown[0].Time, Windows = shown };
         }
 
+        if (answer is { AddsClass: true, Class: { } name } && monitor.Terms.Added is { } added)
+        {
+            // An earlier answer in the queue may have added it in other letters.
+            var classes = monitor.Terms.AllClasses;
+            name = new ClassNames(classes).Find(name) is { } label ? classes[label] : name;
+            answer = answer with { Class = name };
+            if (await added.AddAsync(name, monitor.Terms.Classes, cancellationToken) is { } why)
+            {
+                return why;
+            }
+        }
+
         var kept = await rows.PutAsync(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass), cancellationToken);
+        var keptBefore = await KeepBeforeAsync(answer, shown[^1].Time - shown[0].Time, cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
         // Only what was unusual becomes a mode of its own: one mode for a whole day would hold everything.
         var meant = answer.Windows.Select(static row => row.Time).ToHashSet();
         var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
         var compared = await ComparedAsync(answer, judged, cancellationToken);
-        monitor.Requests.Judge(answer, compared, isMarked, answer.Class is null ? shown.Count : kept);
+        monitor.Requests.Judge(answer, compared, isMarked, answer.Class is null ? shown.Count : kept, keptBefore);
         usual.Take(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass));
         return null;
+    }
+
+    // The person has not looked at each of these windows, so alarms and other answers count for more.
+    private async Task<int?> KeepBeforeAsync(GivenAnswer answer, TimeSpan length, CancellationToken cancellationToken)
+    {
+        if (answer.Before is not { } name)
+        {
+            return null;
+        }
+
+        var to = answer.From - TimeSpan.FromMilliseconds(1);
+        var from = to - length - LongestBreak;
+        var known = monitor.Recent.With(await history.ReadAsync(answer.Level, from, to, cancellationToken), answer.Level, from, to);
+        var free = await rows.FreeForAsync(name, answer.Level, known.Where(static row => !row.IsUnusual), cancellationToken);
+        if (free.Count == 0)
+        {
+            return 0;
+        }
+
+        HistoryRow[] meant = [.. free.Where(row => free[^1].Time - row.Time <= length)];
+        var before = new GivenAnswer(answer.Level, meant[0].Time, meant[^1].Time, []) { Class = name, KeepsOtherClasses = true };
+        return await rows.PutAsync(before, TimeSpread.Of(meant, PeoplesRows.MostOfClass), cancellationToken);
     }
 
     // What a model expects of a window may depend on earlier ones.

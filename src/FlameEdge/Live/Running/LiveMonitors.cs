@@ -65,7 +65,12 @@ public sealed class LiveMonitors : IAsyncDisposable
         var wanted = (from monitor in settings
                       from dataset in datasets
                       where dataset.Name == monitor.Dataset
-                      select MonitorTerms.Of(monitor, dataset) with { IsMetered = isMetered, SendsHistory = host.SendsHistory }).ToList();
+                      select MonitorTerms.Of(monitor, dataset) with
+                      {
+                          IsMetered = isMetered,
+                          SendsHistory = host.SendsHistory,
+                          Added = collector.AddedTo(dataset.Name),
+                      }).ToList();
         var announced = settings.DistinctBy(static monitor => monitor.Dataset)
             .ToDictionary(static one => one.Dataset, static one => (one.Discovery, one.DiscoveryId), StringComparer.Ordinal);
         using (await gate.EnterAsync(cancellationToken))

@@ -5,6 +5,7 @@ using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Numbers;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
 
@@ -23,6 +24,7 @@ internal sealed class MonitorModel
     private readonly MonitorHost host;
     private readonly IModelWatch? watch;
     private long? lookedAt;
+    private int addedClasses;
     private LiveModel told;
     private byte[] posted = [];
 
@@ -35,7 +37,7 @@ internal sealed class MonitorModel
     {
         (this.monitor, this.history, this.labelled, this.host) = (monitor, history, labelled, host);
         var terms = monitor.Terms;
-        told = new() { Model = terms.Model ?? string.Empty };
+        told = new() { Model = terms.Model ?? string.Empty, Fields = terms.Fields, Window = terms.Window, Features = terms.Features };
         watch = terms.Model switch
         {
             null => null,
@@ -51,12 +53,15 @@ internal sealed class MonitorModel
     /// <summary>Looks for a new model at times: people copy a new file over the old one while the agent runs, and jobs leave new ones.</summary>
     public async Task LookAsync(CancellationToken cancellationToken)
     {
-        if (lookedAt is { } last && (watch is null || host.Time.GetElapsedTime(last) < Look))
+        var terms = monitor.Terms;
+        var addedCount = terms.Added?.Count ?? 0;
+        if (lookedAt is { } last && (watch is null || (host.Time.GetElapsedTime(last) < Look && addedCount == addedClasses)))
         {
             return;
         }
 
         lookedAt = host.Time.GetTimestamp();
+        addedClasses = addedCount;
         if (watch is null)
         {
             // One of other settings may stand there.
@@ -78,12 +83,13 @@ internal sealed class MonitorModel
             host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot keep its model: {exception.Message}");
         }
 
-        var now = watch.Describe(told).Shortened();
+        var alarms = told.Classes?.Intersect(terms.AlarmClasses).ToList();
+        var now = watch.Describe(told with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
         var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);
         if (!text.AsSpan().SequenceEqual(posted))
         {
             posted = text;
-            await host.TryPostAsync(Topic, JsonSerializer.SerializeToUtf8Bytes(now with { Time = host.Time.GetUtcNow() }, LiveJson.Default.LiveModel), cancellationToken);
+            await host.TryPostAsync(Topic, LivePost.Of(now with { Time = host.Time.GetUtcNow() }), cancellationToken);
         }
     }
 
@@ -108,9 +114,25 @@ internal sealed class MonitorModel
         }
 
         monitor.Model.Use(opened);
-        told = opened is INumberModel
-            ? told with { Classes = null, Alarms = null, Refused = null }
-            : told with { Classes = opened.Classes, Alarms = [.. opened.Classes.Intersect(monitor.Terms.AlarmClasses)], Refused = null };
+        told = told with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
+        await AddClassesAsync(opened.Classes, cancellationToken);
+    }
+
+    // Settings with one class leave the faults open, so those that other agents have taught the model are faults here too.
+    private async Task AddClassesAsync(IReadOnlyList<string> known, CancellationToken cancellationToken)
+    {
+        if (monitor.Terms is not { Classes: [var healthy] named, Added: { } added } || known is not [var first, ..] || first != healthy)
+        {
+            return;
+        }
+
+        foreach (var name in known)
+        {
+            if (await added.AddAsync(name, named, cancellationToken) is { } why)
+            {
+                host.Tell($"the monitor of '{monitor.Terms.Dataset}' raises no alarm for the class {ReceivedText.Quote(name)}: {why}");
+            }
+        }
     }
 
     private async Task<string?> JudgeAsync(IWindowClassifier current, IWindowClassifier tried, CancellationToken cancellationToken)

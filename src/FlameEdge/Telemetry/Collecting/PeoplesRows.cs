@@ -45,7 +45,8 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     {
         var stored = await LoadAsync(cancellationToken);
         var (from, to) = (answer.From.ToUnixTimeMilliseconds(), answer.To.ToUnixTimeMilliseconds());
-        var replaced = stored.Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant)).ToList();
+        var replaced = stored.Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant))
+            .Where(earlier => !answer.KeepsOtherClasses || earlier.Class == answer.Class).ToList();
         if (answer.Class is null && replaced.Count == 0)
         {
             return 0;
@@ -66,6 +67,16 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
         return saved.FindLast(kept => kept.Class == answer.Class)?.Times.Length ?? 0;
 
         bool IsMeant(long time) => time >= from && time <= to;
+    }
+
+    /// <summary>The windows of a device without those in the time of an answer with another class.</summary>
+    public async Task<IReadOnlyList<HistoryRow>> FreeForAsync(
+        string name, string level, IEnumerable<HistoryRow> rows, CancellationToken cancellationToken)
+    {
+        var taken = (await LoadAsync(cancellationToken)).Answers
+            .Where(answer => answer.Device == level && answer.Times.Length > 0 && ComposedText.Of(answer.Class) != ComposedText.Of(name))
+            .Select(static answer => (From: answer.Times.Min(), To: answer.Times.Max())).ToList();
+        return [.. rows.Where(row => row.Time.ToUnixTimeMilliseconds() is var at && !taken.Exists(one => at >= one.From && at <= one.To))];
     }
 
     private async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)

@@ -12,13 +12,12 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings settings)
 {
     private readonly PeoplesRows people = new(state, settings.Name, RowForm.Of(settings));
-    private readonly List<string> composed = [.. settings.Classes.Select(ComposedText.Of)];
-    private IReadOnlyList<int> counts = new int[settings.Classes.Count];
+    private IReadOnlyList<int> counts = [];
     private long? countedAt;
     private (IWindowLearner Learner, long At)? told;
 
     /// <summary>A reservoir's rows after those of people. Copies of rows that people have judged are left out: their label counts, and what is held aside is not learned.</summary>
-    public async Task<TelemetryRow[]> JoinAsync(TelemetryRow[] kept, CancellationToken cancellationToken)
+    public async Task<TelemetryRow[]> JoinAsync(TelemetryRow[] kept, IReadOnlyList<string> classes, CancellationToken cancellationToken)
     {
         var learned = await people.LearnedAsync(cancellationToken);
         var held = await people.HeldAsideAsync(cancellationToken);
@@ -28,22 +27,23 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
         }
 
         var judged = learned.Concat(held).Select(static row => KeyOf(row.Values)).ToHashSet(StringComparer.Ordinal);
-        return [.. learned.Select(RowOf).OfType<TelemetryRow>(), .. kept.Where(row => !judged.Contains(KeyOf(row.Features)))];
+        return [.. RowsOf(learned, classes), .. kept.Where(row => !judged.Contains(KeyOf(row.Features)))];
     }
 
     /// <summary>How many rows of each class people have added. The disk is read after new answers only.</summary>
-    public async Task<IReadOnlyList<int>> CountAsync(IWindowObserver? observer, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<int>> CountAsync(
+        IReadOnlyList<string> classes, IWindowObserver? observer, CancellationToken cancellationToken)
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
-        if (countedAt == answeredAt)
+        if (countedAt == answeredAt && counts.Count == classes.Count)
         {
             return counts;
         }
 
         try
         {
-            var labels = (await people.LearnedAsync(cancellationToken)).Select(RowOf).OfType<TelemetryRow>().CountBy(static row => row.Label).ToDictionary();
-            counts = [.. settings.Classes.Select((_, label) => labels.GetValueOrDefault(label))];
+            var labels = RowsOf(await people.LearnedAsync(cancellationToken), classes).CountBy(static row => row.Label).ToDictionary();
+            counts = [.. classes.Select((_, label) => labels.GetValueOrDefault(label))];
             countedAt = answeredAt;
         }
         catch (StateException)
@@ -55,7 +55,8 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
     }
 
     /// <summary>Hands a learner all answers. The disk is read after new answers only.</summary>
-    public async Task TellAsync(IWindowLearner learner, IWindowObserver? observer, CancellationToken cancellationToken)
+    public async Task TellAsync(
+        IWindowLearner learner, IReadOnlyList<string> classes, IWindowObserver? observer, CancellationToken cancellationToken)
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
         if (told == (learner, answeredAt))
@@ -64,15 +65,23 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
         }
 
         var answers = await people.AllAsync(cancellationToken);
-        learner.Learn(
-            [.. answers.Select(answer => LabelOf(answer.Class) is { } label ? answer with { Class = settings.Classes[label] } : answer)]);
+        var labelOf = LabelsOf(classes);
+        learner.Learn([.. answers.Select(answer => labelOf(answer.Class) is { } label ? answer with { Class = classes[label] } : answer)]);
         told = (learner, answeredAt);
     }
 
     private static string KeyOf(float[] values) => Convert.ToBase64String(MemoryMarshal.AsBytes(values.AsSpan()));
 
     // A class that the dataset no longer names is left out.
-    private TelemetryRow? RowOf(LabelledRow row) => LabelOf(row.Class) is { } label ? new(row.Values, label) : null;
+    private static IEnumerable<TelemetryRow> RowsOf(IReadOnlyList<LabelledRow> rows, IReadOnlyList<string> classes)
+    {
+        var labelOf = LabelsOf(classes);
+        return rows.Select(row => labelOf(row.Class) is { } label ? new TelemetryRow(row.Values, label) : null).OfType<TelemetryRow>();
+    }
 
-    private int? LabelOf(string name) => composed.IndexOf(ComposedText.Of(name)) is >= 0 and var label ? label : null;
+    private static Func<string, int?> LabelsOf(IReadOnlyList<string> classes)
+    {
+        List<string> composed = [.. classes.Select(ComposedText.Of)];
+        return name => composed.IndexOf(ComposedText.Of(name)) is >= 0 and var label ? label : null;
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
@@ -27,6 +28,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     private readonly AsyncLock gate = new();
     private readonly DatasetLoader loader = new();
     private readonly Dictionary<string, IWindowLearner> learners = new(StringComparer.Ordinal);
+
+    // A dataset keeps its object through changes of its settings, because its monitor shares it.
+    private readonly ConcurrentDictionary<string, AddedClasses> addedClasses = new(StringComparer.Ordinal);
     private Running[] running = [];
 
     /// <summary>Collects by these settings from now on. Unchanged datasets go on undisturbed; those that are no longer named stop, and their rows stay on disk.</summary>
@@ -53,7 +57,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             var kept = running.Where(one => wanted.ContainsKey(one.Text)).ToList();
             foreach (var (text, added) in wanted.Where(entry => kept.TrueForAll(one => one.Text != entry.Key)))
             {
-                var source = await TelemetrySource.OpenAsync(added, state, time, tell, cancellationToken);
+                var classes = AddedTo(added.Name) ?? await AddedClasses.LoadAsync(state, added.Name, cancellationToken);
+                addedClasses[added.Name] = classes;
+                var source = await TelemetrySource.OpenAsync(added, classes, state, time, tell, cancellationToken);
                 if (LearnerOf(added.Name) is { } learner)
                 {
                     await source.FollowAsync(learner, withPast: false, cancellationToken);
@@ -105,7 +111,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             var windows = await source.WindowsAsync(cancellationToken);
             if (windows.Count >= EnoughForScale)
             {
-                return (source.Settings, windows);
+                return (source.WithAdded(), windows);
             }
 
             if (time.GetElapsedTime(began) >= patience)
@@ -119,6 +125,15 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     /// <summary>Hands the dataset's learner what people have answered.</summary>
     internal Task TellAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) => Find(dataset)?.TellAnswersAsync(cancellationToken) ?? Task.CompletedTask;
+
+    /// <summary>The classes that were added to a dataset; null if it was never collected.</summary>
+    internal AddedClasses? AddedTo(string dataset) => addedClasses.GetValueOrDefault(dataset);
+
+    /// <inheritdoc cref="IFollowedDatasets.AddClassAsync"/>
+    internal async Task<string?> AddClassAsync(DatasetId dataset, string name, CancellationToken cancellationToken) =>
+        Find(dataset) is { } source && AddedTo(dataset.Value) is { } added
+            ? await added.AddAsync(name, source.Settings.Classes, cancellationToken)
+            : $"dataset '{dataset}' is not collected here";
 
     /// <summary>The learner of a dataset; null for none.</summary>
     internal IWindowLearner? LearnerOf(string dataset)
@@ -143,12 +158,14 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <exception cref="DatasetException">No such dataset is collected here, it has not enough rows in time, or the job asks of it what only files have.</exception>
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
     {
-        var (settings, rows) = await RowsAsync(dataset, patience, cancellationToken);
+        var (settings, rows) = await RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
         return settings.LearnsNumbers ? loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows)) : loader.Load(dataset, rows);
     }
 
     /// <summary>The same rows as they were measured, with the settings that made them.</summary>
-    internal async Task<(TelemetrySettings Settings, Dataset Rows)> RowsAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
+    /// <remarks>Added classes are left out if <paramref name="isOfJob"/> rejects them.</remarks>
+    internal async Task<(TelemetrySettings Settings, Dataset Rows)> RowsAsync(
+        DatasetSpec dataset, TimeSpan patience, Predicate<string>? isOfJob, CancellationToken cancellationToken)
     {
         var source = Fitting(dataset);
         if (!source.Settings.Label.IsGiven && !(await source.StatusAsync(cancellationToken)).IsLearnable)
@@ -159,10 +176,12 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         var began = time.GetTimestamp();
         while (true)
         {
-            var rows = await source.SnapshotAsync(isComplete: dataset.Standardize.Kind == "none", isInOrder: dataset.HoldOut > 0, cancellationToken);
+            var settings = source.WithAdded(isOfJob);
+            var rows = await source.SnapshotAsync(
+                settings.Classes, isComplete: dataset.Standardize.Kind == "none", isInOrder: dataset.HoldOut > 0, cancellationToken);
             if (rows.Count >= source.Settings.Reservoir.Least)
             {
-                return (source.Settings, rows);
+                return (settings, rows);
             }
 
             if (time.GetElapsedTime(began) >= patience)

@@ -27,7 +27,9 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         }
 
         // There is one: it collects the dataset.
-        var (settings, rows) = dataset.IsLive ? await collector!.WindowsAsync(dataset, patience, cancellationToken) : await collector!.RowsAsync(dataset, patience, cancellationToken);
+        var (settings, rows) = dataset.IsLive
+            ? await collector!.WindowsAsync(dataset, patience, cancellationToken)
+            : await collector!.RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
         return TelemetryReports.Of(dataset, settings, rows);
     }
 
@@ -39,7 +41,9 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             return await files.LoadAsync(dataset, description, cancellationToken);
         }
 
-        var (settings, rows) = await collector!.RowsAsync(dataset, patience, cancellationToken); // As above.
+        // People may have added a class after the job's classes were agreed.
+        Predicate<string>? isOfJob = description is { Classes: var agreed } ? name => IndexOf(agreed, name) >= 0 : null;
+        var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken); // As above.
         description ??= settings.LearnsNumbers ? TelemetryReports.DescriptionOf(dataset, settings, rows) : null;
         return new(description is null ? loader.Load(dataset, rows) : loader.Load(dataset, Arrange(rows, settings, description), description), []);
     }
@@ -55,6 +59,10 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
 
     /// <inheritdoc/>
     Task IFollowedDatasets.TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) => collector?.TellAnswersAsync(dataset.Id, cancellationToken) ?? Task.CompletedTask;
+
+    /// <inheritdoc/>
+    Task<string?> IFollowedDatasets.AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
+        collector?.AddClassAsync(dataset.Id, name, cancellationToken) ?? Task.FromResult<string?>("this agent collects no telemetry");
 
     private bool IsCollected(DatasetSpec dataset) => dataset.Source is null && collector?.Has(dataset.Id) == true;
 

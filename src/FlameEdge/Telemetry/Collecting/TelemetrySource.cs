@@ -18,6 +18,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private static readonly TimeSpan HoldingLook = TimeSpan.FromSeconds(1);
 
     private readonly TelemetrySettings settings;
+    private readonly AddedClasses added;
     private readonly NumberTerms? numbers;
     private readonly TelemetryReservoir reservoir;
     private readonly TelemetryStore store;
@@ -31,9 +32,10 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private readonly Signal holding = new();
     private long savedAt;
 
-    private TelemetrySource(TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell)
+    private TelemetrySource(TelemetrySettings settings, AddedClasses added, IStateStore state, TimeProvider time, Action<string> tell)
     {
         this.settings = settings;
+        this.added = added;
         this.time = time;
         numbers = NumberTerms.Of(settings);
         reservoir = new(settings.Reservoir, numbers is null ? settings.Classes.Count : 1);
@@ -51,6 +53,11 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
     /// <summary>False while its subscription has failed.</summary>
     public bool IsReading => faults.IsReading;
+
+    /// <summary>The settings with the added classes: all of them, or those that a job has.</summary>
+    public TelemetrySettings WithAdded(Predicate<string>? isOfJob = null) =>
+        settings.With(added.After(settings.Classes)
+            .Where((name, label) => label < settings.Classes.Count || isOfJob?.Invoke(name) != false));
 
     /// <summary>Sets the observer of all later windows. Null removes it.</summary>
     public async Task ObserveAsync(IWindowObserver? observer, CancellationToken cancellationToken)
@@ -92,15 +99,20 @@ internal sealed class TelemetrySource : IAsyncDisposable
         using var held = await gate.EnterAsync(cancellationToken);
         if (intake.Learner is { } learner)
         {
-            await people.TellAsync(learner, intake.Observer, cancellationToken);
+            await people.TellAsync(learner, added.After(settings.Classes), intake.Observer, cancellationToken);
         }
     }
 
     /// <summary>A source that goes on with the rows and the open windows of an earlier run.</summary>
     public static async Task<TelemetrySource> OpenAsync(
-        TelemetrySettings settings, IStateStore state, TimeProvider time, Action<string> tell, CancellationToken cancellationToken)
+        TelemetrySettings settings,
+        AddedClasses added,
+        IStateStore state,
+        TimeProvider time,
+        Action<string> tell,
+        CancellationToken cancellationToken)
     {
-        var source = new TelemetrySource(settings, state, time, tell);
+        var source = new TelemetrySource(settings, added, state, time, tell);
         if (await source.store.LoadAsync(source.reservoir, source.intake.Taken, cancellationToken) is > 0 and var count)
         {
             var rest = source.reservoir.Count == 0 ? "it starts afresh" : $"{source.reservoir.Count} are kept";
@@ -135,14 +147,22 @@ internal sealed class TelemetrySource : IAsyncDisposable
     }
 
     /// <summary>The rows as they are now.</summary>
+    /// <param name="classes">Those of the settings, and after them added ones.</param>
     /// <param name="isComplete">Leaves out rows that lack a value: without standardization no mean stands for it.</param>
     /// <param name="isInOrder">Puts the rows in the order in which they came, so that the newest can be held out; else they stand as they are kept.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public async Task<Dataset> SnapshotAsync(bool isComplete, bool isInOrder, CancellationToken cancellationToken)
+    public async Task<Dataset> SnapshotAsync(
+        IReadOnlyList<string> classes, bool isComplete, bool isInOrder, CancellationToken cancellationToken)
     {
         using var held = await gate.EnterAsync(cancellationToken);
         TelemetryRow[] kept = [.. isInOrder || numbers is not null ? reservoir.Rows.OrderBy(row => row.Number) : reservoir.Rows];
-        var all = numbers is null ? await people.JoinAsync(kept, cancellationToken) : kept;
+        var all = numbers is null ? await people.JoinAsync(kept, classes, cancellationToken) : kept;
+        foreach (var name in added.After(settings.Classes).Except(classes, StringComparer.Ordinal))
+        {
+            intake.Drops.Warn(
+                $"added {name}", $"the class '{name}' was added after a job began; its rows count from the job's next run on");
+        }
+
         TelemetryRow[] rows = [.. all.Where(row => !isComplete || !row.Features.Any(float.IsNaN))];
         if (rows.Length < all.Length)
         {
@@ -158,15 +178,17 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
         float[] features = [.. rows.SelectMany(row => row.Features)];
         return new(
-            settings.Name, [WindowFeatures.CountOf(settings)], settings.Classes.Count, features, Array.ConvertAll(rows, row => row.Label));
+            settings.Name, [WindowFeatures.CountOf(settings)], classes.Count, features, Array.ConvertAll(rows, row => row.Label));
     }
 
     /// <summary>Its figures.</summary>
     public async Task<TelemetryStatus> StatusAsync(CancellationToken cancellationToken)
     {
         using var held = await gate.EnterAsync(cancellationToken);
-        var answered = await people.CountAsync(intake.Observer, cancellationToken);
-        var byClass = settings.Classes.Select((name, label) => (Name: name, Rows: reservoir.Counts[label] + answered[label]))
+        var classes = added.After(settings.Classes);
+        var answered = await people.CountAsync(classes, intake.Observer, cancellationToken);
+        var byClass = classes
+            .Select((name, label) => (Name: name, Rows: reservoir.Counts.ElementAtOrDefault(label) + answered.ElementAtOrDefault(label)))
             .Where(static one => one.Rows > 0)
             .ToDictionary(one => one.Name, one => one.Rows, StringComparer.Ordinal);
         if (numbers is not null && reservoir.Count > 0)

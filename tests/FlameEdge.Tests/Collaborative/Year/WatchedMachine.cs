@@ -79,6 +79,9 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
         return Task.CompletedTask;
     }
 
+    public Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(null);
+
     public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
         if (windows > 0)

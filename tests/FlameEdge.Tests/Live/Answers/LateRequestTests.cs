@@ -59,7 +59,8 @@ public sealed class LateRequestTests
         await played.PlayAsync(Minute, Minute);
 
         Assert.Equal(declared, Assert.Single(await RowsAsync(played)).Class);
-        Assert.Equal([0, 1], await new PeoplesTelemetry(played.State, Played(answered).Dataset).CountAsync(null, CancellationToken.None));
+        var dataset = Played(answered).Dataset;
+        Assert.Equal([0, 1], await new PeoplesTelemetry(played.State, dataset).CountAsync(dataset.Classes, null, CancellationToken.None));
     }
 
     [Fact]

@@ -19,11 +19,13 @@ public class JobModelTests
     public async Task The_first_model_is_used_when_it_is_there()
     {
         await PlayAsync(Minute);
-        Assert.Contains("no model of 'machines' yet", Told().Refused, StringComparison.Ordinal);
+        Assert.Contains("no model of 'machines' yet", Told().Waiting, StringComparison.Ordinal);
+        Assert.Null(Told().Refused);
+        Assert.Empty(run.Log);
 
         await OfferAsync(First);
         await PlayAsync(2 * Minute);
-        Assert.Equal((NameOf(First), null, null), (Told().Model, Told().Previous, Told().Refused));
+        Assert.Equal((NameOf(First), null, null, null), (Told().Model, Told().Previous, Told().Refused, Told().Waiting));
         Assert.Contains("\"class\":\"", run.Board.Retained[("press-1", LiveKind.State)], StringComparison.Ordinal);
     }
 

@@ -1,0 +1,50 @@
+using FlameEdge.Live.Answers;
+using FlameEdge.Telemetry;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>What the words of an answer mean for a dataset. The members are those of <see cref="GivenAnswer"/>.</summary>
+internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClass, string? Before)
+{
+    /// <summary>The meaning, or why there is none.</summary>
+    /// <param name="written">The answer.</param>
+    /// <param name="classes">The classes that can be meant.</param>
+    /// <param name="terms">What is watched.</param>
+    public static (AnswerMeaning? Meaning, string? Why) Of(AnswerText written, IReadOnlyList<string> classes, MonitorTerms terms)
+    {
+        var names = new ClassNames([.. classes.Select(ComposedText.Of)]);
+        var before = written.Before is { } word && names.Find(word) is { } place ? classes[place] : null;
+        if (written.Before is { } wrong && (before is null || RaisesAlarm(before, terms)))
+        {
+            return (null, $"'before' is {ReceivedText.Quote(wrong)}; write a class of the dataset that raises no alarm, or leave it out");
+        }
+
+        var found = names.Find(written.Class) is { } index ? classes[index] : null;
+        if (found is not null || written.Class is "usual" or "unusual")
+        {
+            bool? isUsual = written.Class == "usual" ? true : written.Class == "unusual" || RaisesAlarm(found, terms) ? false : null;
+            return (new(found, isUsual, AddsClass: false, before), null);
+        }
+
+        if (written.Add && terms.Added is { } added)
+        {
+            var name = ComposedText.Of(written.Class.Trim());
+            bool? isUsual = terms.ChosenClasses is null || RaisesAlarm(name, terms) ? false : null;
+            return added.Problem(name, terms.Classes) is { } why ? (null, why) : (new(name, isUsual, AddsClass: true, before), null);
+        }
+
+        var quoted = ReceivedText.Quote(written.Class);
+        return (null, classes.Count == 0
+            ? $"the dataset has no 'classes', so {quoted} has no meaning; write usual or unusual"
+            : $"{quoted} is none of the classes {names.All}{names.Hint(written.Class)}; write one of them, usual or unusual"
+                + (terms.Classes.Count > 0 ? ". For a new class, answer in JSON with \"add\":true" : string.Empty));
+    }
+
+    /// <summary>An answer about some time with this meaning.</summary>
+    public GivenAnswer AddTo(GivenAnswer answer) =>
+        answer with { Class = Class, IsUsual = IsUsual, AddsClass = AddsClass, Before = Before };
+
+    private static bool RaisesAlarm(string? name, MonitorTerms terms) =>
+        name is not null && terms.AlarmClasses.Select(ComposedText.Of).Contains(ComposedText.Of(name));
+}
