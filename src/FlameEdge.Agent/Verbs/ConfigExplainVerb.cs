@@ -49,9 +49,15 @@ internal static class ConfigExplainVerb
     private static List<ExplainedKey> Explain(AgentConfiguration configuration) =>
     [
         .. ConfigKeys.All.SelectMany(key => configuration.Values.Where(value => key.Is(value.Key)).OrderBy(value => value.Key, StringComparer.Ordinal)
-            .Select(value => new ExplainedKey(value.Key, Passwords.Hide(ConfigText.Plain(value.Value.Node)), value.Value.Layer, value.Value.Place))
+            .Select(value => new ExplainedKey(value.Key, TextOf(configuration, value.Key), value.Value.Layer, value.Value.Place))
             .DefaultIfEmpty(new ExplainedKey(key.Path, key.Path == "name" ? configuration.Settings.Name : key.Default, "default", null))),
     ];
+
+    // A faulty list of webhooks may have an address in the place of its file.
+    private static string TextOf(AgentConfiguration configuration, string key) =>
+        key == NotifyKey.Name && configuration.Problems.Any(static problem => problem.Key == NotifyKey.Name)
+            ? "***"
+            : Passwords.Hide(ConfigText.Plain(configuration.Values[key].Node));
 
     private static void Write(TextWriter output, List<ExplainedKey> keys, bool isJson)
     {

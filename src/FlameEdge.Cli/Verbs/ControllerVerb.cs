@@ -36,16 +36,27 @@ internal static class ControllerVerb
             Description = "folder of the certificate authority, with its key; the controller then answers requests for certificates",
             HelpName = "DIR",
         };
+        var notify = new Option<string?>("--notify-file")
+        {
+            Description = "file with the address of a webhook; the controller reports agents there that are lost for five minutes",
+            HelpName = "FILE",
+        };
         verb.Add(name);
         verb.Add(folder);
         verb.Add(policy);
         verb.Add(authority);
+        verb.Add(notify);
         var metrics = new MetricsArguments(verb);
         verb.SetAction((parsed, cancellationToken) => RunAsync(
             broker.Read(parsed),
-            parsed.GetRequiredValue(name),
-            parsed.GetRequiredValue(folder),
-            parsed.GetValue(policy),
+            new ControllerOptions
+            {
+                Name = parsed.GetRequiredValue(name),
+                State = parsed.GetRequiredValue(folder),
+                Policy = parsed.GetValue(policy),
+                NotifyFile = parsed.GetValue(notify),
+                Version = $"flame-edge {typeof(ControllerVerb).Assembly.GetName().Version?.ToString(3)}",
+            },
             parsed.GetValue(authority) is { } path ? new RenewalAuthority(path, TimeProvider.System) : null,
             metrics.Read(parsed),
             parsed.InvocationConfiguration,
@@ -55,17 +66,16 @@ internal static class ControllerVerb
 
     private static async Task<int> RunAsync(
         MqttOptions options,
-        string name,
-        string folder,
-        string? policyFile,
+        ControllerOptions settings,
         RenewalAuthority? authority,
         MetricsSettings metrics,
         InvocationConfiguration streams,
         CancellationToken cancellationToken)
     {
+        var (name, folder) = (settings.Name, settings.State);
         PrivateFiles.Keep(folder);
         using var loggers = Loggers.ToError(streams.Error);
-        var settings = new ControllerOptions { Name = name, State = folder, Policy = policyFile, Version = $"flame-edge {typeof(ControllerVerb).Assembly.GetName().Version?.ToString(3)}", MeasuredAgents = metrics.Agents };
+        settings.MeasuredAgents = metrics.Agents;
 
         // Before anything connects, so that all is measured.
         await using var server = metrics.Serve();

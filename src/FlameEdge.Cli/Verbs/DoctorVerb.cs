@@ -113,6 +113,8 @@ internal static class DoctorVerb
                 .. ConfigFindings.Of(agents.Where(agent => agent.IsUp)),
                 .. TelemetryFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),
                 .. MonitorFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),
+                .. agents.Where(agent => agent.IsUp).SelectMany(agent => NotifyFindings.Of(agent.Birth.Agent, agent.Birth.Notify)),
+                .. NotifyFindings.Of(session.Controller.Value, controller?.Notify),
             ];
         }
         catch (ChannelException error)

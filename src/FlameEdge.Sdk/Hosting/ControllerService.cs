@@ -3,10 +3,12 @@ using FlameEdge.Agent.Serving;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.LiteDb;
+using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
@@ -40,9 +42,11 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             throw new TopologyException($"{options.Policy} does not list the controller '{options.Name}'; add it to 'controllers' there and on the devices, or start it under a listed name");
         }
 
+        var webhooks = Webhooks();
         policy.RequireAuthority(mqtt.CaFile);
         var rules = new PolicyWatch(options.Policy, policy, time, loggers.CreateLogger<PolicyWatch>());
         await using var state = LiteDbStateStore.Open(folder, loggers.CreateLogger<LiteDbStateStore>());
+        await using var notifier = await Notifier.StartAsync(webhooks, state, loggers.CreateLogger<Notifier>(), time, cancellationToken);
         using var broker = new BrokerMetrics();
         mqtt.RenewalFolder = Path.Combine(folder, RenewedFiles.FolderName);
         await using var session = await ConnectAsync(wait, cancellationToken);
@@ -64,6 +68,13 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             tasks.StartAndRestart(RenewalsAgain, time, new FleetRenewals(session, Authority, controller.IsRetiredAsync).RunAsync);
         }
 
+        await using var losses = new TaskGroup(FailureLog.Of(loggers.CreateLogger<Notifier>(), "The watch for lost agents"));
+        if (webhooks.Length > 0)
+        {
+            var watch = new LostAgentWatch(controller, notifier, () => session.IsConnected, time);
+            losses.StartAndRestart(LostAgentWatch.Pause, time, watch.RunAsync);
+        }
+
         try
         {
             await controller.RunAsync(cancellationToken);
@@ -73,6 +84,14 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             // A service manager's way to say good-bye: jobs go on, and so does the next controller.
         }
     }
+
+    private WebhookSettings[] Webhooks() => options.NotifyFile switch
+    {
+        null or "" => [],
+        var path when WebhookSettings.IsAddress(path) => throw new TopologyException(
+            "the controller's notify file is an address; write the address into a file, because it is a secret, and name that file"),
+        var path => [new(Path.GetFullPath(HomeFolder.Resolve(path)))],
+    };
 
     // Waits for a broker that is not there for as long as it takes.
     private async Task<MqttSession> ConnectAsync(Func<string, Task> wait, CancellationToken cancellationToken)

@@ -14,7 +14,7 @@ public partial class FolderOrderTests
         ["Data"] = ". | Csv, Released, Vibration | Loading",
         ["Hosting"] = ". | Agents",
         ["Live"] = "., Answers, Detecting | Settings | Classifying, History, Questions | Numbers "
-            + "| Devices | HomeAssistant | Running | Playing",
+            + "| Devices | HomeAssistant, Notifying | Running | Playing",
         ["Models"] = "Description | . | Declared",
         ["Parameters"] = ". | Codecs",
         ["Telemetry"] = ". | Payloads, Readings | Collecting",

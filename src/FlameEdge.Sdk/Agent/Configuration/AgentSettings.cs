@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Mqtt.Direct;
@@ -55,6 +56,9 @@ internal sealed class AgentSettings
 
     /// <summary>The same, without monitors of datasets that are not collected.</summary>
     public MonitorReading Watched => Monitors.For([.. Telemetry.Sources.Select(static source => source.Name)]);
+
+    /// <summary>The webhooks that alarms are sent to.</summary>
+    public IReadOnlyList<WebhookSettings> Notify { get; set; } = [];
 
     /// <summary>The least level that is logged.</summary>
     public LogLevel LogLevel { get; set; } = LogLevel.Information;

@@ -55,6 +55,7 @@ internal static class ConfigKeys
         new("transfer.chunkBytes", "the transport's", "bytes in one piece of a transfer", (_, node, to) => Whole(node, 512, 1 << 24, value => to.Transfer.ChunkBytes = (int)value)) { IsFromAfar = true, NeedsRestart = true },
         new("telemetry", "none", "sensor topics that the agent collects, and the rows that it makes of them", (_, node, to) => Telemetry(node, to)) { IsFromAfar = true, IsTree = true },
         new("monitors", "none", "sensors that the agent watches, and what raises an alarm", (_, node, to) => Monitors(node, to)) { IsFromAfar = true, IsTree = true },
+        new(NotifyKey.Name, "none", "webhooks that get a message when an alarm begins or ends", NotifyKey.Apply) { IsTree = true },
         new("logLevel", "information", "least important messages in the log", (_, node, to) => Word(node, ["debug", "information", "warning", "error"], value => to.LogLevel = Enum.Parse<LogLevel>(value, ignoreCase: true))) { IsFromAfar = true },
         new("policy", "none", "policy file of the device's owner, which can only restrict", (_, node, to) => File(node, value => to.Policy = value)),
     ];

@@ -6,6 +6,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Notifying;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
@@ -30,6 +31,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private readonly LiveMonitors monitors;
     private readonly TelemetryReporter reporter;
     private readonly TimeProvider time;
+    private readonly Notifier? notifier;
 
     /// <param name="session">Brings the sensors' messages, and takes what monitors have to say.</param>
     /// <param name="state">Where rows are kept.</param>
@@ -38,6 +40,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="tell">Takes a line, once each, for what is refused or lost.</param>
     /// <param name="lastActive">When the agent's last run last wrote its state; null for never.</param>
     /// <param name="sendsHistory">False if the owner's policy turns the command <c>history</c> off.</param>
+    /// <param name="notifier">Reports alarms to webhooks.</param>
     public AgentDatasets(
         MqttSession session,
         IStateStore state,
@@ -45,9 +48,11 @@ internal sealed class AgentDatasets : IAsyncDisposable
         TimeProvider time,
         Action<string> tell,
         DateTimeOffset? lastActive = null,
-        bool sendsHistory = true)
+        bool sendsHistory = true,
+        Notifier? notifier = null)
     {
         this.time = time;
+        this.notifier = notifier;
         Models = new(state);
         reporter = new(time);
         collector = new TelemetryCollector(session.Feed, state, time, tell);
@@ -65,6 +70,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
             LastActive = lastActive,
             SendsHistory = sendsHistory,
+            Notifier = notifier,
             Tell = new OnceEach(tell).Say,
             Time = time,
         });
@@ -96,6 +102,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         var sources = settings.Telemetry.Sources;
         await collector.ApplyAsync(sources, cancellationToken);
         await monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
+        notifier?.KeepOnly([.. settings.Watched.Monitors.Select(static monitor => monitor.Dataset)]);
         reporter.Announce(await CountAsync(cancellationToken));
     }
 

@@ -27,6 +27,9 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     /// <summary>Gives the reason why the state cannot be written at present, or null.</summary>
     public Func<string?> StateFault { get; init; } = static () => null;
 
+    /// <summary>Gives the status of the webhooks, or null without any.</summary>
+    public Func<IReadOnlyList<WebhookReport>?> Webhooks { get; init; } = static () => null;
+
     /// <summary>What the agent is.</summary>
     /// <param name="settings">What it keeps to.</param>
     /// <param name="report">What became of the configuration from afar.</param>
@@ -53,6 +56,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             Labels = settings.Labels,
             LostState = LostState,
             StateFault = StateFault(),
+            Notify = Webhooks(),
         },
         Datasets = settings.Datasets,
         Collected = collected.Keys.ToHashSet(),

@@ -7,6 +7,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
+using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Running;
@@ -54,10 +55,15 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         var config = new RemoteConfiguration(local, policy, rules);
         var present = config.Present.Configuration.Settings;
         setLogLevel?.Invoke(present.LogLevel);
+
+        // Before the broker is looked for: stored messages do not need it.
+        await using var webhooks = await Notifier.StartAsync(
+            settings.Notify, state, loggers.CreateLogger<Notifier>(), time, CancellationToken.None);
         var parts = new AgentParts(host, policy, ProfileFile.Read(settings.Profile), Hardware.Measure(settings.State))
         {
             LostState = LiteDbStateStore.LossIn(folder),
             StateFault = () => state.Fault,
+            Webhooks = () => WebhookReports.Of(webhooks),
         };
         try
         {
@@ -68,7 +74,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
             await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
             await using var datasets = new AgentDatasets(
-                session, state, settings.DataFolder, time, LogTelemetry, lastActive, sendsHistory: policy.History != false);
+                session, state, settings.DataFolder, time, LogTelemetry, lastActive, sendsHistory: policy.History != false, webhooks);
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);
             FleetAgent? agent = null;
@@ -97,7 +103,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => config.FollowAsync(locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
-            token => ReportStateFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
+            token => ReportFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
             token => WatchAsync(agent, watch, token));
     }
 
@@ -114,15 +120,17 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         };
     }
 
-    private async Task ReportStateFaultsAsync(AgentParts parts, Action changed, CancellationToken cancellationToken)
+    private async Task ReportFaultsAsync(AgentParts parts, Action changed, CancellationToken cancellationToken)
     {
         var reported = parts.StateFault();
+        IReadOnlyList<WebhookReport>? webhooks = null;
         while (true)
         {
             await Task.Delay(BetweenSigns, time, cancellationToken);
-            if (parts.StateFault() is var fault && fault != reported)
+            var (fault, reports) = (parts.StateFault(), parts.Webhooks());
+            if (fault != reported || !WebhookReports.AreSame(reports, webhooks))
             {
-                reported = fault;
+                (reported, webhooks) = (fault, reports);
                 changed();
             }
         }

@@ -60,6 +60,9 @@ public sealed record AgentBirth
     /// <summary>Why the agent cannot write its state, such as a full disk. Missing while it can.</summary>
     public string? StateFault { get; init; }
 
+    /// <summary>How each of its webhooks is doing. Missing without the key <c>notify</c>.</summary>
+    public IReadOnlyList<WebhookReport>? Notify { get; init; }
+
     /// <summary>The datasets that a job can use.</summary>
     internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) =>
         Datasets.Concat((isLive ? Unlabelled ?? [] : []).OfType<string>().Select(static name => new DatasetOnBoard(name, 0)));

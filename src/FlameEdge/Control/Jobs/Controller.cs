@@ -70,10 +70,14 @@ public sealed class Controller(
     }
 
     /// <summary>True if a device was retired or replaced. It waits until the controller has read its state.</summary>
-    internal async Task<bool> IsRetiredAsync(string name, CancellationToken cancellationToken)
+    internal Task<bool> IsRetiredAsync(string name, CancellationToken cancellationToken) =>
+        AskAsync((core, _) => core.Retired.Contains(name), cancellationToken);
+
+    /// <summary>Runs a function in the controller's loop. It waits until the controller has read its state.</summary>
+    internal async Task<T> AskAsync<T>(Func<ControllerCore, Moment, T> ask, CancellationToken cancellationToken)
     {
-        var found = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await _inbox.PostAsync(_ => found.TrySetResult(_core.Retired.Contains(name)), cancellationToken);
+        var found = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _inbox.PostAsync(now => found.TrySetResult(ask(_core, now)), cancellationToken);
         return await found.Task.WaitAsync(cancellationToken);
     }
 }

@@ -60,6 +60,9 @@ internal sealed class ControllerCore
     /// <summary>The last signed configuration, if there was one.</summary>
     public AcceptedSignature? ConfigSignature { get; set; }
 
+    /// <summary>The status of its webhook. Another list makes it post its birth again.</summary>
+    public IReadOnlyList<WebhookReport>? Webhooks { get; set; }
+
     /// <summary>The epochs that it has claimed and seen.</summary>
     public EpochClaims Claims { get; } = new();
 

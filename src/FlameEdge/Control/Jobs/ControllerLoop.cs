@@ -17,6 +17,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     private readonly FleetListener _listener;
     private readonly FleetMetrics _metrics;
     private bool _mustClaimAgain;
+    private IReadOnlyList<WebhookReport>? _postedWebhooks;
 
     public ControllerLoop(ControllerParts parts, IChannelBackend channels, CancellationToken cancellationToken)
     {
@@ -78,6 +79,14 @@ internal sealed class ControllerLoop : IAsyncDisposable
     private async Task ClaimAsync(CancellationToken cancellationToken)
     {
         await _parts.State.CommitAsync(Core.Claim(), cancellationToken);
+        await _parts.Bulletin.PostAsync(_parts.OwnTopic(BulletinKind.Birth), Birth(), cancellationToken);
+
+        // A birth with the former epoch may still be in the outbox, so another one follows it.
+        _postedWebhooks = null;
+    }
+
+    private byte[] Birth()
+    {
         var options = _parts.Options;
         var birth = new ControllerBirth
         {
@@ -85,9 +94,9 @@ internal sealed class ControllerLoop : IAsyncDisposable
             Epoch = Core.Epoch,
             Session = options.Session,
             Version = options.Version,
+            Notify = Core.Webhooks,
         };
-        var json = FleetJson.Write(birth, FleetJson.Default.ControllerBirth);
-        await _parts.Bulletin.PostAsync(_parts.OwnTopic(BulletinKind.Birth), json, cancellationToken);
+        return FleetJson.Write(birth, FleetJson.Default.ControllerBirth);
     }
 
     private async Task TurnAsync(CancellationToken cancellationToken)
@@ -102,6 +111,12 @@ internal sealed class ControllerLoop : IAsyncDisposable
         var effects = Core.Review(Inbox.Now);
         _metrics.Count(Core, Inbox.Now, effects);
         RequireInCharge();
+        if (!ReferenceEquals(_postedWebhooks, Core.Webhooks))
+        {
+            _postedWebhooks = Core.Webhooks;
+            effects.Notices.Add((_parts.OwnTopic(BulletinKind.Birth), Birth()));
+        }
+
         await CarryOutAsync(effects, cancellationToken);
         await Inbox.WaitAsync(effects.DueIn, cancellationToken);
         while (Inbox.RunNext())

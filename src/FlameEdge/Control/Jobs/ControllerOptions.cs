@@ -15,6 +15,12 @@ public sealed class ControllerOptions
     /// <summary>The fleet's policy file, which lists its controllers and operators; null where every sender counts.</summary>
     public string? Policy { get; set; }
 
+    /// <summary>
+    /// File whose first line is the address of a webhook. The controller reports agents there that are lost for five minutes,
+    /// and their return. By default it reports none.
+    /// </summary>
+    public string? NotifyFile { get; set; }
+
     /// <summary>Names this run of it; of two runs that claim the same epoch the one with the greater name stays.</summary>
     public string Session { get; set; } = Guid.NewGuid().ToString("N")[..12];
 

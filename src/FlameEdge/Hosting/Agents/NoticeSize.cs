@@ -19,6 +19,11 @@ internal static class NoticeSize
             return json.Length <= Limit ? json : Fit(birth with { Telemetry = null });
         }
 
+        if (whole.Notify is not null && Write(whole).Length > Limit)
+        {
+            return Fit(birth with { Notify = null });
+        }
+
         if (Cut(whole.Datasets, datasets => Write(whole with { Datasets = datasets })) is { } withLabels && (withLabels.Kept > 0 || whole.Datasets.Count == 0))
         {
             return withLabels.Json;

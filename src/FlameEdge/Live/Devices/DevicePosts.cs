@@ -195,13 +195,13 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         var isCovered = shared.Covers(device);
         var alarm = terms.HasDevices ? device.Alarm : impaired.AddTo(device.Alarm);
         var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
-        PostAlarm(device.Level, isCovered ? null : alarm);
+        PostAlarm(device.Level, isCovered ? null : alarm, state);
         PostQuestion(device);
         PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, alarm?.Kind ?? string.Empty);
     }
 
     // True if it differs from the last one.
-    private bool PostAlarm(string level, LiveAlarm? alarm)
+    private bool PostAlarm(string level, LiveAlarm? alarm, LiveState? state = null)
     {
         if (alarms.GetValueOrDefault(level) == alarm)
         {
@@ -215,7 +215,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
 
         alarms[level] = alarm;
-        due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))));
+        due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))) { State = state });
         return true;
     }
 

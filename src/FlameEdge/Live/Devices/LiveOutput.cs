@@ -27,6 +27,9 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
     /// <summary>The same for the history; null where this is no device's state.</summary>
     public LiveEarlierState? Shown { get; init; }
 
+    /// <summary>For a device's alarm or its end, the device's state at that moment. The state's own message may come later.</summary>
+    public LiveState? State { get; init; }
+
     /// <summary>Reasons and then classes are left out from the end until the message fits.</summary>
     public static byte[] Of(LiveQuestion question)
     {

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Notifying;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
@@ -36,6 +37,9 @@ public sealed record MonitorHost
 
     /// <summary>False if the device's owner has turned the command <c>history</c> off.</summary>
     internal bool SendsHistory { get; init; } = true;
+
+    /// <summary>Reports alarms to webhooks.</summary>
+    internal Notifier? Notifier { get; init; }
 
     /// <summary>Opens models.</summary>
     public required OpenClassifier Open { get; init; }

@@ -68,6 +68,9 @@ internal sealed class MonitorRun
         }
 
         var output = monitor.TakeDue();
+
+        // Before any post, because a post waits for a broker that is away.
+        host.Notifier?.Take(output.Posts, host.Agent.Value, monitor.Terms);
         while (monitor.Lines.TryTake(out var line))
         {
             host.Tell(line);

@@ -14,6 +14,11 @@ namespace FlameEdge.Tests.Control.Fleet;
 public sealed class FleetJsonTests
 {
     private const string Hash = "ab12";
+    private const string WebhookJson = """
+        "notify":[{"isWell":false,"text":"why","time":"1970-01-01T00:00:00+00:00","waiting":2}]
+        """;
+
+    private static readonly WebhookReport Webhook = new() { IsWell = false, Text = "why", Time = DateTimeOffset.UnixEpoch, Waiting = 2 };
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal) { ["site"] = "north" };
 
     private static readonly Dictionary<string, TelemetryFigures> Collected = new(StringComparer.Ordinal)
@@ -38,9 +43,10 @@ public sealed class FleetJsonTests
                 Datasets = [new("rows", 10, Labels), new("bare")], DatasetCount = 2, Labels = Labels, Telemetry = Collected, Uses = ["j"],
                 LostState = "rows", StateFault = "full",
                 Unlabelled = ["fan"],
+                Notify = [Webhook],
             },
             """{"agent":"gw1","incarnation":3,"session":"s","version":"v","profile":"pi","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6,"model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4,"largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true,"power":"solar","leastBatteryPercent":8,"trainingWindows":["22:00-06:00"],"temperatureLimitCelsius":80,"workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"],"supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}],"datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"uses":["j"],"""
-                + "\"lostState\":\"rows\",\"stateFault\":\"full\"}",
+                + "\"lostState\":\"rows\",\"stateFault\":\"full\"," + WebhookJson + "}",
             """{"agent":"gw1","incarnation":3,"version":"v","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
         },
         {
@@ -131,8 +137,8 @@ public sealed class FleetJsonTests
         },
         {
             FleetJson.Default.ControllerBirth,
-            new ControllerBirth { Controller = "c", Epoch = 2, Session = "s", Version = "v" },
-            """{"controller":"c","epoch":2,"session":"s","version":"v"}""",
+            new ControllerBirth { Controller = "c", Epoch = 2, Session = "s", Version = "v", Notify = [Webhook] },
+            """{"controller":"c","epoch":2,"session":"s","version":"v",""" + WebhookJson + "}",
             """{"controller":"c","epoch":2,"session":"s"}"""
         },
         { FleetJson.Default.ControllerConfig, new ControllerConfig { Draining = ["gw1"], Forgotten = new Dictionary<string, bool> { ["gw2"] = true }, Replaced = new Dictionary<string, string> { ["gw3"] = "gw4" } }, """{"draining":["gw1"],"forgotten":{"gw2":true},"replaced":{"gw3":"gw4"}}""", "{}" },

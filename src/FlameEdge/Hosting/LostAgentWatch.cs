@@ -1,0 +1,64 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.Notifying;
+
+namespace FlameEdge.Hosting;
+
+/// <summary>Reports the agents that a controller has lost, and their return.</summary>
+/// <param name="controller">Knows the fleet.</param>
+/// <param name="notifier">Sends the messages.</param>
+/// <param name="isConnected">False while the controller has no broker. What it knows of agents is then out of date.</param>
+/// <param name="time">The clock.</param>
+internal sealed class LostAgentWatch(Controller controller, Notifier notifier, Func<bool> isConnected, TimeProvider time)
+{
+    /// <summary>The time between two looks at the fleet.</summary>
+    public static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+
+    // Long enough for a device to boot.
+    private static readonly TimeSpan s_lostAfter = TimeSpan.FromMinutes(5);
+
+    /// <summary>Looks at the fleet until cancelled.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await LookAsync(cancellationToken);
+            await Task.Delay(Pause, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Looks at the fleet once, and gives the controller the status of the webhook for its birth.</summary>
+    public async Task LookAsync(CancellationToken cancellationToken)
+    {
+        var reports = WebhookReports.Of(notifier);
+        notifier.Take(await controller.AskAsync(Look, cancellationToken));
+
+        List<AlarmChange> Look(ControllerCore core, Moment now)
+        {
+            core.Webhooks = WebhookReports.AreSame(core.Webhooks, reports) ? core.Webhooks : reports;
+            return isConnected() ? ChangesOf(core, now) : [];
+        }
+    }
+
+    private static List<AlarmChange> ChangesOf(ControllerCore core, Moment now) =>
+    [
+        .. core.Retired.Names.Select(static name => End(name, "the agent is retired") with { IsGone = true }),
+        .. core.Fleet.Agents.Where(agent => agent.Birth is not null && core.MayWork(agent.Name))
+            .Select(agent => ChangeOf(agent, now))
+            .OfType<AlarmChange>(),
+    ];
+
+    // A shorter loss changes nothing: after a restart of the controller, the time of a reported loss begins anew.
+    private static AlarmChange? ChangeOf(SeenAgent agent, Moment now) => agent switch
+    {
+        { IsUp: true } => End(agent.Name, "the agent is back"),
+        { State.State: AgentCondition.Disconnected } => End(agent.Name, "the agent was back, and has been stopped"),
+        _ when now.Own - agent.LostSince >= s_lostAfter => new(
+            new(agent.Name),
+            new($"{agent.Name}: the agent has been lost for {TimeWords.Of(s_lostAfter)}", AlarmWords.Major, now.World, "lost", [])),
+        _ => null,
+    };
+
+    private static AlarmChange End(string agent, string ending) => new(new(agent), null) { Ending = ending };
+}

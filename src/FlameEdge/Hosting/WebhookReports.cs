@@ -1,0 +1,27 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Live.Notifying;
+
+namespace FlameEdge.Hosting;
+
+/// <summary>The status of webhooks for the birth of an agent or a controller, where <c>doctor</c> reads it.</summary>
+internal static class WebhookReports
+{
+    private const int LongestText = 250;
+
+    /// <summary>A report for each webhook; null without any.</summary>
+    public static IReadOnlyList<WebhookReport>? Of(Notifier notifier) =>
+        notifier.Statuses() is { Count: > 0 } statuses ? [.. statuses.Select(Of)] : null;
+
+    /// <summary>True if both have the same reports.</summary>
+    public static bool AreSame(IReadOnlyList<WebhookReport>? one, IReadOnlyList<WebhookReport>? other) =>
+        (one ?? []).SequenceEqual(other ?? []);
+
+    private static WebhookReport Of(WebhookStatus status) => new()
+    {
+        IsWell = status.IsWell,
+        Text = RetainedForm.Cut(status.Text, LongestText) ?? string.Empty,
+        Time = status.Time,
+        Waiting = status.Waiting,
+    };
+}

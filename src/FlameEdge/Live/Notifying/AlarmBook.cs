@@ -1,0 +1,112 @@
+using FlameEdge.Channels;
+
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>Follows the alarms of all sources and decides on the messages. Not thread-safe.</summary>
+/// <param name="log">Gets a line for each alarm that waits or is left out.</param>
+internal sealed class AlarmBook(NotifyLog log)
+{
+    // Devices come back one by one after the alarm of all. And an agent that has started needs a moment to find what it cannot see.
+    private static readonly TimeSpan s_settling = TimeSpan.FromMinutes(1);
+    private readonly Dictionary<string, AlarmRecord> _records = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _restored = new(StringComparer.Ordinal);
+
+    /// <summary>The keys of records that have changed. The caller clears them when it stores these.</summary>
+    public HashSet<string> Unsaved { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The sources that have a record.</summary>
+    public IEnumerable<AlarmSource> Sources => _records.Values.Select(static record => record.Source);
+
+    public AlarmRecord? Find(string key) => _records.GetValueOrDefault(key);
+
+    /// <summary>Goes on with a record of an earlier run.</summary>
+    public void Restore(AlarmRecord record)
+    {
+        _records[record.Source.Key] = record;
+        _restored.Add(record.Source.Key);
+    }
+
+    /// <summary>Takes changes that have happened together, and returns the messages that follow at once.</summary>
+    public List<Notification> Take(IReadOnlyList<AlarmChange> changes, DateTimeOffset now)
+    {
+        var isUncovering = changes.Any(change =>
+            change.Source.IsShared && Find(change.Source.Key) is { Present: { } before } && before.Kind != change.Alarm?.Kind);
+        return [.. changes.Select(change => Take(change, isUncovering && !change.Source.IsShared, now)).OfType<Notification>()];
+    }
+
+    /// <summary>The messages whose wait is over.</summary>
+    public List<Notification> TakeDue(DateTimeOffset now)
+    {
+        List<Notification> due = [.. _records.Values.Select(record => record.TakeDue(now)).OfType<Notification>()];
+        Unsaved.UnionWith(due.Select(static message => message.Source.Key));
+        foreach (var (key, _) in _records.Where(entry => entry.Value.IsSpent(now)).ToList())
+        {
+            _records.Remove(key);
+            Unsaved.Add(key);
+        }
+
+        return due;
+    }
+
+    /// <summary>The time until the next wait is over; null if nothing waits.</summary>
+    public TimeSpan? DueIn(DateTimeOffset now) => _records.Values.Min(record => record.DueIn(now));
+
+    private Notification? Take(AlarmChange change, bool isUncovered, DateTimeOffset now)
+    {
+        var key = change.Source.Key;
+        var record = Find(key);
+        var isFirstOfRun = _restored.Remove(key);
+        if (record is null ? change.Alarm is null : IsRepetition(record, change))
+        {
+            return null;
+        }
+
+        record ??= _records[key] = new() { Source = change.Source };
+        Unsaved.Add(key);
+        var isOther = !record.IsSame(record.Present, change.Alarm);
+        var mayReturn = isFirstOfRun && change is { Alarm: null, IsGone: false, Source.Level: LiveTopic.All } && record.Present?.Kind == "silent";
+        if (isOther)
+        {
+            Leave(record, change.IsCovered);
+            record.SettlesAt = mayReturn || (isUncovered && change.Alarm is not null) ? now + s_settling : null;
+        }
+
+        record.Source = change.Source with { Device = change.Source.Device ?? record.Source.Device };
+        record.Present = change.Alarm;
+        record.Ending = change.Ending;
+        var message = record.TakeDue(now);
+        if (isOther && record is { HasNews: true, Present: { } waiting })
+        {
+            log.LogHeld(NotificationText.Plain(waiting.Text), Math.Ceiling(record.DueIn(now).GetValueOrDefault().TotalSeconds));
+        }
+
+        if (change.IsGone)
+        {
+            _records.Remove(key);
+        }
+
+        return message;
+    }
+
+    private static bool IsRepetition(AlarmRecord record, AlarmChange change) =>
+        !change.IsGone && record.IsSame(record.Present, change.Alarm)
+        && (record.Present?.Text, record.Present?.Renewed) == (change.Alarm?.Text, change.Alarm?.Renewed);
+
+    // The present alarm ends, or another takes its place.
+    private void Leave(AlarmRecord record, bool isCovered)
+    {
+        if (record is { HasNews: true, Present: { } unreported })
+        {
+            var isPartOfAll = isCovered || record.SettlesAt is not null;
+            record.Skipped += isPartOfAll ? 0 : 1;
+            var why = isPartOfAll ? "the alarm of all devices includes it" : "it has ended while it waited; the next message counts it";
+            log.LogSkipped(NotificationText.Plain(unreported.Text), why);
+        }
+
+        if (isCovered)
+        {
+            record.Reported = null;
+            record.InterruptedId = null;
+        }
+    }
+}

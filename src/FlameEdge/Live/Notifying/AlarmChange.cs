@@ -1,0 +1,16 @@
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>The alarm that a source has from now on. It may be the same as before.</summary>
+/// <param name="Source">The device or agent.</param>
+/// <param name="Alarm">Its alarm; null for none.</param>
+internal sealed record AlarmChange(AlarmSource Source, LiveAlarm? Alarm)
+{
+    /// <inheritdoc cref="Notification.Ending"/>
+    public string? Ending { get; init; }
+
+    /// <summary>True if the alarm of all devices replaces its own.</summary>
+    public bool IsCovered { get; init; }
+
+    /// <summary>True if the source is not watched any more.</summary>
+    public bool IsGone { get; init; }
+}

@@ -1,0 +1,25 @@
+using System.Text.Json.Serialization;
+using FlameEdge.Channels;
+
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>What has an alarm: a device of a dataset, or an agent as a whole.</summary>
+/// <param name="Agent">The agent.</param>
+/// <param name="Dataset">The dataset; null for the agent as a whole.</param>
+/// <param name="Level">The device as a topic's level.</param>
+internal sealed record AlarmSource(string Agent, string? Dataset = null, string? Level = null)
+{
+    /// <summary>The device's own name.</summary>
+    public string? Device { get; init; }
+
+    /// <summary>True for all devices of a dataset together.</summary>
+    public bool IsShared { get; init; }
+
+    /// <summary>Its key in the state.</summary>
+    [JsonIgnore]
+    public string Key => Dataset is null ? Agent : $"{Dataset}.{Level}";
+
+    /// <summary>Its name in messages.</summary>
+    [JsonIgnore]
+    public string Name => (Level == LiveTopic.All ? Dataset : Device) ?? Agent;
+}

@@ -1,0 +1,60 @@
+using System.Globalization;
+using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Live.Devices;
+
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>A message in words: a line with the alarm, and a line with the agent and what else people should know.</summary>
+internal static class NotificationText
+{
+    // Slack takes 3000 characters in a block, and '&' becomes five. ntfy takes 4096 bytes.
+    private const int LongestLine = 500;
+    private static readonly TimeSpan s_lateAfter = TimeSpan.FromMinutes(1);
+
+    /// <summary>The text, as it is sent at this time.</summary>
+    public static string Of(Notification message, DateTimeOffset now)
+    {
+        var happened = message.State is Notification.Began or Notification.Changed ? message.Alarm.Renewed ?? message.Alarm.Time : message.Time;
+        string?[] notes =
+        [
+            message.Source.Dataset is null ? null : $"Agent {message.Source.Agent}.",
+            now - happened >= s_lateAfter ? $"This was {TimeWords.Of(now - happened)} ago." : null,
+            message.Skipped switch
+            {
+                0 => null,
+                1 => "1 other alarm since the last message.",
+                var count => string.Create(CultureInfo.InvariantCulture, $"{count} other alarms since the last message."),
+            },
+        ];
+        return $"{HeadOf(message)}\n{string.Join(' ', notes.OfType<string>())}".TrimEnd();
+    }
+
+    /// <summary>The first line.</summary>
+    public static string HeadOf(Notification message)
+    {
+        var (name, alarm) = (message.Source.Name, message.Alarm);
+        var bare = alarm.Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? alarm.Text[(name.Length + 2)..] : alarm.Text;
+        var ending = message.Ending ?? "the alarm has ended";
+        return Plain(message.State switch
+        {
+            Notification.Ended when message.Source.Dataset is null => $"{name}: {ending}",
+            Notification.Ended => $"{name}: {ending}. It was: {bare}",
+            Notification.Resumed => $"{name}: sends values again. Its earlier alarm goes on: {bare}",
+            _ => WithFirstValue(alarm),
+        });
+    }
+
+    /// <summary>A text as one short line, without control characters and without halves of letters.</summary>
+    public static string Plain(string text)
+    {
+        var letters = text.EnumerateRunes().Select(static letter => Rune.IsControl(letter) ? " " : letter.ToString());
+        return RetainedForm.Cut(string.Concat(letters), LongestLine) ?? string.Empty;
+    }
+
+    // Other kinds have their value in the text, or have none.
+    private static string WithFirstValue(LiveAlarm alarm) =>
+        alarm is { Kind: "class", Because: [var first, ..] } && !alarm.Text.Contains(first.Value, StringComparison.Ordinal)
+            ? $"{alarm.Text}: {AlarmWords.Reason(first)}"
+            : alarm.Text;
+}

@@ -1,0 +1,148 @@
+using FlameEdge.Live.Devices;
+using FlameEdge.State;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
+
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>Reports alarms to webhooks. It needs no broker, and its callers never wait for a disk or a server. Thread-safe.</summary>
+internal sealed class Notifier : IAsyncDisposable
+{
+    private static readonly TimeSpan s_afterFailure = TimeSpan.FromSeconds(30);
+    private readonly Lock _gate = new();
+    private readonly Wakeup _changed = new();
+    private readonly AlarmBook _book;
+    private readonly WebhookQueue[] _queues;
+    private readonly NotifyStore _store;
+    private readonly TaskGroup _tasks;
+    private readonly TimeProvider _time;
+
+    private Notifier(IReadOnlyList<WebhookSettings> webhooks, IStateStore state, ILogger logger, TimeProvider time)
+    {
+        var log = new NotifyLog(logger);
+        _time = time;
+        _book = new(log);
+        _queues = [.. webhooks.Select(webhook => new WebhookQueue(webhook, log, time))];
+        _store = new(state, _gate, _book, _queues, log);
+        _tasks = new(FailureLog.Of(logger, "The sending of notifications"));
+        foreach (var status in Statuses().Where(static status => !status.IsWell))
+        {
+            log.LogNoAddress(status.Text);
+        }
+    }
+
+    /// <summary>Goes on with what is stored, and sends until it is disposed. Without webhooks it does nothing.</summary>
+    public static async Task<Notifier> StartAsync(
+        IReadOnlyList<WebhookSettings> webhooks, IStateStore state, ILogger logger, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var notifier = new Notifier(webhooks, state, logger, time);
+        await notifier._store.LoadAsync(cancellationToken);
+        await notifier._store.SaveAsync();
+        notifier.Start();
+        return notifier;
+    }
+
+    /// <summary>Takes the alarms among the posts of a monitor's turn.</summary>
+    public void Take(IReadOnlyList<LivePost> posts, string agent, MonitorTerms terms)
+    {
+        if (_queues.Length > 0 && PostedAlarms.In(posts, agent, terms) is { Count: > 0 } changes)
+        {
+            Take(changes);
+        }
+    }
+
+    /// <summary>Takes changes that have happened together.</summary>
+    public void Take(IReadOnlyList<AlarmChange> changes)
+    {
+        lock (_gate)
+        {
+            var covered = changes.Where(static change => change.IsCovered)
+                .Select(change => _book.Find(change.Source.Key) is { Present: { } alarm } ? (change.Source.Key, alarm.Time) : default)
+                .ToHashSet();
+            foreach (var queue in _queues)
+            {
+                queue.Drop(message => covered.Contains((message.Source.Key, message.Alarm.Time)), "the alarm of all devices replaces it");
+            }
+
+            Add(_book.Take(changes, _time.GetUtcNow()));
+        }
+
+        _changed.Send();
+    }
+
+    /// <summary>Ends the alarms of datasets that have no monitor.</summary>
+    public void KeepOnly(IReadOnlyCollection<string> datasets)
+    {
+        List<AlarmSource> gone;
+        lock (_gate)
+        {
+            gone = [.. _book.Sources.Where(source => source.Dataset is { } dataset && !datasets.Contains(dataset))];
+        }
+
+        Take([.. gone.Select(static source => new AlarmChange(source, null) { IsGone = true, Ending = PostedAlarms.Unwatched })]);
+    }
+
+    /// <summary>How each webhook is doing. It reads the files with the addresses.</summary>
+    public IReadOnlyList<WebhookStatus> Statuses() => [.. _queues.Select(StatusOf)];
+
+    /// <summary>Stops. Messages that are not confirmed stay stored.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _tasks.DisposeAsync();
+        await _store.SaveAsync();
+    }
+
+    private void Start()
+    {
+        foreach (var queue in _queues)
+        {
+            _tasks.StartAndRestart(s_afterFailure, _time, new WebhookSender(queue, _gate, _store, _time).RunAsync);
+        }
+
+        if (_queues.Length > 0)
+        {
+            _tasks.StartAndRestart(s_afterFailure, _time, FollowAsync);
+        }
+    }
+
+    private WebhookStatus StatusOf(WebhookQueue queue)
+    {
+        WebhookAddress.TryRead(queue.Settings.UrlFile, out var address, out var fault);
+        lock (_gate)
+        {
+            return fault is not null ? new(false, fault, null, queue.Count)
+                : queue.Last is { } last ? new(last.IsDelivered, last.Text, last.Time, queue.Count)
+                : new(true, $"no message has gone to {address?.Host} yet", null, queue.Count);
+        }
+    }
+
+    private void Add(List<Notification> messages)
+    {
+        foreach (var queue in _queues)
+        {
+            messages.ForEach(queue.Add);
+        }
+    }
+
+    // Stores changes, and reports the alarms whose wait is over.
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            lock (_gate)
+            {
+                Add(_book.TakeDue(_time.GetUtcNow()));
+            }
+
+            await _store.SaveAsync();
+            TimeSpan? wait;
+            lock (_gate)
+            {
+                wait = _book.DueIn(_time.GetUtcNow());
+            }
+
+            wait = _store.HasFailed && !(wait < s_afterFailure) ? s_afterFailure : wait;
+            await _changed.WaitAsync(wait ?? Timeout.InfiniteTimeSpan, _time, cancellationToken);
+        }
+    }
+}

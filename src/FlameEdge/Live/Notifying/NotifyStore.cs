@@ -1,0 +1,132 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Diagnostics;
+using FlameEdge.State;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>Stores the book and the queues together, so that a kill neither loses a message nor makes it twice. Thread-safe.</summary>
+/// <remarks>A disk that fails is logged and stops no message.</remarks>
+internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, IReadOnlyList<WebhookQueue> queues, NotifyLog log)
+{
+    private const string Alarms = "notify_alarms";
+    private const string Queues = "notify_queues";
+    private const int KeyDigits = 16;
+    private readonly AsyncLock _writing = new();
+    private readonly Dictionary<(string Collection, string Key), byte[]?> _unwritten = [];
+
+    /// <summary>True while the last write has failed.</summary>
+    public bool HasFailed { get; private set; }
+
+    /// <summary>Fills the book and the queues. Call it first.</summary>
+    public async Task LoadAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            foreach (var (key, json) in await state.ListAsync(Alarms, cancellationToken))
+            {
+                if (queues.Count > 0 && Read(key, json, NotifyJson.Default.AlarmRecord) is { } record)
+                {
+                    book.Restore(record);
+                }
+                else
+                {
+                    _unwritten[(Alarms, key)] = null;
+                }
+            }
+
+            foreach (var (key, json) in await state.ListAsync(Queues, cancellationToken))
+            {
+                Restore(key, Read(key, json, NotifyJson.Default.StoredQueue));
+            }
+        }
+        catch (StateException error)
+        {
+            log.LogUnstored(error.Message);
+        }
+    }
+
+    /// <summary>Writes what has changed. It cannot be cancelled: what a server has confirmed must be stored at a stop too.</summary>
+    public async Task SaveAsync()
+    {
+        using var held = await _writing.EnterAsync(CancellationToken.None);
+        TakeChanges();
+        try
+        {
+            if (_unwritten.Count > 0)
+            {
+                await state.CommitAsync([.. _unwritten.Select(static entry => ChangeOf(entry.Key, entry.Value))], CancellationToken.None);
+            }
+
+            _unwritten.Clear();
+            HasFailed = false;
+        }
+        catch (StateException error)
+        {
+            if (!HasFailed)
+            {
+                log.LogUnstored(error.Message);
+            }
+
+            HasFailed = true;
+        }
+    }
+
+    private static StateChange ChangeOf((string Collection, string Key) place, byte[]? json) =>
+        json is null ? new(place.Collection, place.Key, null) : new(place.Collection, place.Key, json);
+
+    // By the file and not by the address: messages that wait go to the address that is corrected in it.
+    private static string KeyOf(WebhookQueue queue) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(queue.Settings.UrlFile)))[..KeyDigits];
+
+    private void Restore(string key, StoredQueue? stored)
+    {
+        if (stored is { Messages: not null } && queues.FirstOrDefault(queue => KeyOf(queue) == key) is { } own)
+        {
+            own.Restore(stored);
+            return;
+        }
+
+        _unwritten[(Queues, key)] = null;
+        foreach (var message in stored?.Messages ?? [])
+        {
+            log.LogOrphaned(NotificationText.HeadOf(message));
+        }
+    }
+
+    private void TakeChanges()
+    {
+        lock (gate)
+        {
+            foreach (var key in book.Unsaved)
+            {
+                var record = book.Find(key);
+                _unwritten[(Alarms, key)] = record is null ? null : JsonSerializer.SerializeToUtf8Bytes(record, NotifyJson.Default.AlarmRecord);
+            }
+
+            book.Unsaved.Clear();
+            foreach (var queue in queues.Where(static queue => queue.IsUnsaved))
+            {
+                _unwritten[(Queues, KeyOf(queue))] = JsonSerializer.SerializeToUtf8Bytes(queue.Save(), NotifyJson.Default.StoredQueue);
+                queue.IsUnsaved = false;
+            }
+        }
+    }
+
+    private T? Read<T>(string key, byte[] json, JsonTypeInfo<T> type)
+        where T : class
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, type);
+        }
+        catch (JsonException)
+        {
+            log.LogDamaged(key);
+            return null;
+        }
+    }
+}

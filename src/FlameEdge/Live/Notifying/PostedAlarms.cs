@@ -1,0 +1,43 @@
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.Live.Devices;
+
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>Reads the changes of alarms from what a monitor posts, so that people hear the same as the broker.</summary>
+internal static class PostedAlarms
+{
+    /// <summary>The end of an alarm whose device or monitor is gone.</summary>
+    public const string Unwatched = "it is not watched any more";
+
+    /// <summary>The changes in the posts of one turn. A start posts the alarms of all devices, so none is missed after a kill.</summary>
+    public static List<AlarmChange> In(IReadOnlyList<LivePost> posts, string agent, MonitorTerms terms)
+    {
+        var changes = new List<AlarmChange>();
+        foreach (var device in posts.GroupBy(static post => post.Level, StringComparer.Ordinal))
+        {
+            if (device.LastOrDefault(static post => post.Kind == LiveKind.Alarm) is not { } posted)
+            {
+                continue;
+            }
+
+            var state = posted.State;
+            var alarm = posted.Payload is { } json ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) : null;
+            var isAll = device.Key == LiveTopic.All;
+            var source = new AlarmSource(agent, terms.Dataset, device.Key)
+            {
+                Device = state?.Device ?? (alarm is null ? null : device.Key),
+                IsShared = isAll && terms.HasDevices,
+            };
+            var isGone = !isAll && device.LastOrDefault(static post => post.Kind == LiveKind.State) is { Payload: null };
+            changes.Add(new(source, alarm)
+            {
+                IsCovered = state?.Covered == true,
+                IsGone = isGone,
+                Ending = isGone ? Unwatched : state?.Paused is null ? null : "it is paused",
+            });
+        }
+
+        return changes;
+    }
+}

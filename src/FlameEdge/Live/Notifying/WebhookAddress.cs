@@ -1,0 +1,51 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text;
+
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>Reads the address of a webhook. Everything but its host is a secret.</summary>
+internal static class WebhookAddress
+{
+    // Addresses of Teams, the longest that are usual, have about 300 characters.
+    private const int LongestFile = 4096;
+
+    /// <summary>Reads an address that begins with <c>http://</c> or <c>https://</c>.</summary>
+    public static bool TryParse(string text, [NotNullWhen(true)] out Uri? address) =>
+        Uri.TryCreate(text.Trim(), UriKind.Absolute, out address) && address.Scheme is "http" or "https";
+
+    /// <summary>Reads the first line of a file, or gives the reason why that is no address.</summary>
+    public static bool TryRead(string path, [NotNullWhen(true)] out Uri? address, [NotNullWhen(false)] out string? fault)
+    {
+        address = null;
+        try
+        {
+            using var reader = new StreamReader(path);
+            var start = new char[LongestFile];
+            var line = new string(start, 0, reader.ReadBlock(start)).TrimStart().Split('\n')[0];
+            if (line.Length < LongestFile && TryParse(line, out address))
+            {
+                fault = null;
+                return true;
+            }
+
+            fault = $"the first line of {path} is no address; write one that begins with https:// or http://";
+        }
+        catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
+        {
+            fault = $"{path} does not exist; write the address of the webhook into this file";
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            fault = $"{path} cannot be read; check that it is a file, and its rights";
+        }
+
+        return false;
+    }
+
+    /// <summary>The user and password of an address, as the scheme <c>Basic</c> sends them; null without any.</summary>
+    public static string? LoginOf(Uri address)
+    {
+        var login = address.UserInfo.Contains(':', StringComparison.Ordinal) ? address.UserInfo : $"{address.UserInfo}:";
+        return address.UserInfo.Length == 0 ? null : Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(login)));
+    }
+}

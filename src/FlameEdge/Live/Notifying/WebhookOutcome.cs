@@ -1,0 +1,16 @@
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>The result of an attempt to send a message.</summary>
+/// <param name="IsDelivered">True if the server has confirmed the message.</param>
+/// <param name="Text">The result in words. Of the address it has only the host.</param>
+internal sealed record WebhookOutcome(bool IsDelivered, string Text)
+{
+    /// <summary>True if a later attempt may succeed.</summary>
+    public bool IsPassing { get; init; }
+
+    /// <summary>The pause that the server has asked for.</summary>
+    public TimeSpan? RetryAfter { get; init; }
+
+    /// <summary>When the attempt ended.</summary>
+    public DateTimeOffset Time { get; init; }
+}

@@ -1,0 +1,10 @@
+namespace FlameEdge.Live.Notifying;
+
+/// <summary>Where notifications go.</summary>
+/// <param name="UrlFile">File whose first line is the address.</param>
+/// <param name="Format">One of <see cref="WebhookBody.Formats"/>; by default the address decides.</param>
+internal sealed record WebhookSettings(string UrlFile, string? Format = null)
+{
+    /// <summary>True if a path is an address, which must not be shown in a message.</summary>
+    public static bool IsAddress(string path) => path.Contains("://", StringComparison.Ordinal);
+}
