@@ -53,7 +53,7 @@ internal sealed class LostAgentWatch(Controller controller, Notifier notifier, F
     private static AlarmChange? ChangeOf(SeenAgent agent, Moment now) => agent switch
     {
         { IsUp: true } => End(agent.Name, "the agent is back"),
-        { State.State: AgentCondition.Disconnected } => End(agent.Name, "the agent was back, and has been stopped"),
+        { State: { State: AgentCondition.Disconnected, Reason: null } } => End(agent.Name, "the agent was back, and has been stopped"),
         _ when now.Own - agent.LostSince >= s_lostAfter => new(
             new(agent.Name),
             new($"{agent.Name}: the agent has been lost for {TimeWords.Of(s_lostAfter)}", AlarmWords.Major, now.World, "lost", [])),

@@ -81,7 +81,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             var gates = new AgentGates(policy, budget, new GateSources { StateFolder = settings.State, Running = () => agent?.Running ?? [] }, time);
             gates.Keep(parts.LimitsOf(present));
             var patient = PatientOf(state, session, hasJoined: () => agent?.Incarnation > 0);
-            agent = new FleetAgent(SetupOf(parts, rules, config, session, patient, datasets, gates, budget));
+            agent = new FleetAgent(SetupOf(parts, rules, config, session, patient, datasets, gates, budget, stoppingToken));
             using (agent)
             {
                 await RunAsync(agent, session, config, parts, datasets, gates, stoppingToken);
@@ -232,7 +232,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
 
     private FleetAgentSetup SetupOf(
         AgentParts parts, PolicyWatch rules, RemoteConfiguration config, MqttSession session,
-        PatientStateStore state, AgentDatasets datasets, AgentGates gates, ByteBudget budget)
+        PatientStateStore state, AgentDatasets datasets, AgentGates gates, ByteBudget budget, CancellationToken stoppingToken)
     {
         var settings = local.Settings;
         return new FleetAgentSetup
@@ -258,6 +258,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             Vitals = OperatingSystem.IsLinux() ? new LinuxVitals(time) : null,
             Time = time,
             Loggers = loggers,
+            IsStopWanted = () => stoppingToken.IsCancellationRequested,
         };
     }
 

@@ -60,7 +60,7 @@ public enum AgentCondition
     [JsonStringEnumMemberName("sleeping")]
     Sleeping,
 
-    /// <summary>It was stopped.</summary>
+    /// <summary>It was stopped. With a reason, it has ended with an error.</summary>
     [JsonStringEnumMemberName("disconnected")]
     Disconnected,
 

@@ -39,6 +39,7 @@ public sealed partial class FleetAgent : IDisposable
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly string session = Guid.NewGuid().ToString("N")[..12];
     private AgentCondition? fixedCondition = AgentCondition.Init;
+    private string? fixedReason;
     private volatile string? alarm;
     private long alarmed;
     private volatile bool isBirthOverwritten;
@@ -112,7 +113,7 @@ public sealed partial class FleetAgent : IDisposable
         }
         finally
         {
-            await LeaveAsync();
+            await LeaveAsync(isWanted: cancellationToken.IsCancellationRequested && setup.IsStopWanted());
         }
     }
 
@@ -272,9 +273,10 @@ public sealed partial class FleetAgent : IDisposable
         await memory.KeepAsync(change(memory.Known), cancellationToken);
     }
 
-    private async Task LeaveAsync()
+    private async Task LeaveAsync(bool isWanted)
     {
         await tasks.StopAsync();
+        fixedReason = isWanted ? null : "it has ended with an error; see its log";
         fixedCondition = AgentCondition.Disconnected;
         using var bound = new CancellationTokenSource(Farewell, time);
         try
@@ -313,7 +315,7 @@ public sealed partial class FleetAgent : IDisposable
     {
         if (fixedCondition is { } condition)
         {
-            return (condition, null);
+            return (condition, fixedReason);
         }
 
         if ((alarm ?? setup.Contact.Alert) is { } alert)

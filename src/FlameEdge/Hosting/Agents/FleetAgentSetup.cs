@@ -81,4 +81,7 @@ public sealed record FleetAgentSetup
 
     /// <summary>Where logs go.</summary>
     public ILoggerFactory Loggers { get; init; } = NullLoggerFactory.Instance;
+
+    /// <summary>False if the agent is cancelled because another part of its program has failed.</summary>
+    internal Func<bool> IsStopWanted { get; init; } = static () => true;
 }

@@ -56,6 +56,8 @@ internal sealed class AgentBench : IAsyncDisposable
     /// <summary>Models of jobs that the device uses on live data; null for none.</summary>
     public JobModels? Models { get; set; }
 
+    public bool IsStopWanted { get; set; } = true;
+
     public TestLog Log { get; } = new();
 
     public FleetAgent? Agent { get; private set; }
@@ -96,6 +98,7 @@ internal sealed class AgentBench : IAsyncDisposable
             Senders = () => Senders,
             Models = Models,
             Time = Time,
+            IsStopWanted = () => IsStopWanted,
         });
         running = Agent.RunAsync(stopping.Token);
         await UntilAsync(() => Said() is { State: not AgentCondition.Init }, "the agent has not come up");

@@ -438,6 +438,19 @@ public sealed class FleetAgentTests : IAsyncLifetime
         Assert.Equal(0, bench.Runs.Started("trainer_0"));
     }
 
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(false, "it has ended with an error; see its log")]
+    public async Task Its_last_state_has_a_reason_unless_it_was_stopped_on_purpose(bool isWanted, string? reason)
+    {
+        bench.IsStopWanted = isWanted;
+        await bench.StartAsync();
+
+        await bench.StopAsync();
+
+        Assert.Equal((AgentCondition.Disconnected, reason), (bench.Said()!.State, bench.Said()!.Reason));
+    }
+
     [Fact]
     public async Task Each_run_is_newer_than_the_last_even_where_the_disk_has_forgotten_it()
     {

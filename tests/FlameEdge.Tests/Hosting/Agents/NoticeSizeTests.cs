@@ -32,6 +32,14 @@ public class NoticeSizeTests
     }
 
     [Fact]
+    public void The_status_of_webhooks_leaves_a_birth_before_its_datasets_do()
+    {
+        var birth = AgentBench.FactsOf(datasets: 1000).Birth;
+
+        Assert.Equal(NoticeSize.Fit(birth), NoticeSize.Fit(birth with { Notify = [new() { IsWell = true, Text = "accepted" }] }));
+    }
+
+    [Fact]
     public void A_state_with_a_hundred_workers_lists_who_does_not_run_first_and_counts_all()
     {
         var state = new AgentState
