@@ -4,6 +4,7 @@ using FlameEdge.Channels;
 using FlameEdge.Live;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
@@ -49,6 +50,9 @@ internal sealed class PlayedAgent
 
     /// <summary>False while the connection is down.</summary>
     public bool IsListening { get; set; } = true;
+
+    /// <summary>Gets the alarms from the next start on.</summary>
+    public Notifier? Notifier { get; set; }
 
     public DatasetMonitor Monitor => _run.Monitor;
 
@@ -133,6 +137,7 @@ internal sealed class PlayedAgent
             IsListening = () => IsListening,
             Refuse = static (_, _, _) => Task.CompletedTask,
             Tell = Log.Add,
+            Notifier = Notifier,
             Time = Time,
         };
         return (new(_dataset, Time, Log.Add) { Observer = monitor }, new(monitor, host));

@@ -66,8 +66,9 @@ internal static class NotifyKey
         return null;
 
         // In .NET's configuration, keys may have any case.
-        SpecNode? Find(string key) =>
-            entries.Where(entry => entry.Key.Text.Equals(key, StringComparison.OrdinalIgnoreCase)).Select(static entry => entry.Value).FirstOrDefault();
+        SpecNode? Find(string key) => entries.Where(entry => entry.Key.Text.Equals(key, StringComparison.OrdinalIgnoreCase))
+            .Select(static entry => entry.Value)
+            .FirstOrDefault();
     }
 
     // A relative path starts at the file that has it, so that the two can be copied together.

@@ -64,7 +64,8 @@ internal sealed class AlarmBook(NotifyLog log)
         record ??= _records[key] = new() { Source = change.Source };
         Unsaved.Add(key);
         var isOther = !record.IsSame(record.Present, change.Alarm);
-        var mayReturn = isFirstOfRun && change is { Alarm: null, IsGone: false, Source.Level: LiveTopic.All } && record.Present?.Kind == "silent";
+        var mayReturn = isFirstOfRun && change is { Alarm: null, IsGone: false, Source.Level: LiveTopic.All }
+            && record.Present?.Kind == "silent";
         if (isOther)
         {
             Leave(record, change.IsCovered);

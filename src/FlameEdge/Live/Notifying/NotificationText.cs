@@ -15,7 +15,8 @@ internal static class NotificationText
     /// <summary>The text, as it is sent at this time.</summary>
     public static string Of(Notification message, DateTimeOffset now)
     {
-        var happened = message.State is Notification.Began or Notification.Changed ? message.Alarm.Renewed ?? message.Alarm.Time : message.Time;
+        var isNew = message.State is Notification.Began or Notification.Changed;
+        var happened = isNew ? message.Alarm.Renewed ?? message.Alarm.Time : message.Time;
         string?[] notes =
         [
             message.Source.Dataset is null ? null : $"Agent {message.Source.Agent}.",

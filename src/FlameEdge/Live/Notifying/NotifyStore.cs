@@ -103,8 +103,8 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
         {
             foreach (var key in book.Unsaved)
             {
-                var record = book.Find(key);
-                _unwritten[(Alarms, key)] = record is null ? null : JsonSerializer.SerializeToUtf8Bytes(record, NotifyJson.Default.AlarmRecord);
+                _unwritten[(Alarms, key)] =
+                    book.Find(key) is { } record ? JsonSerializer.SerializeToUtf8Bytes(record, NotifyJson.Default.AlarmRecord) : null;
             }
 
             book.Unsaved.Clear();
