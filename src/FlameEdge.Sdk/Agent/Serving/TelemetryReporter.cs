@@ -48,6 +48,9 @@ internal sealed class TelemetryReporter(TimeProvider time)
 
             // A monitor that goes blind is reported at once. Its recovery waits, so a device that comes and goes causes few messages.
             var isUrgent = figures.Any(one => one.Value.Blind is not null && announced.GetValueOrDefault(one.Key)?.Blind is null);
+
+            // A job may wait for a dataset's first labels.
+            isUrgent |= figures.Any(one => one.Value.Windows is null && announced.GetValueOrDefault(one.Key)?.Windows is not null);
             var isEarly = announcedAt is { } last && time.GetElapsedTime(last) < Interval;
             var hasNews = figures.Any(dataset => IsWorthReporting(announced.GetValueOrDefault(dataset.Key), dataset.Value));
             if (!isUrgent && (!hasBegun || isEarly || !hasNews))

@@ -21,6 +21,7 @@ internal sealed class JobModelWatch(
     private ModelMemory? memory;
     private string? opened;
     private bool isMissingTold;
+    private bool namesOneClass;
 
     /// <inheritdoc/>
     public void Again() => opened = null;
@@ -44,6 +45,7 @@ internal sealed class JobModelWatch(
         {
             if (!unfit.Contains(current) && await OpenAsync(current, cancellationToken) is { } model)
             {
+                namesOneClass = model.Classes.Count == 1;
                 return model;
             }
 
@@ -61,6 +63,7 @@ internal sealed class JobModelWatch(
         {
             { Current: null } when newest is null => isMissingTold || name.Version is null ? null : throw Missing(),
             { Current: null } => await SwitchAsync(newest, cancellationToken),
+            _ when namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken), // Any model is better.
             { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken), // An operator has brought it back.
             { Trial: { } trial, Current: { } used } => await JudgeAsync(trial, used, cancellationToken),
             _ => newest is null ? null : await TryAsync(newest, cancellationToken),
@@ -101,6 +104,7 @@ internal sealed class JobModelWatch(
         var model = unfit.Contains(hash) ? null : await OpenAsync(hash, cancellationToken);
         if (model is not null)
         {
+            namesOneClass = model.Classes.Count == 1;
             await RememberAsync(memory!.With(hash), cancellationToken); // not null: recalled before
         }
 

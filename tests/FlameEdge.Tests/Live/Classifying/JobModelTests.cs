@@ -30,6 +30,21 @@ public class JobModelTests
     }
 
     [Fact]
+    public async Task A_model_of_one_class_is_replaced_without_a_trial_also_after_a_restart()
+    {
+        await OfferAsync(LimitModel.File(5, "healthy"));
+        await PlayAsync(Minute);
+        await run.RestartAsync();
+        await OfferAsync(First);
+        await PlayAsync(2 * Minute);
+        Assert.Equal((NameOf(First), null), (Told().Model, Told().Trial));
+
+        await OfferAsync(Second);
+        await PlayAsync(2 * Minute);
+        Assert.Equal((NameOf(First), NameOf(Second)), (Told().Model, Told().Trial?.Model));
+    }
+
+    [Fact]
     public async Task A_later_model_takes_over_after_a_day_through_a_restart()
     {
         await OfferAsync(First);
