@@ -31,6 +31,8 @@ internal static class TopicsPage
         ("verdict", "The site uses a borrowed part, or stops using it. At a live site `Untested` means that the part waits for rows.",
             "`peer`, `classes`, `content`, `source`, `accepted`, `reason`, `gain`, `relative`"),
         ("waiting", "A live site lacks something else than before.", "`reason`"),
+        ("known", "A live site has other rows or specialists than before. Its agent's `state` has the same.", "`known`"),
+        ("added", "A live site has received classes that people have added at another site.", "`peer`, `classes`"),
         ("recalled", "The site uses a stored part again.", "`classes`, `peer`, `content`"),
         ("retired", "The site no longer needs a part, and stores it.", "`classes`, `peer`, `content`"),
         ("revoked", "A model is no longer trusted.", "`source`, `peer`"),

@@ -181,6 +181,9 @@ public enum MessageKind : byte
     /// <summary>The neighbour's answer: its model, or none.</summary>
     Loan = 27,
 
+    /// <summary>The names of the classes that a live site has got after its job began.</summary>
+    Classes = 28,
+
     /// <summary>First value free for users' own roles.</summary>
     User = 64,
 }

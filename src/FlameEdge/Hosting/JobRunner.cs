@@ -242,6 +242,7 @@ public sealed class JobRunner(JobSetup setup)
         Replay = setup.Replay,
         Start = setup.Start,
         Lacks = setup.Lacks,
+        Knows = setup.Knows,
     };
 
     private IEngine EngineOf(WorkerPlan worker) => Chosen(worker) is { PredictsNumbers: false, Name: var name } && setup.Plan.Job.Training.PredictsNumbers

@@ -4,6 +4,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -60,6 +61,9 @@ public sealed record JobSetup
 
     /// <summary>Receives what a running worker lacks; null for nothing.</summary>
     internal Action<string?> Lacks { get; init; } = static _ => { };
+
+    /// <summary>Receives what a live site knows of each class.</summary>
+    internal Action<IReadOnlyList<SiteClass>> Knows { get; init; } = static _ => { };
 
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;

@@ -76,6 +76,9 @@ public sealed record RoleContext
     /// <summary>Reports what this worker lacks while it runs, for <c>job show</c> and the page; null for nothing.</summary>
     internal Action<string?> Lacks { get; init; } = static _ => { };
 
+    /// <summary>Reports what a live site knows of each class, for <c>job show</c> and the page.</summary>
+    internal Action<IReadOnlyList<SiteClass>> Knows { get; init; } = static _ => { };
+
     /// <summary>This worker's log.</summary>
     public required ILogger Logger { get; init; }
 

@@ -28,6 +28,12 @@ internal interface IWindowLearner
     /// <summary>Takes all answers that are stored, the oldest first, and learns those that are new.</summary>
     void Learn(IReadOnlyList<AnsweredWindows> answers);
 
+    /// <summary>Takes the dataset's classes, also those without a row.</summary>
+    void AddClasses(IReadOnlyList<string> names)
+    {
+        // Other learners meet a class with its first row.
+    }
+
     /// <summary>Takes a device's usual windows, the oldest first, in the place of those before; null forgets the device.</summary>
     void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
     {

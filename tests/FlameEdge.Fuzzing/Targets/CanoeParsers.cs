@@ -49,6 +49,7 @@ internal static class CanoeParsers
                 input => JudgementMessage.Read(input, Site)),
             Of("request for a model", "Wish", WishMessage.Write(1, new(new(new sbyte[] { 1, -1 }), 1)),
                 input => WishMessage.Read(input, 2)),
+            Of("list of classes", "Classes", ClassesMessage.Write(["bearing", "Öl"]), input => ClassesMessage.Read(input)),
         ];
     }
 

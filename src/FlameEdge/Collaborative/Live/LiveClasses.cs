@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Snapshots;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Live;
 
@@ -9,6 +10,7 @@ internal sealed class LiveClasses : IRemembered
     private readonly Lock gate = new();
     private readonly string[] names;
     private int known;
+    private string? unplaced;
 
     /// <param name="first">The classes of the job.</param>
     /// <param name="hasSpare">False for a network that has no other outputs.</param>
@@ -40,6 +42,27 @@ internal sealed class LiveClasses : IRemembered
         }
     }
 
+    /// <summary>The classes that have got a name after the job began.</summary>
+    public IReadOnlyList<string> Added => [.. Known.Skip(Common)];
+
+    /// <summary>The last class for which no output was left; null for none.</summary>
+    public string? Unplaced => Volatile.Read(ref unplaced);
+
+    /// <summary>Gives spare outputs to the classes that are new, and returns these.</summary>
+    public IReadOnlyList<string> Add(IEnumerable<string> others)
+    {
+        lock (gate)
+        {
+            var before = known;
+            foreach (var name in others)
+            {
+                Find(name);
+            }
+
+            return names[before..known];
+        }
+    }
+
     /// <summary>The name of an output; null for a spare one.</summary>
     public string? NameOf(int label)
     {
@@ -54,18 +77,7 @@ internal sealed class LiveClasses : IRemembered
     {
         lock (gate)
         {
-            if (Array.IndexOf(names, name, 0, known) is >= 0 and var found)
-            {
-                return found;
-            }
-
-            if (known == names.Length)
-            {
-                return null;
-            }
-
-            (names[known], LabelIds[known]) = (name, SiteSetup.LabelId(name));
-            return known++;
+            return IndexOf(name) is >= 0 and var found ? found : Place(ComposedText.Of(name));
         }
     }
 
@@ -75,9 +87,30 @@ internal sealed class LiveClasses : IRemembered
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)
     {
-        foreach (var name in reader.Items(reader.Text))
+        // The stored order is that of the network's outputs, so two spellings of one name stay two classes.
+        foreach (var name in reader.Items(reader.Text).Where(name => !Known.Contains(name)))
         {
-            SnapshotReader.Require(Find(name) is not null, "it has more classes");
+            SnapshotReader.Require(Place(name) is not null, "it has more classes");
         }
     }
+
+    private int? Place(string name)
+    {
+        lock (gate)
+        {
+            if (known == names.Length)
+            {
+                unplaced = name;
+                return null;
+            }
+
+            (names[known], LabelIds[known]) = (name, SiteSetup.LabelId(name));
+            return known++;
+        }
+    }
+
+    // A job has composed names, and a dataset has them as they were typed.
+    private int IndexOf(string name) => Array.IndexOf(names, name, 0, known) is >= 0 and var exact
+        ? exact
+        : Array.IndexOf(names, ComposedText.Of(name), 0, known);
 }

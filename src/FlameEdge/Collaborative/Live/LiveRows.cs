@@ -3,6 +3,7 @@ using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Relative;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Telemetry;
+using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Live;
@@ -30,7 +31,6 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     private readonly Queue<(string Class, int Number, long Rows)> unlearned = [];
     private long enqueued;
     private int hurried;
-    private string? unknown;
     private long? unwatchedSince;
     private (string Device, float[] Window, Naming Naming)? last;
 
@@ -41,10 +41,14 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     public IReadOnlyList<string> Classes => site.Classes.Known;
 
     /// <summary>Why windows cannot be used; null where all is well.</summary>
-    public string? Fault => rows.Fault ?? unknown;
+    public string? Fault => rows.Fault
+        ?? (site.Classes.Unplaced is { } name ? $"there is no room for the class '{name}' beside {string.Join(", ", Classes)}" : null);
 
     /// <summary>True if windows have come for a while, and no monitor has asked for their class.</summary>
     public bool IsUnwatched { get; private set; }
+
+    /// <summary>True if the dataset's healthy class is that of the job. Only then are the job's other classes faults here.</summary>
+    public bool SharesFirstClass { get; private set; }
 
     /// <summary>A neighbour's dataset, as messages name it.</summary>
     public Func<string, string> NameOf { get; init; } = static worker => worker;
@@ -140,6 +144,13 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         {
             rows.Begin(form);
         }
+    }
+
+    /// <inheritdoc/>
+    public void AddClasses(IReadOnlyList<string> names)
+    {
+        site.Classes.Add(names.Skip(1));
+        SharesFirstClass = names is [var first, ..] && ComposedText.Of(first) == ComposedText.Of(Classes[0]);
     }
 
     /// <inheritdoc/>
@@ -290,13 +301,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     // False for a row that cannot be learned.
     private bool Wait(float[] window, string name)
     {
-        if (site.Classes.Find(name) is not { } label)
-        {
-            unknown = $"there is no room for its class '{name}' beside {string.Join(", ", Classes)}";
-            return false;
-        }
-
-        if (rows.Of(window) is not { } row)
+        if (site.Classes.Find(name) is not { } label || rows.Of(window) is not { } row)
         {
             return false;
         }

@@ -6,6 +6,7 @@ using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Live;
@@ -130,6 +131,10 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public IReadOnlyList<string> Needs(double leastCount) =>
         Locked(() => new SiteNeeds(Classes.Known, site, relative, Collaborates).All(leastCount));
 
+    /// <summary>What it has of each class; see <see cref="SiteNeeds.Known"/>.</summary>
+    public IReadOnlyList<SiteClass> Known(double leastCount, Func<string, string> agentOf) =>
+        Locked(() => new SiteNeeds(Classes.Known, site, relative, Collaborates).Known(leastCount, agentOf));
+
     /// <summary>The requests for relative specialists that are due.</summary>
     public IReadOnlyList<KnowledgeRequest> TakeRequests() => Locked(() => Collaborates ? requests?.TakeDue(Classes.Known.Count) ?? [] : []);
 
@@ -176,7 +181,18 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public SiteScore Score(TestRows rows) => Locked(() => inner.Score(rows));
 
     /// <inheritdoc/>
-    public SiteRecord Record() => Locked(() => inner.Record() with { HasRelative = relative?.HasOwn == true });
+    public SiteRecord Record() => Locked(() =>
+    {
+        var record = inner.Record();
+        if (relative?.HasOwn != true)
+        {
+            return record;
+        }
+
+        // A neighbour that asks too early gets nothing, and then waits a minute.
+        var ready = record.Classes.Where(known => !relative.Waits(Array.IndexOf(setup.LabelIds, known.LabelId)));
+        return record with { HasRelative = true, Classes = [.. ready] };
+    });
 
     /// <inheritdoc/>
     public byte[]? Help(KnowledgeRequest request) => Locked(() => request.IsRelative ? HelpRelative(request) : inner.Help(request));

@@ -5,7 +5,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Says what a live site lacks, to raise alarms and to help others.</summary>
+/// <summary>What a live site knows, and what it lacks to raise alarms and to help others.</summary>
 /// <param name="Classes">The classes that have a name.</param>
 /// <param name="Site">The site.</param>
 /// <param name="Relative">Its relative specialists; null for a job without them.</param>
@@ -14,17 +14,44 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
 {
     private const int MostNames = 3;
 
+    // An agent's state has 4 KiB for all its workers.
+    private const int MostKnown = 16;
+
     /// <summary>
     /// Each need as what follows the agent's name, such as <c>has 4 rows of bearing and needs 5</c>; the most urgent first.
     /// </summary>
     /// <param name="leastCount">The rows that a helper needs for a packet on the common scale.</param>
     public IReadOnlyList<string> All(double leastCount)
     {
-        var needed = Relative is null ? (int)Math.Ceiling(leastCount) : RelativeHelp.FewestRows;
+        var needed = Needed(leastCount);
         return Relative is { IsIdle: true }
             ? [.. FewRows(needed), .. Untested(), .. Unborrowed()]
             : [.. UsualWindows(), .. FewRows(needed), .. Untested(), .. Hints(), .. Unknown(needed)];
     }
+
+    /// <summary>What the site has of each class.</summary>
+    /// <param name="leastCount">The rows that a helper needs for a packet on the common scale.</param>
+    /// <param name="agentOf">The agent of a worker.</param>
+    public IReadOnlyList<SiteClass> Known(double leastCount, Func<string, string> agentOf)
+    {
+        var needed = Needed(leastCount);
+        var borrowed = (Relative?.Borrowed ?? []).Concat(((ISite)Site).Specialists).ToLookup(static held => held.Label);
+        return
+        [
+            .. from one in Classes.Take(MostKnown).Index()
+               let rows = (int)Math.Min(int.MaxValue, RowsOf(one.Index))
+               let isFault = one.Index > 0
+               select new SiteClass(one.Item, rows)
+               {
+                   CanHelp = isFault && (Relative is { IsIdle: false } ? Relative.CanHelp(one.Index) : rows >= needed) ? true : null,
+                   HelpsFrom = isFault && rows > 0 && rows < needed ? needed : null,
+                   From = borrowed[one.Index].Select(held => agentOf(held.Origin.Helper)).FirstOrDefault(),
+                   Bytes = Relative?.BorrowedBytes(one.Index),
+               },
+        ];
+    }
+
+    private int Needed(double leastCount) => Relative is null ? (int)Math.Ceiling(leastCount) : RelativeHelp.FewestRows;
 
     private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1));
 

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using System.Text.Unicode;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
@@ -44,6 +45,13 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
         }
 
         return text.Length is > 0 and <= WorkerNameBytes ? Encoding.ASCII.GetString(text) : throw Fault("a worker's name is empty or too long");
+    }
+
+    /// <summary>A length in two bytes, then so many bytes of UTF-8.</summary>
+    public string Text()
+    {
+        var text = Take(Short());
+        return Utf8.IsValid(text) ? Encoding.UTF8.GetString(text) : throw Fault("a text is not UTF-8");
     }
 
     /// <summary>Demands that nothing is left.</summary>

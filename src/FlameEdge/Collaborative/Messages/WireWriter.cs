@@ -53,6 +53,15 @@ internal sealed class WireWriter
         return this;
     }
 
+    /// <summary>Its length in two bytes, then its UTF-8.</summary>
+    public WireWriter Text(string text)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text);
+        Short(checked((ushort)bytes.Length));
+        buffer.Write(bytes);
+        return this;
+    }
+
     /// <summary>A count, then each item; at most 255.</summary>
     public WireWriter Items<T>(IReadOnlyCollection<T> items, Action<WireWriter, T> write)
     {

@@ -77,6 +77,16 @@ internal sealed class RelativeSpecialists : IRemembered
     /// <summary>The labelled rows of a class.</summary>
     public int RowsOf(int label) => _rows.Count(label);
 
+    /// <summary>True if the site's own specialist for a class is from enough rows to be sent.</summary>
+    public bool CanHelp(int label) => _classes[label].Own?.Rows >= RelativeHelp.FewestRows;
+
+    /// <summary>True if rows of a fault give no specialist yet, because their device has too few usual windows.</summary>
+    public bool Waits(int label) =>
+        label > 0 && !CanHelp(label) && _rows.Of(label).Any(row => row.Device is { } device && _devices.UsualOf(device) is null);
+
+    /// <summary>The size of a packet with the borrowed specialist of a class; null without one.</summary>
+    public int? BorrowedBytes(int label) => _classes[label].Borrowed is { } held ? Packets.Write([held], _time.GetUtcNow()).Length : null;
+
     /// <summary>A device has sent a window.</summary>
     public void Meet(string device)
     {

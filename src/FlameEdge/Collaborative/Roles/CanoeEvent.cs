@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Roles;
 
@@ -29,6 +30,9 @@ public sealed record CanoeEvent
 
     /// <summary>Names of classes.</summary>
     public IReadOnlyList<string>? Classes { get; init; }
+
+    /// <summary>What a live site knows of each class.</summary>
+    public IReadOnlyList<SiteClass>? Known { get; init; }
 
     /// <summary><c>true</c> if a whole model is meant.</summary>
     public bool? WholeModel { get; init; }

@@ -15,7 +15,7 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class LiveSiteRole(RoleContext context) : IRole
 {
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Answers = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Save = TimeSpan.FromHours(1);
     private static readonly Batch? s_nothing = new(Array.Empty<float>(), Array.Empty<int>());
     private readonly SiteMemory memory = new(context.State, context.Worker.Id);
@@ -28,12 +28,13 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private SiteMessages? mail;
     private string? fault;
     private string? from;
-    private string? needs;
-    private bool areNeedsDue;
+    private SiteReports? reports;
+    private long? reportedAt;
     private int past;
+    private int offeredClasses = 1;
     private long saved;
     private long savedAt;
-    private long askedAt;
+    private long? askedAt;
 
     /// <inheritdoc/>
     public Step Compose() =>
@@ -95,6 +96,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
 
         await followed.FollowAsync(dataset, learner, withPast: !isRestored, cancellationToken);
         (rows, past) = (learner, isRestored ? 0 : learner.Count);
+        reports = new(context, site, learner, story);
         savedAt = context.Time.GetTimestamp();
         await mail.JoinAsync(0, cancellationToken);
     }
@@ -106,11 +108,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         await mail!.TakeUntilAsync(
             () => rows!.IsDue || mail.HasAnswers || site!.IsReviewDue ? TimeSpan.Zero : Look - context.Time.GetElapsedTime(start),
             cancellationToken);
-        if (context.Time.GetElapsedTime(askedAt) >= Answers)
+        if (askedAt is not { } asked || context.Time.GetElapsedTime(asked) >= Look)
         {
             askedAt = context.Time.GetTimestamp();
             await followed!.TellAnswersAsync(dataset!, cancellationToken); // Open since the first step, as all below.
-            areNeedsDue = true;
         }
 
         if (rows!.Fault != fault && (fault = rows.Fault) is { } why)
@@ -119,6 +120,8 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         }
 
         story!.Know(site!.Classes.Known);
+        mail.SpreadClasses();
+        await AddClassesAsync(cancellationToken);
         mail.AskForModel();
         TellLender();
     }
@@ -136,6 +139,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         {
             var verdicts = await context.Compute.RunAsync(1, site.Review, cancellationToken);
             await ReportAsync(new(Alarm: false, [], verdicts), cancellationToken);
+            reportedAt = null;
         }
 
         // A packet on the common scale is looked at when a batch is learned, and the next label may be days away.
@@ -148,9 +152,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         }
 
         mail.Ask(site.TakeRequests());
-        if (areNeedsDue && batch is null)
+        if (batch is null && (reportedAt is not { } last || context.Time.GetElapsedTime(last) >= ReportEvery))
         {
-            ReportNeeds();
+            reportedAt = context.Time.GetTimestamp();
+            reports!.Report();
         }
 
         // Nothing learned, nothing to lose: flash wears out.
@@ -160,22 +165,17 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         }
     }
 
-    private void ReportNeeds()
+    // The monitor raises alarms only for the dataset's classes, and people can answer only with them.
+    private async Task AddClassesAsync(CancellationToken cancellationToken)
     {
-        areNeedsDue = false;
-        string[] unwatched = rows!.IsUnwatched ? [$"needs a monitor with the model {rows.Job} for alarms"] : [];
-        var all = string.Join("; ", [.. unwatched, .. site!.Needs(CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount)]);
-        if (all == (needs ?? string.Empty))
+        foreach (var name in rows!.SharesFirstClass ? rows.Classes.Skip(offeredClasses) : [])
         {
-            return;
-        }
+            if (await followed!.AddClassAsync(dataset!, name, cancellationToken) is { } why)
+            {
+                context.Observer.Say(context.Worker.Id, $"raises no alarm for {name}: {why}");
+            }
 
-        needs = all;
-        var agent = SiteNames.AgentOf(context, context.Worker.Id.Value);
-        context.Lacks(all.Length == 0 ? null : $"{agent} {all}");
-        if (all.Length > 0)
-        {
-            story!.Waiting(site.Batches, agent, all);
+            offeredClasses++;
         }
     }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Roles;
 
@@ -19,6 +20,14 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     /// <summary>A live site lacks something else than before.</summary>
     public void Waiting(long batch, string agent, string needs) =>
         Tell(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
+
+    /// <summary>A live site has other rows or specialists than before.</summary>
+    public void Known(long batch, IReadOnlyList<SiteClass> known) => Tell(Event("known", batch) with { Known = known }, null);
+
+    /// <summary>A live site has received classes that people have added elsewhere.</summary>
+    public void Added(long batch, string peer, IReadOnlyList<string> added) => Tell(
+        Event("added", batch) with { Peer = peer, Classes = added },
+        $"adds {string.Join(", ", added)} to its classes, like {Agent(peer)}");
 
     /// <summary>Takes the names of classes that came later.</summary>
     public void Know(IReadOnlyList<string> later)
@@ -97,7 +106,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     public void Retired(long batch, ulong label, PacketOrigin origin) => Tell(
         Event("retired", batch) with { Classes = Names([label]), Peer = origin.Helper, Content = Hex(origin.Content) }, $"has learned {Name(label)} by itself");
 
-    public void Revoked(long batch, ulong source, string by) => Tell(Event("revoked", batch) with { Source = Hex(source), Peer = by }, $"no longer uses what it got from {Hex(source)}, because {by} has revoked it");
+    public void Revoked(long batch, ulong source, string by) => Tell(Event("revoked", batch) with { Source = Hex(source), Peer = by }, $"no longer uses what it got from {Hex(source)}, because {Agent(by)} has revoked it");
 
     /// <summary>Tells the first refused message of a peer, the tenth, the hundredth and so on: who floods us must not make us flood others.</summary>
     public void Refused(long batch, string peer, string why)

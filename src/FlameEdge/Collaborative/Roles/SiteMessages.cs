@@ -32,6 +32,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     private readonly Revocations revocations;
     private readonly LockstepOrder? turns;
     private readonly LendingDuty? lending;
+    private readonly ClassNews? classNews;
     private bool isEnded;
 
     public SiteMessages(RoleContext context, ISite site, SiteSetup setup, SiteEvents story, StoredOffers? offers, Func<long, CancellationToken, Task> comeTo, Func<CancellationToken, Task> keep)
@@ -51,6 +52,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         revocations = new Revocations(site, story, outbox, packets, keep);
         turns = LockstepOrder.Of(context, packets, outbox);
         lending = site is SharedSite live ? new LendingDuty(context, live, setup, story, outbox, packets) : null;
+        classNews = site is SharedSite { Classes: var classes } ? new(classes, story, outbox, packets) : null;
     }
 
     /// <summary>The site's own ranking; null where a directory ranks.</summary>
@@ -181,6 +183,9 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>Asks a neighbour for a model where a live site needs one.</summary>
     public void AskForModel() => lending?.Ask(Batch);
 
+    /// <summary>Sends the classes that people have added to the other live sites.</summary>
+    public void SpreadClasses() => classNews?.Spread();
+
     /// <summary>Believes a model no longer, and tells those to whom something of it may have gone.</summary>
     public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) => revocations.RevokeAsync(source, by, Batch, cancellationToken);
 
@@ -234,6 +239,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         else if (item is PeerJoined && from == packets)
         {
             revocations.Greet(item.Worker);
+            classNews?.Greet(item.Worker);
             outbox.Repeat(packets, item.Worker, MessageKind.Pull, target.Errands.Owed(item.Worker.Value));
         }
         else if (item is PeerJoined && from == requests)
@@ -271,6 +277,9 @@ internal sealed class SiteMessages : IAsyncDisposable
                     break;
                 case MessageKind.Loan when from == packets && lending is not null:
                     lending.Receive(sender, message, Batch);
+                    break;
+                case MessageKind.Classes when from == packets && !context.Job.Canoe.Denied.Contains(sender.Value):
+                    classNews?.Hear(sender, message.Head.Span, Batch);
                     break;
                 case MessageKind.Turn when from == packets:
                     turns?.Take(message);

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using FlameEdge.Channels;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Control.Fleet;
 
@@ -96,6 +97,9 @@ public sealed record WorkReport
 
     /// <summary>The last round that it completed.</summary>
     public int? Round { get; init; }
+
+    /// <summary>What a live site knows of each class, for at most 16 classes. Left out if it does not fit.</summary>
+    public IReadOnlyList<SiteClass>? Known { get; init; }
 }
 
 /// <summary>Phase of a worker.</summary>

@@ -21,6 +21,7 @@ internal static class JobNotes
                 Reason = record.Reason is { Length: > LongestReason } reason ? $"{reason[..LongestReason]}…" : record.Reason,
                 Round = record.Round,
                 Rounds = life.Job?.Rounds.Count ?? 0,
+                IsLive = JobText.IsLive(record.Text) ? true : null,
                 Accuracy = record.Accuracy,
                 EvaluationRows = record.EvaluationRows,
                 Matrix = record.Matrix,

@@ -25,6 +25,9 @@ public sealed record JobStatus
     /// <summary>Number of rounds of the job.</summary>
     public int Rounds { get; init; }
 
+    /// <summary><c>true</c> for a job that learns from live data. It has no rounds, whatever <see cref="Rounds"/> is.</summary>
+    public bool? IsLive { get; init; }
+
     /// <summary>Accuracy after that round, from 0 to 1.</summary>
     public double? Accuracy { get; init; }
 

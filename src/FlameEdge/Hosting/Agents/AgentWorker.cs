@@ -303,6 +303,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             LoadAsync = (spec, token) => shared.GuardAsync(() => core.Setup.LoadAsync(data.Resolve(spec), token)),
             Datasets = core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) { Lacks = LacksData } : null,
             Lacks = Lacks,
+            Knows = known => Tell(report with { Known = known }),
             State = state,
             Backends = backends.ToDictionary(backend => backend.Name, StringComparer.Ordinal),
             Observer = watch.Observer,

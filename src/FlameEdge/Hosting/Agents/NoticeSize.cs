@@ -47,9 +47,16 @@ internal static class NoticeSize
             return json;
         }
 
+        // What sites know goes first: the controller needs the rest.
+        var bare = work.ConvertAll(static report => report with { Known = null });
+        if (Cut(work, whole => Write(all with { Work = [.. whole, .. bare.Skip(whole.Count)] })) is { } shorter)
+        {
+            return shorter.Json;
+        }
+
         var counted = all with { WorkCount = Count(work) };
         var refused = counted.Config?.Refused ?? [];
-        return Cut(work, reports => Write(counted with { Work = reports }))?.Json
+        return Cut(bare, reports => Write(counted with { Work = reports }))?.Json
             ?? Cut(refused, keys => Write(counted with { Work = [], Config = counted.Config! with { Refused = keys } }))?.Json // not null: it is what is too long
             ?? Write(counted with { Work = [], Config = null });
     }

@@ -75,6 +75,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         using var held = await gate.EnterAsync(cancellationToken);
         intake.Learner = learner;
         learner?.Begin(RowForm.Of(settings));
+        learner?.AddClasses(added.After(settings.Classes));
         if (withPast && learner is not null && numbers is null)
         {
             foreach (var row in reservoir.Rows.OrderBy(static row => row.Number))

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Hosting.Agents;
+using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
@@ -60,6 +61,21 @@ public class NoticeSizeTests
         Assert.InRange(json.Length, BulletinTopic.MaximumRetainedBytes - 300, BulletinTopic.MaximumRetainedBytes);
         Assert.Equal(("trainer_99", 200), (cut.Work[0].Worker, cut.Work[0].Reason!.Length));
         Assert.Equal((99, 1), (cut.WorkCount!["running"], cut.WorkCount["failed"]));
+    }
+
+    [Fact]
+    public void What_sites_know_leaves_a_state_before_its_workers_do()
+    {
+        SiteClass[] known = [.. Enumerable.Range(0, 16).Select(static index => new SiteClass($"fault {index}", 100) { From = "gateway" })];
+        WorkReport site = new() { Job = "job", Generation = "0123456789ab", Worker = "site_0", Attempt = 1, Phase = WorkPhase.Running };
+        WorkReport[] work = [.. Enumerable.Repeat(site with { Known = known }, 8)];
+
+        var json = NoticeSize.Fit(new AgentState { Agent = "edge", Incarnation = 1, State = AgentCondition.Busy, Work = work });
+
+        var cut = FleetJson.Read(json, FleetJson.Default.AgentState)!;
+        Assert.InRange(json.Length, 0, BulletinTopic.MaximumRetainedBytes);
+        Assert.Equal((8, null, null), (cut.Work.Count, cut.WorkCount, cut.Work[^1].Known));
+        Assert.Equal(known, cut.Work[0].Known);
     }
 
     [Fact]

@@ -1,0 +1,61 @@
+using FlameEdge.Collaborative.Live;
+using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Collaborative.Roles;
+
+/// <summary>Reports what a live site knows and lacks: as events, and in its agent's retained state for those who look later.</summary>
+/// <param name="context">The job's terms.</param>
+/// <param name="site">The site.</param>
+/// <param name="rows">Its windows.</param>
+/// <param name="story">Posts the events.</param>
+internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows rows, SiteEvents story)
+{
+    // A dataset's label gives rows without end, and some lines cost money. So a small change waits, and in many rows it does not count.
+    private const int ChangedShare = 10;
+    private const int ManyRows = 500;
+    private static readonly TimeSpan SmallChangeWaits = TimeSpan.FromMinutes(1);
+    private readonly double _leastCount = CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount;
+    private string _needs = string.Empty;
+    private IReadOnlyList<SiteClass> _known = [];
+    private long _knownAt;
+
+    /// <summary>Reports what has changed.</summary>
+    public void Report()
+    {
+        ReportNeeds();
+        var known = site.Known(_leastCount, rows.AgentOf);
+        var mayBeSmall = context.Time.GetElapsedTime(_knownAt) >= SmallChangeWaits;
+        if (known.Count != _known.Count || _known.Zip(known).Any(pair => IsNews(pair.First, pair.Second, mayBeSmall)))
+        {
+            _known = known;
+            _knownAt = context.Time.GetTimestamp();
+            context.Knows(known);
+            story.Known(site.Batches, known);
+        }
+    }
+
+    private static bool IsNews(SiteClass before, SiteClass now, bool mayBeSmall) =>
+        before with { Rows = now.Rows } != now
+        || Math.Abs((long)now.Rows - before.Rows) * ChangedShare > before.Rows
+        || (mayBeSmall && now.Rows != before.Rows && now.Rows < ManyRows);
+
+    private void ReportNeeds()
+    {
+        string[] unwatched = rows.IsUnwatched ? [$"needs a monitor with the model {rows.Job} for alarms"] : [];
+        string[] full = site.Classes.Unplaced is { } name ? [$"has no room for the class {name}"] : [];
+        var all = string.Join("; ", [.. unwatched, .. full, .. site.Needs(_leastCount)]);
+        if (all == _needs)
+        {
+            return;
+        }
+
+        _needs = all;
+        var agent = rows.AgentOf(site.Name);
+        context.Lacks(all.Length == 0 ? null : $"{agent} {all}");
+        if (all.Length > 0)
+        {
+            story.Waiting(site.Batches, agent, all);
+        }
+    }
+}
