@@ -72,6 +72,7 @@ public static class FlameEdgeHost
             ModelExportVerb.Create(jobs),
         },
         WatchVerb.Create(),
+        LearnVerb.Create(),
         LiveVerb.Create(),
         ViewVerb.Create(),
         FleetVerbs.Create(),

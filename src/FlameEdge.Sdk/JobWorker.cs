@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry;
+
 namespace FlameEdge;
 
 /// <summary>A worker of a job on a fleet.</summary>
@@ -14,6 +16,9 @@ public sealed record JobWorker(string Name, string? Agent, string Condition)
 
     /// <summary>Why, for people.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>What a live site knows of each class; null for other workers, and before the site has reported it.</summary>
+    public IReadOnlyList<SiteClass>? Known { get; init; }
 
     /// <summary>Time since when it does nothing; null if it works.</summary>
     public DateTimeOffset? MissingSince { get; init; }

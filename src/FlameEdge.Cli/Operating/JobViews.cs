@@ -45,7 +45,7 @@ internal static class JobViews
             table.AddRow(
                 Terminal.Cell(status.Job),
                 doubt is null ? Word(status.State) : Unknown,
-                $"{status.Round}/{status.Rounds}",
+                status.IsLive == true ? "live" : $"{status.Round}/{status.Rounds}",
                 Terminal.Cell(status.Numbers is null
                     ? Figures.Score(status.Accuracy, status.EvaluationRows)
                     : Figures.Score(null, status.Numbers, status.EvaluationRows)),
@@ -57,8 +57,22 @@ internal static class JobViews
     }
 
     /// <summary>A job in one line.</summary>
-    public static string Line(JobStatus status) =>
-        $"{status.Job}: {Word(status.State)}, round {status.Round}/{status.Rounds}{(status.Accuracy is null && status.Numbers is null ? "" : $", {Figures.Score(status.Accuracy, status.Numbers, status.EvaluationRows)}")}{(status.Workers.Count == 0 ? "" : $", {Workers(status)}")}{(RunsText.WithReason(status) is { Length: > 0 } why ? $" ({why})" : "")}";
+    public static string Line(JobStatus status)
+    {
+        string?[] parts =
+        [
+            Word(status.State),
+            status.IsLive == true ? null : $"round {status.Round}/{status.Rounds}",
+            status is { Accuracy: null, Numbers: null } ? null : Figures.Score(status.Accuracy, status.Numbers, status.EvaluationRows),
+            status.Workers.Count == 0 ? null : Workers(status),
+        ];
+        var why = RunsText.WithReason(status);
+        return $"{status.Job}: {string.Join(", ", parts.OfType<string>())}{(why.Length > 0 ? $" ({why})" : string.Empty)}";
+    }
+
+    /// <summary>True for a job on live data. An earlier controller does not report it, but the sites do.</summary>
+    public static bool IsLive(JobStatus status, IEnumerable<JobWorker> workers) =>
+        status.IsLive == true || workers.Any(static worker => worker.Known is not null);
 
     /// <summary>A phase in lower case, as it stands in JSON.</summary>
     public static string Word(Enum phase) => phase.ToString().ToLowerInvariant();

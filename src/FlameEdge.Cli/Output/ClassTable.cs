@@ -19,6 +19,12 @@ internal static class ClassTable
         var isLong = matrix.Classes.Count > MostLines;
         output.WriteLine($"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}{(isLong ? $"; the {MostLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}");
         Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == Heads.Length));
+        if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
+        {
+            var more = untested.Count > MostColumns ? $" and {untested.Count - MostColumns} more" : string.Empty;
+            var verb = untested.Count == 1 ? "was" : "were";
+            output.WriteLine($"{string.Join(", ", untested.Take(MostColumns))}{more} {verb} not tested: no test row has such a label.");
+        }
     }
 
     // From the widest to the one that every terminal has room for.

@@ -1,10 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using FlameEdge.Agent;
-using FlameEdge.Channels;
+using FlameEdge.Cli.Learning;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
-using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
@@ -27,8 +26,7 @@ internal static class JobShowVerb
         {
             await using var session = await asking.ConnectAsync(parsed, cancellationToken);
             var job = new JobId(parsed.GetValue(name)!); // not null: it is required
-            var found = await session.ReadAsync([BulletinTopic.OfJob(job, session.Controller, BulletinKind.State), BulletinTopic.OfFleet(session.Controller, BulletinKind.Alive)], cancellationToken);
-            if (await JobList.OfAsync(session, found.Values, cancellationToken) is not [var (status, doubt), ..])
+            if (await JobList.FindAsync(session, job, cancellationToken) is not var (status, doubt))
             {
                 throw await JobStates.UnknownAsync(session, job.Value, cancellationToken);
             }
@@ -48,7 +46,7 @@ internal static class JobShowVerb
                 }
 
                 NumberTable.Write(output, status.Numbers);
-                await WriteWorkersAsync(session, status, output, cancellationToken);
+                WriteWorkers(output, status, await JobWorkers.ReadAsync(session, status, cancellationToken));
             }
 
             if (parsed.GetValue(folder) is { } into)
@@ -64,11 +62,14 @@ internal static class JobShowVerb
         return verb;
     }
 
-    private static async Task WriteWorkersAsync(OperatorSession session, JobStatus status, TextWriter output, CancellationToken cancellationToken)
+    private static void WriteWorkers(TextWriter output, JobStatus status, IReadOnlyList<JobWorker> workers)
     {
-        var notices = await session.ReadAsync([BulletinTopic.AnyOfFleet(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)], cancellationToken);
-        var states = notices.Values.Where(notice => notice.Topic.Kind == BulletinKind.State).Select(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState)).OfType<AgentState>();
-        var workers = JobWorkers.Of(status, states, FleetReading.Lost(notices.Values).Union(session.Lost, StringComparer.Ordinal).ToHashSet(StringComparer.Ordinal));
+        if (JobViews.IsLive(status, workers))
+        {
+            SiteTable.Write(output, workers);
+            return;
+        }
+
         var table = Terminal.Table("worker", "agent", "attempt", "phase", "round", "why");
         foreach (var worker in workers)
         {

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Operating;
 
@@ -25,6 +26,14 @@ internal static class JobList
         }
 
         return [.. jobs.Select(job => Of(job.Status, job.Notice, faults.GetValueOrDefault(job.Status.Controller)))];
+    }
+
+    /// <summary>One job of the session's controller; null if it has none of this name.</summary>
+    public static async Task<FleetJob?> FindAsync(OperatorSession session, JobId job, CancellationToken cancellationToken)
+    {
+        var state = BulletinTopic.OfJob(job, session.Controller, BulletinKind.State);
+        var found = await session.ReadAsync([state, BulletinTopic.OfFleet(session.Controller, BulletinKind.Alive)], cancellationToken);
+        return await OfAsync(session, found.Values, cancellationToken) is [var first, ..] ? first : null;
     }
 
     /// <summary>What is wrong with a lost controller.</summary>

@@ -1,3 +1,4 @@
+using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 
@@ -20,6 +21,17 @@ internal static class JobWorkers
         return [.. reported, .. missing.Select(static worker => new JobWorker(worker.Worker, worker.Agent, worker.Why) { Reason = worker.Reason, MissingSince = worker.Since })];
     }
 
+    /// <summary>Reads the workers of a job from the broker.</summary>
+    public static async Task<IReadOnlyList<JobWorker>> ReadAsync(
+        OperatorSession session, JobStatus status, CancellationToken cancellationToken)
+    {
+        BulletinTopic[] topics = [BulletinTopic.AnyOfFleet(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
+        var notices = await session.ReadAsync(topics, cancellationToken).ConfigureAwait(false);
+        var states = notices.Values.Where(static notice => notice.Topic.Kind == BulletinKind.State)
+            .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState)).OfType<AgentState>();
+        return Of(status, states, FleetReading.Lost(notices.Values).Concat(session.Lost).ToHashSet(StringComparer.Ordinal));
+    }
+
     /// <summary>Those that one agent reports.</summary>
     /// <param name="status">The job.</param>
     /// <param name="agent">What the agent reports.</param>
@@ -27,7 +39,13 @@ internal static class JobWorkers
     public static IEnumerable<JobWorker> Of(JobStatus status, AgentState agent, bool isLost) =>
         from work in agent.Work
         where work.Job == status.Job && work.Generation == status.Generation && status.Missing?.Any(worker => worker.Worker == work.Worker && IsAway(worker)) != true
-        select new JobWorker(work.Worker, agent.Agent, isLost && IsUnderWay(work.Phase) ? "lost" : work.Phase.ToString().ToLowerInvariant()) { Attempt = work.Attempt, Round = work.Round, Reason = work.Reason };
+        select new JobWorker(work.Worker, agent.Agent, isLost && IsUnderWay(work.Phase) ? "lost" : work.Phase.ToString().ToLowerInvariant())
+        {
+            Attempt = work.Attempt,
+            Round = work.Round,
+            Reason = work.Reason,
+            Known = work.Known,
+        };
 
     // Of these their devices say nothing, or what was true before they were lost.
     private static bool IsAway(MissingWorker worker) => worker.Why is "lost" or "refused" or "unplaced";

@@ -1,0 +1,47 @@
+using System.Buffers;
+using System.Text;
+using FlameEdge.Diagnostics;
+using FlameEdge.Operating;
+using FlameEdge.Running;
+using FlameEdge.State;
+
+namespace FlameEdge.Cli.Learning;
+
+/// <summary>The file of a dataset's job. A file that the user has changed is never written over.</summary>
+/// <param name="folder">Where it is kept.</param>
+/// <param name="dataset">The dataset.</param>
+internal sealed class LearnFile(string folder, string dataset)
+{
+    /// <summary>Its path, as messages show it.</summary>
+    public string Path { get; } = System.IO.Path.Combine(folder, $"{dataset}.yaml");
+
+    /// <summary>True if the file exists, and its text is not one that <c>learn</c> writes.</summary>
+    public bool IsChanged => File.Exists(Path)
+        && File.ReadAllText(Path).ReplaceLineEndings("\n") is var text
+        && text != SensorJob.Yaml(dataset, isShared: false)
+        && text != SensorJob.Yaml(dataset, isShared: true);
+
+    /// <summary>Writes the job unless the user has changed the file, and reads what the file then has.</summary>
+    /// <exception cref="TopologyException">The changed file has a mistake, or is another job.</exception>
+    /// <exception cref="StateException">The file cannot be written.</exception>
+    public JobParcel Prepare(bool isShared)
+    {
+        if (!IsChanged)
+        {
+            Directory.CreateDirectory(folder);
+            var text = Encoding.UTF8.GetBytes(SensorJob.Yaml(dataset, isShared));
+            DurableFile.Write(System.IO.Path.GetFullPath(Path), new ReadOnlySequence<byte>(text));
+        }
+
+        var parcel = JobParcel.Read(Path, isWithData: false);
+        if (parcel.Job.Value != dataset)
+        {
+            throw new TopologyException($"{Path} has the job '{parcel.Job}', and monitors use the model '{dataset}'. "
+                + $"Write 'job: {dataset}' there, or delete the file");
+        }
+
+        return isShared && Control.Jobs.JobText.IsLive(parcel.Text)
+            ? throw new TopologyException($"{Path} has your changes, and is no job with a shared model. Delete it, or leave out --shared")
+            : parcel;
+    }
+}

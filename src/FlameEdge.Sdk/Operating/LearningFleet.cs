@@ -1,0 +1,71 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Operating;
+
+/// <summary>The gateways that collect a dataset, and whether they can learn together.</summary>
+/// <param name="fleet">All agents at the broker.</param>
+/// <param name="dataset">The dataset's name.</param>
+internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string dataset)
+{
+    private const int MostNames = 20;
+
+    /// <summary>The agents that collect the dataset and are connected.</summary>
+    public IReadOnlyList<AgentReading> Gateways { get; } = [.. fleet.Where(agent => agent.IsUp && DatasetsOf(agent).Contains(dataset))];
+
+    /// <summary>True if fewer than two classes have rows on all gateways together.</summary>
+    public bool LacksClasses =>
+        Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count() < 2;
+
+    /// <summary>Checks that the job can work. A shared model needs no second gateway.</summary>
+    /// <exception cref="TopologyException">It cannot.</exception>
+    public void Require(bool isShared)
+    {
+        string[] away = [.. fleet.Where(agent => !agent.IsUp && DatasetsOf(agent).Contains(dataset)).Select(NameOf)];
+        var start = away.Length > 0 ? $"Start {List(away)} again" : "Run 'flame-edge watch' on another gateway with such devices";
+        if (Gateways.Count == 0)
+        {
+            throw new TopologyException(away.Length > 0 ? $"no gateway with the dataset '{dataset}' is connected. {start}" : Unknown());
+        }
+
+        if (Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is var bare && bare.Count == Gateways.Count)
+        {
+            throw new TopologyException($"the dataset '{dataset}' has no classes on {List(bare)}. Add \"classes\": [\"ok\"] to it there");
+        }
+
+        // Another job may learn from the dataset already, and a dataset has one live site.
+        if (!Gateways.Any(agent => (agent.Birth.Uses ?? []).Any(model => LearnedModelName.Read(model)?.Job == dataset)))
+        {
+            throw new TopologyException($"no monitor has the model '{dataset}', so the job would raise no alarm. "
+                + $"Give each gateway the monitor {{ \"dataset\": \"{dataset}\", \"model\": \"{dataset}\" }}");
+        }
+
+        if (!isShared && Gateways.Where(HasClasses).ToList() is [var only])
+        {
+            var remedy = bare.Count > 0 ? $"Add \"classes\": [\"ok\"] to it on {List(bare)}" : start;
+            throw new TopologyException($"only {NameOf(only)} can learn '{dataset}', so it has no neighbour to borrow from. {remedy}, "
+                + $"or let it learn alone: flame-edge learn {dataset} --shared");
+        }
+    }
+
+    // The figures are left out of a birth that is too long.
+    private static IEnumerable<string> DatasetsOf(AgentReading agent) =>
+        agent.Birth.Telemetry?.Keys ?? agent.Birth.DatasetsFor(isLive: true).Select(static one => one.Name);
+
+    private static string NameOf(AgentReading agent) => agent.Birth.Agent;
+
+    private static string List(IReadOnlyCollection<string> names) =>
+        string.Join(", ", names.Take(MostNames)) + (names.Count > MostNames ? $" and {names.Count - MostNames} more" : string.Empty);
+
+    private bool HasClasses(AgentReading agent) => agent.Birth.DatasetsFor(isLive: true).Any(one => one.Name == dataset);
+
+    private string Unknown()
+    {
+        string[] known = [.. fleet.SelectMany(DatasetsOf).Distinct().Order(StringComparer.Ordinal)];
+        var hint = NearestName.Of(dataset, known) is { } near ? $" (did you mean '{near}'?)" : string.Empty;
+        return known.Length == 0
+            ? $"no gateway at this broker has a dataset, so there is no '{Excerpt.Of(dataset)}'. Run 'flame-edge watch' on each gateway"
+            : $"no gateway has the dataset '{Excerpt.Of(dataset)}'{hint}. They have: {List(known)}";
+    }
+}
