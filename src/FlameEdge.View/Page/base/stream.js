@@ -36,7 +36,8 @@ export class Stream {
   #open() {
     this.#close();
     const source = this.#source = new EventSource(this.path);
-    const { open, lost, ...events } = this.handlers;
+    const { open, ...events } = this.handlers;
+    delete events.lost;
     source.addEventListener("open", () => open());
     source.addEventListener("error", () => this.#fail(source));
     for (const [name, handler] of Object.entries(events)) {

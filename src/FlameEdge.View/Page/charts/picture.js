@@ -7,6 +7,7 @@ const size = 15;
 const sharpness = 2;
 
 // XML knows none of these, and a device's name can have them.
+// eslint-disable-next-line no-control-regex
 const unknownToXml = /[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g;
 
 /** The chart as a PNG file with its title. */

@@ -17,8 +17,8 @@ export class News {
 
   add(rows) {
     this.#alarms.push(...rows);
-    if (this.#alarms.length > 0) {
-      this.#timer ||= setTimeout(() => this.#tell(), collectFor);
+    if (this.#alarms.length > 0 && this.#timer === 0) {
+      this.#timer = setTimeout(() => this.#tell(), collectFor);
     }
   }
 
