@@ -11,6 +11,9 @@ public sealed record LiveWindow(DateTimeOffset Time, IReadOnlyDictionary<string,
     /// <summary>What the device showed in all the time that was asked for, the oldest first; the same object for all windows of an answer. Empty if the agent does not say.</summary>
     public IReadOnlyList<LiveEarlierState> States { get; init; } = [];
 
+    /// <summary>The times that people have given a class, the oldest first; the same object for all windows of an answer.</summary>
+    public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
+
     /// <summary>Classes that people can name in an answer; the same object for all windows of an answer. Empty if there are none, or the agent does not say.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
 }

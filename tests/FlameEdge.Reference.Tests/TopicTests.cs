@@ -33,7 +33,8 @@ public class TopicTests
     public void Every_message_is_listed(Type json)
     {
         var messages = json.GetCustomAttributesData().Where(attribute => attribute.AttributeType == typeof(JsonSerializableAttribute)).Select(attribute => (Type)attribute.ConstructorArguments[0].Value!) // Each names a type.
-            .Where(type => type.Assembly == json.Assembly && type != typeof(LiveEarlierState)); // A part of a history, which the page describes by itself.
+            .Where(type => type.Assembly == json.Assembly && type != typeof(LiveEarlierState))
+            .Where(type => type != typeof(LiveLabel)); // Both are parts of a history, which the page describes by itself.
 
         Assert.Empty(messages.Except(TopicList.All.SelectMany(entry => entry.Payloads).SelectMany(payload => JsonPage.TypesIn(payload.Type))));
     }

@@ -17,6 +17,7 @@ internal static class TopicsPage
         ["usual"] = "Usual range of each value. Only the first message has them.",
         ["rows"] = "Rows of a time and its values; a missing value is `null`.",
         ["states"] = "What the device showed, the oldest first: [objects](#history-states). Only messages after those with rows have them.",
+        ["labels"] = "The newest 100 times that people have given a class: [objects](#history-labels). They follow the states.",
         ["classes"] = "Classes that an answer can name. Only the last message has them.",
     };
 
@@ -89,9 +90,12 @@ internal static class TopicsPage
     {
         page.Heading(3, "History");
         page.Paragraph("An answer to the command `history`: at most 500 rows, in as many messages as they need.");
-        var answer = HistoryParts.Of("a1", ["vibration std"], [], [new(DateTimeOffset.UnixEpoch, [0.41f], IsUnusual: false)], [new() { Time = DateTimeOffset.UnixEpoch }], ["bearing"]);
+        var time = DateTimeOffset.UnixEpoch;
+        var answer = HistoryParts.Of(
+            "a1", ["vibration std"], [], [new(time, [0.41f], false)], [new() { Time = time }], ["bearing"], [new(time, time, "ok", 1)]);
         var fields = answer.SelectMany(static part => JsonNode.Parse(part)!.AsObject().Select(static field => field.Key)).Distinct(); // Each is an object.
         page.Table(["field", "meaning"], [.. fields.Select(static field => (string[])[$"`{field}`", HistoryFields[field]])]);
         json.Write(typeof(LiveEarlierState), "History: states", 4);
+        json.Write(typeof(LiveLabel), "History: labels", 4);
     }
 }

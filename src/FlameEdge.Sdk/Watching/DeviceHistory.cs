@@ -17,6 +17,12 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private static readonly TimeSpan AskAgain = TimeSpan.FromSeconds(2);
     private readonly string _mark = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(6));
 
+    /// <summary>End of the time; null for the present. An agent whose states lack <c>heard</c> refuses it.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    /// <summary>True for few windows of the present, and nothing else. An agent whose states lack <c>heard</c> refuses it.</summary>
+    public bool IsBrief { get; init; }
+
     /// <summary>The windows, the oldest first.</summary>
     /// <exception cref="ChannelException">The agent refuses, or does not answer in time.</exception>
     public async IAsyncEnumerable<LiveWindow> ReadAsync(TimeSpan span, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -26,11 +32,13 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         var usual = names.Zip(parts[0].GetProperty("usual").EnumerateArray()).Where(static range => range.Second.ValueKind == JsonValueKind.Array)
             .ToDictionary(static range => range.First, static range => (Number(range.Second[0]), Number(range.Second[1])), StringComparer.Ordinal);
         var states = ListOf(parts, "states", static state => state.Deserialize(LiveJson.Default.LiveEarlierState));
+        var labels = ListOf(parts, "labels", static label => label.Deserialize(LiveJson.Default.LiveLabel));
         var classes = ListOf(parts, "classes", static name => name.GetString());
         foreach (var row in parts.SelectMany(static part => part.GetProperty("rows").EnumerateArray()))
         {
             var values = names.Index().ToDictionary(static name => name.Item, name => Number(row[name.Index + 1]), StringComparer.Ordinal);
-            yield return new(DateTimeOffset.Parse(row[0].GetString()!, CultureInfo.InvariantCulture), values, usual) { States = states, Classes = classes }; // A row begins with its time.
+            var end = DateTimeOffset.Parse(row[0].GetString()!, CultureInfo.InvariantCulture); // A row begins with its time.
+            yield return new(end, values, usual) { States = states, Labels = labels, Classes = classes };
         }
     }
 
@@ -122,7 +130,10 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     // Commands are not retained, and the subscription may come second at a busy broker. The answer to the same mark is the same.
     private async Task AskAsync(TimeSpan span, CancellationToken cancellationToken)
     {
-        var command = Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"history {Math.Ceiling(span.TotalSeconds):0}s {_mark}"));
+        var until = Until?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
+        var option = IsBrief ? "brief " : until is null ? string.Empty : $"until {until} ";
+        var text = string.Create(CultureInfo.InvariantCulture, $"history {Math.Ceiling(span.TotalSeconds):0}s {option}{_mark}");
+        var command = Encoding.UTF8.GetBytes(text);
         while (true)
         {
             await live.PostAsync(device.Topic(LiveKind.Command), command, cancellationToken).ConfigureAwait(false);

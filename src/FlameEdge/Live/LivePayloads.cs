@@ -224,6 +224,7 @@ public sealed record LiveLearning(double Right, double Alone, long Of, IReadOnly
 [JsonSerializable(typeof(LiveAlarm))]
 [JsonSerializable(typeof(LiveDeviceList))]
 [JsonSerializable(typeof(LiveEarlierState))]
+[JsonSerializable(typeof(LiveLabel))]
 [JsonSerializable(typeof(LiveModel))]
 [JsonSerializable(typeof(LiveQuestion))]
 [JsonSerializable(typeof(LiveRefusal))]

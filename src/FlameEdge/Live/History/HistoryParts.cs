@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Channels;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Telemetry;
@@ -26,7 +27,15 @@ internal static class HistoryParts
     /// <param name="rows">The oldest first.</param>
     /// <param name="states">What the device showed, the oldest first. Messages of their own have it after the rows; clients that do not know it find no rows there.</param>
     /// <param name="classes">The classes that answers can name. The last message has them, as many as fit.</param>
-    public static IReadOnlyList<byte[]> Of(string mark, IReadOnlyList<string> values, IReadOnlyList<UsualRange> usual, IReadOnlyList<HistoryRow> rows, IReadOnlyList<LiveEarlierState>? states = null, IReadOnlyList<string>? classes = null)
+    /// <param name="labels">The times that people have given a class. Messages of their own have them after the states.</param>
+    public static IReadOnlyList<byte[]> Of(
+        string mark,
+        IReadOnlyList<string> values,
+        IReadOnlyList<UsualRange> usual,
+        IReadOnlyList<HistoryRow> rows,
+        IReadOnlyList<LiveEarlierState>? states = null,
+        IReadOnlyList<string>? classes = null,
+        IReadOnlyList<LiveLabel>? labels = null)
     {
         var ranges = usual.ToDictionary(static range => range.Value, static range => new JsonArray(Number(range.Low), Number(range.High)));
         var names = new JsonArray([.. values.Select(static value => JsonValue.Create(value))]);
@@ -34,11 +43,8 @@ internal static class HistoryParts
         List<JsonObject> parts = [.. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
             .Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) })];
         (parts[0]["values"], parts[0]["usual"]) = (names, limits);
-        if (states is { Count: > 0 })
-        {
-            parts.AddRange(Share([.. states.Select(StateOf)], 0).Select(static part => new JsonObject { ["rows"] = new JsonArray(), ["states"] = new JsonArray([.. part]) }));
-        }
-
+        parts.AddRange(PartsOf("states", states ?? [], LiveJson.Default.LiveEarlierState));
+        parts.AddRange(PartsOf("labels", labels ?? [], LiveJson.Default.LiveLabel));
         if (classes is { Count: > 0 })
         {
             parts.Add(new() { ["rows"] = new JsonArray(), ["classes"] = new JsonArray([.. Share([.. classes.Select(static name => (JsonNode)JsonValue.Create(name))], 0)[0]]) });
@@ -50,7 +56,7 @@ internal static class HistoryParts
     private static byte[] MessageOf(string mark, int part, int parts, JsonObject content)
     {
         var message = new JsonObject { ["id"] = mark, ["part"] = part, ["parts"] = parts };
-        foreach (var name in (string[])["values", "usual", "rows", "states", "classes"])
+        foreach (var name in (string[])["values", "usual", "rows", "states", "labels", "classes"])
         {
             if (content.Remove(name, out var value))
             {
@@ -84,7 +90,10 @@ internal static class HistoryParts
     // With the comma that follows. The text has no letters beyond ASCII.
     private static int LengthOf(JsonNode node) => node.ToJsonString().Length + 1;
 
-    private static JsonNode StateOf(LiveEarlierState state) => JsonSerializer.SerializeToNode(state, LiveJson.Default.LiveEarlierState)!; // No null goes in.
+    private static IEnumerable<JsonObject> PartsOf<T>(string name, IReadOnlyList<T> items, JsonTypeInfo<T> type) =>
+        Share([.. items.Select(item => JsonSerializer.SerializeToNode(item, type)!)], 0) // No null goes in.
+            .Where(static part => part.Count > 0)
+            .Select(part => new JsonObject { ["rows"] = new JsonArray(), [name] = new JsonArray([.. part]) });
 
     private static JsonNode RowOf(HistoryRow row) =>
         new JsonArray([JsonValue.Create(row.Time.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture)), .. row.Values.Select(static value => Number(value))]);

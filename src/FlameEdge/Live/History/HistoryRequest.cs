@@ -1,16 +1,47 @@
+using System.Globalization;
+using FlameEdge.Channels;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>Somebody asks for a device's last rows.</summary>
+/// <summary>A client asks for a device's rows.</summary>
 /// <param name="Level">The device as a topic's level.</param>
 /// <param name="Length">How far back.</param>
 /// <param name="Mark">The client's own mark, for its answer.</param>
 internal sealed record HistoryRequest(string Level, TimeSpan Length, string Mark)
 {
+    /// <summary>Rows of a brief answer. They are enough for a small curve.</summary>
+    public const int BriefRows = 60;
+
     private const int LongestMark = 36;
 
-    /// <summary>Reads the words after <c>history</c>; null where they are none.</summary>
-    public static HistoryRequest? Read(string level, ReadOnlySpan<string> words) =>
-        words is [var length, { Length: <= LongestMark } mark] && Durations.TryParse(length, out var time) ? new(level, time, mark) : null;
+    /// <summary>End of the time; null for the present.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    /// <summary>True for few rows, without states, labels and classes.</summary>
+    public bool IsBrief { get; init; }
+
+    /// <summary>Reads the words after <c>history</c>: <c>8h a1</c>, <c>8h brief a1</c> or <c>8h until TIME a1</c>.</summary>
+    /// <returns>Null for other words.</returns>
+    public static HistoryRequest? Read(string level, ReadOnlySpan<string> words)
+    {
+        if (words is not [var length, .. var options, { Length: <= LongestMark } mark] || !Durations.TryParse(length, out var time))
+        {
+            return null;
+        }
+
+        return options switch
+        {
+            [] => new(level, time, mark),
+            ["brief"] => new(level, time, mark) { IsBrief = true },
+            ["until", var text] when TimeOf(text) is { } until => new(level, time, mark) { Until = until },
+            _ => null,
+        };
+    }
+
+    private static DateTimeOffset? TimeOf(string text) =>
+        DateTimeOffset.TryParseExact(text, UtcSeconds.Form, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+        && time > DateTimeOffset.UnixEpoch
+            ? time
+            : null;
 }

@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Running;
 
@@ -9,8 +10,10 @@ namespace FlameEdge.Live.Running;
 /// <param name="monitor">Who is asked.</param>
 /// <param name="history">The windows that are known.</param>
 /// <param name="shown">What the devices showed.</param>
+/// <param name="labelled">The rows that people have given a class.</param>
 /// <param name="host">Where it runs.</param>
-internal sealed class HistoryReplies(DatasetMonitor monitor, IWindowHistory history, StateHistory shown, MonitorHost host)
+internal sealed class HistoryReplies(
+    DatasetMonitor monitor, IWindowHistory history, StateHistory shown, PeoplesRows labelled, MonitorHost host)
 {
     private const int MostAtOnce = 8;
     private readonly Queue<(LiveTopic Topic, byte[] Payload)> waiting = new();
@@ -36,14 +39,10 @@ internal sealed class HistoryReplies(DatasetMonitor monitor, IWindowHistory hist
 
     private async Task ReadAsync(HistoryRequest request, CancellationToken cancellationToken)
     {
-        var (now, topic) = (host.Time.GetUtcNow(), new LiveTopic(host.Agent, monitor.Terms.Dataset, request.Level, LiveKind.History));
+        var topic = new LiveTopic(host.Agent, monitor.Terms.Dataset, request.Level, LiveKind.History);
         try
         {
-            var stored = await history.ReadAsync(request.Level, now - request.Length, now, cancellationToken);
-            var rows = monitor.Recent.With(stored, request.Level, now - request.Length, now);
-            var states = await shown.ReadAsync(request.Level, now - request.Length, now, cancellationToken);
-            var usual = monitor.Overview.UsualOf(request.Level);
-            foreach (var part in HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, rows, states, monitor.Requests.AnswerClasses))
+            foreach (var part in await PartsAsync(request, cancellationToken))
             {
                 waiting.Enqueue((topic, part));
             }
@@ -52,5 +51,22 @@ internal sealed class HistoryReplies(DatasetMonitor monitor, IWindowHistory hist
         {
             host.Tell($"the history for {host.Board.TextOf(topic)} cannot be read: {exception.Message}");
         }
+    }
+
+    private async Task<IReadOnlyList<byte[]>> PartsAsync(HistoryRequest request, CancellationToken cancellationToken)
+    {
+        var now = host.Time.GetUtcNow();
+        var to = request.Until is { } until && until < now ? until : now;
+        var (level, from) = (request.Level, to - request.Length);
+        var rows = monitor.Recent.With(await history.ReadAsync(level, from, to, cancellationToken), level, from, to);
+        var usual = monitor.Overview.UsualOf(level);
+        if (request.IsBrief)
+        {
+            return HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, TimeSpread.Of(rows, HistoryRequest.BriefRows));
+        }
+
+        var states = await shown.ReadAsync(level, from, to, cancellationToken);
+        var labels = GivenLabels.Of(await labelled.OfDeviceAsync(level, cancellationToken), from, to);
+        return HistoryParts.Of(request.Mark, monitor.Terms.Values, usual, rows, states, monitor.Requests.AnswerClasses, labels);
     }
 }

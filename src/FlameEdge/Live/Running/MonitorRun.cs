@@ -43,7 +43,7 @@ internal sealed class MonitorRun
         shown = new(host.State, monitor.Terms.Dataset);
         labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
         model = new(monitor, history, labelled, host);
-        replies = new(monitor, history, shown, host);
+        replies = new(monitor, history, shown, labelled, host);
         usual = new(monitor, history, host);
         answers = new(monitor, history, labelled, usual, host);
         questions = new(host.State, monitor.Terms.Dataset);

@@ -36,6 +36,10 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
             new AnsweredWindows(answer.Device, answer.Class, answer.Number, RowsOf(answer, stored)))];
     }
 
+    /// <summary>The answers about one device.</summary>
+    public async Task<IReadOnlyList<StoredAnswer>> OfDeviceAsync(string level, CancellationToken cancellationToken) =>
+        [.. (await LoadAsync(cancellationToken)).Answers.Where(answer => answer.Device == level)];
+
     /// <summary>Keeps an answer in the place of earlier ones for the same time; durable on completion.</summary>
     /// <param name="answer">The answer. Without a class it only takes the place of others.</param>
     /// <param name="rows">What the device showed at that time.</param>

@@ -36,6 +36,63 @@ public sealed class HistoryRequestTests
     }
 
     [Fact]
+    public async Task A_request_with_an_end_gets_the_rows_before_that_end()
+    {
+        var played = await CountingAsync();
+
+        var parts = await AskAsync(played, "history 10m until 2026-03-02T00:30:00Z a1");
+
+        Assert.Equal(Enumerable.Range(20, 11), ListOf(parts, "rows").Select(static row => (int)row[1]!));
+    }
+
+    [Fact]
+    public async Task A_brief_answer_has_60_rows_from_the_first_to_the_last_and_nothing_else()
+    {
+        var played = await CountingAsync();
+
+        var parts = await AskAsync(played, "history 8h brief a1");
+
+        var values = ListOf(parts, "rows").ConvertAll(static row => (int)row[1]!);
+        Assert.Equal((60, 1, 180), (values.Count, values[0], values[^1]));
+        Assert.Empty(ListOf(parts, "states").Concat(ListOf(parts, "classes")));
+    }
+
+    [Fact]
+    public async Task An_answer_inside_another_one_gives_three_labels_with_their_rows()
+    {
+        var played = await CountingAsync();
+        await LabelAsync("press-1", "01:00", "01:30", "ok");
+        await LabelAsync("press-1", "01:10", "01:14", "worn");
+        await LabelAsync("press-1", "00:10", "00:20", "worn");
+        await LabelAsync("press-2", "02:00", "02:10", "worn");
+
+        var parts = await AskAsync(played, "history 150m a1");
+
+        Assert.Equal(
+            [
+                """{"from":"2026-03-02T01:00:00Z","to":"2026-03-02T01:09:00Z","class":"ok","rows":10}""",
+                """{"from":"2026-03-02T01:10:00Z","to":"2026-03-02T01:14:00Z","class":"worn","rows":5}""",
+                """{"from":"2026-03-02T01:15:00Z","to":"2026-03-02T01:30:00Z","class":"ok","rows":16}""",
+            ],
+            ListOf(parts, "labels").Select(static label => label.ToJsonString()));
+
+        Task LabelAsync(string device, string from, string to, string name)
+        {
+            var answer = $$"""{"from":"2026-03-02T{{from}}:00Z","to":"2026-03-02T{{to}}:00Z","class":"{{name}}"}""";
+            Assert.Null(played.Monitor.Requests.Answer(device, answer));
+            return played.PlayAsync(Minute, Minute);
+        }
+    }
+
+    [Theory]
+    [InlineData("8h short a1")]
+    [InlineData("8h until a1")]
+    [InlineData("8h until yesterday a1")]
+    [InlineData("8h until 0001-01-01T00:00:00Z a1")]
+    [InlineData("8h brief until 2026-03-02T00:30:00Z a1")]
+    public void Other_words_are_no_request(string words) => Assert.Null(HistoryRequest.Read("press-1", words.Split(' ')));
+
+    [Fact]
     public void A_long_time_is_told_by_500_rows_from_its_first_to_its_last()
     {
         var start = new DateTimeOffset(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
@@ -64,4 +121,26 @@ public sealed class HistoryRequestTests
         Assert.All(told.Take(16), Assert.Null);
         Assert.All(told.Skip(16), static why => Assert.Contains("ask again", why, StringComparison.Ordinal));
     }
+
+    // Three hours in which the first value of press-1 is the number of the minute.
+    private static async Task<PlayedRun> CountingAsync()
+    {
+        var played = new PlayedRun();
+        played.Dataset = played.Dataset with { Classes = ["ok", "worn"] };
+        await played.RestartAsync();
+        var minute = 0;
+        await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [++minute, 0]), ("press-2", () => [0, 0]));
+        return played;
+    }
+
+    private static async Task<List<JsonNode>> AskAsync(PlayedRun played, string command)
+    {
+        Assert.Null(played.Monitor.Requests.Command("press-1", command));
+        await played.PlayAsync(Minute, Minute);
+        var parts = played.Board.Sent.Where(static message => message.Kind == LiveKind.History);
+        return [.. parts.Select(static message => JsonNode.Parse(message.Text)!)];
+    }
+
+    private static List<JsonNode> ListOf(List<JsonNode> parts, string name) =>
+        [.. parts.SelectMany(part => part[name]?.AsArray() ?? []).OfType<JsonNode>()];
 }

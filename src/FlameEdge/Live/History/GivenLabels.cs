@@ -1,0 +1,37 @@
+using FlameEdge.Telemetry.Collecting;
+
+namespace FlameEdge.Live.History;
+
+/// <summary>Finds the times of a device that people have given a class.</summary>
+internal static class GivenLabels
+{
+    // They fit into three messages.
+    private const int Most = 100;
+
+    /// <summary>The newest labels that reach into a time, the oldest first. An answer inside another one splits that one.</summary>
+    /// <param name="answers">The kept answers of one device.</param>
+    /// <param name="from">Beginning of the time.</param>
+    /// <param name="to">Its end.</param>
+    public static IReadOnlyList<LiveLabel> Of(IEnumerable<StoredAnswer> answers, DateTimeOffset from, DateTimeOffset to)
+    {
+        var rows = answers.SelectMany(static answer => answer.Times.Select(time => (Time: time, Answer: answer)));
+        List<LiveLabel> labels = [];
+        StoredAnswer? last = null;
+        foreach (var row in rows.OrderBy(static row => row.Time))
+        {
+            var time = DateTimeOffset.FromUnixTimeMilliseconds(row.Time);
+            if (ReferenceEquals(row.Answer, last))
+            {
+                labels[^1] = labels[^1] with { To = time, Rows = labels[^1].Rows + 1 };
+            }
+            else
+            {
+                labels.Add(new(time, time, row.Answer.Class, 1));
+            }
+
+            last = row.Answer;
+        }
+
+        return [.. labels.Where(label => label.To >= from && label.From <= to).TakeLast(Most)];
+    }
+}
