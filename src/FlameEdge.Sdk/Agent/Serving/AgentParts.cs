@@ -30,6 +30,9 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     /// <summary>Gives the status of the webhooks, or null without any.</summary>
     public Func<IReadOnlyList<WebhookReport>?> Webhooks { get; init; } = static () => null;
 
+    /// <summary>Its last log lines about sensors and monitors; null for none.</summary>
+    public RecentLog? Log { get; init; }
+
     /// <summary>What the agent is.</summary>
     /// <param name="settings">What it keeps to.</param>
     /// <param name="report">What became of the configuration from afar.</param>
@@ -57,6 +60,9 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             LostState = LostState,
             StateFault = StateFault(),
             Notify = Webhooks(),
+
+            // A line can quote a sensor's value, which an owner without 'history' keeps on the device.
+            Log = LimitsOf(settings).IsMetered is true || policy.History == false ? null : Log?.Lines,
         },
         Datasets = settings.Datasets,
         Collected = collected.Keys.ToHashSet(),

@@ -31,6 +31,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
     private static readonly TimeSpan BetweenSigns = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan DiskPause = TimeSpan.FromSeconds(30);
     private readonly ILogger logger = loggers.CreateLogger<AgentService>();
+    private readonly RecentLog recent = new(time);
     private readonly Channel<AgentConfiguration> locals =
         Channel.CreateBounded<AgentConfiguration>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
 
@@ -64,6 +65,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             LostState = LiteDbStateStore.LossIn(folder),
             StateFault = () => state.Fault,
             Webhooks = () => WebhookReports.Of(webhooks),
+            Log = recent,
         };
         try
         {
@@ -74,7 +76,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
             await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
             await using var datasets = new AgentDatasets(
-                session, state, settings.DataFolder, time, LogTelemetry, lastActive, sendsHistory: policy.History != false, webhooks);
+                session, state, settings.DataFolder, time, ReportTelemetry, lastActive, sendsHistory: policy.History != false, webhooks);
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);
             FleetAgent? agent = null;
@@ -120,6 +122,12 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         };
     }
 
+    private void ReportTelemetry(string line)
+    {
+        LogTelemetry(line);
+        recent.Add(line);
+    }
+
     private async Task ReportFaultsAsync(AgentParts parts, Action changed, CancellationToken cancellationToken)
     {
         var reported = parts.StateFault();
@@ -128,7 +136,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         {
             await Task.Delay(BetweenSigns, time, cancellationToken);
             var (fault, reports) = (parts.StateFault(), parts.Webhooks());
-            if (fault != reported || !WebhookReports.AreSame(reports, webhooks))
+            if (recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
             {
                 (reported, webhooks) = (fault, reports);
                 changed();
@@ -178,7 +186,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
 
         Task ReportAsync(StateException error)
         {
-            LogTelemetry($"telemetry waits for its disk: {error.Message}");
+            ReportTelemetry($"telemetry waits for its disk: {error.Message}");
             return Task.CompletedTask;
         }
     }

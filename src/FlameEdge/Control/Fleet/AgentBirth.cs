@@ -63,6 +63,9 @@ public sealed record AgentBirth
     /// <summary>How each of its webhooks is doing. Missing without the key <c>notify</c>.</summary>
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 
+    /// <summary>Its last ten log lines about sensors and monitors, as many as fit. Missing if metered, or without <c>history</c>.</summary>
+    public IReadOnlyList<AgentLogLine>? Log { get; init; }
+
     /// <summary>The datasets that a job can use.</summary>
     internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) =>
         Datasets.Concat((isLive ? Unlabelled ?? [] : []).OfType<string>().Select(static name => new DatasetOnBoard(name, 0)));

@@ -13,6 +13,13 @@ internal static class NoticeSize
     public static byte[] Fit(AgentBirth birth)
     {
         var whole = birth with { DatasetCount = birth.Datasets.Count };
+        if (whole.Log is { } log)
+        {
+            // The log gets the room that is left, and loses its oldest lines first.
+            var newest = Cut(log, lines => Write(whole with { Log = [.. log.TakeLast(lines.Count)] }));
+            return newest is { Kept: > 0 } some ? some.Json : Fit(birth with { Log = null });
+        }
+
         if (whole.Telemetry is not null)
         {
             var json = Write(whole);

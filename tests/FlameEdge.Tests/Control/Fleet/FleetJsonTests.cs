@@ -41,12 +41,13 @@ public sealed class FleetJsonTests
                     LeastBatteryPercent = 8, TrainingWindows = ["22:00-06:00"], TemperatureLimitCelsius = 80, Workers = 9,
                 },
                 Datasets = [new("rows", 10, Labels), new("bare")], DatasetCount = 2, Labels = Labels, Telemetry = Collected, Uses = ["j"],
-                LostState = "rows", StateFault = "full",
+                LostState = "rows", StateFault = "full", Log = [new(DateTimeOffset.UnixEpoch, "late")],
                 Unlabelled = ["fan"],
                 Notify = [Webhook],
             },
             """{"agent":"gw1","incarnation":3,"session":"s","version":"v","profile":"pi","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6,"model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4,"largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true,"power":"solar","leastBatteryPercent":8,"trainingWindows":["22:00-06:00"],"temperatureLimitCelsius":80,"workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"],"supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}],"datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"uses":["j"],"""
-                + "\"lostState\":\"rows\",\"stateFault\":\"full\"," + WebhookJson + "}",
+                + "\"lostState\":\"rows\",\"stateFault\":\"full\"," + WebhookJson
+                + ",\"log\":[{\"time\":\"1970-01-01T00:00:00Z\",\"text\":\"late\"}]}",
             """{"agent":"gw1","incarnation":3,"version":"v","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
         },
         {

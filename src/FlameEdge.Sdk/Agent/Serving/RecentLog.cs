@@ -1,0 +1,45 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Hosting.Agents;
+
+namespace FlameEdge.Agent.Serving;
+
+/// <summary>The last log lines that an agent reports in its birth. Thread-safe.</summary>
+/// <param name="time">The clock.</param>
+internal sealed class RecentLog(TimeProvider time)
+{
+    private const int MostLines = 10;
+
+    // Each renewal costs a birth of up to 4 KiB.
+    private static readonly TimeSpan BetweenRenewals = TimeSpan.FromSeconds(30);
+    private readonly Lock _gate = new();
+    private AgentLogLine[]? _newest;
+    private long? _renewed;
+
+    /// <summary>The lines at the last renewal, the oldest first; null before the first one.</summary>
+    public IReadOnlyList<AgentLogLine>? Lines { get; private set; }
+
+    /// <summary>Adds a line. It replaces an equal one, so a repeated fault does not push out the others.</summary>
+    public void Add(string line)
+    {
+        var text = NoticeSize.Short(line.ReplaceLineEndings(" "))!; // No null goes in.
+        lock (_gate)
+        {
+            _newest = [.. (_newest ?? []).Where(known => known.Text != text).TakeLast(MostLines - 1), new(time.GetUtcNow(), text)];
+        }
+    }
+
+    /// <summary>Takes new lines into <see cref="Lines"/>, at most twice a minute. True if it has.</summary>
+    public bool TryRenew()
+    {
+        lock (_gate)
+        {
+            if (ReferenceEquals(_newest, Lines) || (_renewed is { } last && time.GetElapsedTime(last) < BetweenRenewals))
+            {
+                return false;
+            }
+
+            (Lines, _renewed) = (_newest, time.GetTimestamp());
+            return true;
+        }
+    }
+}
