@@ -189,6 +189,20 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <summary>The connection itself, for the page.</summary>
     internal ValueTask<Mqtt.MqttSession> OpenSessionAsync(CancellationToken cancellationToken) => _connection.OpenAsync(cancellationToken);
 
+    /// <summary>Messages of several topics, for the page. It also finds retained ones on brokers that send none for wildcards.</summary>
+    internal IAsyncEnumerable<Bulletin> WatchNoticesAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
+        StreamAsync((session, token) => session.WatchAsync(topics, token), cancellationToken);
+
+    /// <summary>A brief history, or one that ends in the past, for the page.</summary>
+    internal IAsyncEnumerable<LiveWindow> ReadHistoryAsync(
+        LiveDevice device, TimeSpan span, DateTimeOffset? until, bool isBrief, CancellationToken cancellationToken) => StreamAsync(
+        (session, token) => new DeviceHistory(session.Session.Live, device.Key, _options.Timeout, _time)
+        {
+            Until = until,
+            IsBrief = isBrief,
+        }.ReadAsync(span, token),
+        cancellationToken);
+
     private static JobId IdOf(string job)
     {
         ArgumentException.ThrowIfNullOrEmpty(job);

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.View.Agents;
 using FlameEdge.View.Devices;
 using FlameEdge.View.Jobs;
 using FlameEdge.View.Serving;
@@ -55,6 +56,8 @@ internal sealed class ViewServer : IAsyncDisposable
         builder.Services.AddFlameEdge(settings).AddClient();
         builder.Services.AddSingleton(services => new DeviceBoard(services.GetRequiredService<FlameEdgeClient>(), log, time));
         builder.Services.AddHostedService(static services => services.GetRequiredService<DeviceBoard>());
+        builder.Services.AddSingleton<ClassBoard>().AddHostedService(static services => services.GetRequiredService<ClassBoard>());
+        builder.Services.AddSingleton<AgentBoard>().AddHostedService(static services => services.GetRequiredService<AgentBoard>());
         builder.Services.AddSingleton<JobBoard>().AddHostedService(static services => services.GetRequiredService<JobBoard>());
         if (settings["FlameEdge:Mqtt:CertificateFile"] is { Length: > 0 })
         {
@@ -69,7 +72,7 @@ internal sealed class ViewServer : IAsyncDisposable
             var requests = new PageRequests(client, time);
             var certificates = app.Services.GetService<CertificateWarning>();
             var beat = new StatusBeat(client, settings["FlameEdge:Mqtt:Broker"] ?? "mqtt://localhost:1883", certificates, time);
-            var devices = new DeviceStreams(board, beat, new(app.Lifetime));
+            var devices = new DeviceStreams(board, app.Services.GetRequiredService<ClassBoard>(), beat, new(app.Lifetime));
             var posts = new DevicePosts(board, client, requests);
             app.Use(new RequestGuard(key, entrance.Password).InvokeAsync);
             app.MapGet("/api/devices", devices.SendAsync);
@@ -77,6 +80,8 @@ internal sealed class ViewServer : IAsyncDisposable
             app.MapPost("/api/command", posts.CommandAsync);
             app.MapPost("/api/label", posts.LabelAsync);
             app.MapGet("/api/history", new DeviceHistories(board, client, requests, time).SendAsync);
+            app.MapGet("/api/curve", new DeviceCurves(board, client, requests, time).SendAsync);
+            app.MapGet("/api/agents", new AgentStreams(app.Services.GetRequiredService<AgentBoard>(), beat, new(app.Lifetime)).SendAsync);
             JobEndpoints.Map(app, requests, beat, time);
             app.MapGet("/{**path}", new PageFiles().SendAsync);
             await app.StartAsync();

@@ -9,13 +9,19 @@ namespace FlameEdge.View.Devices;
 internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client, PageRequests requests, TimeProvider time)
 {
     // An agent remembers seven days.
-    private const int MostHours = 7 * 24;
+    private static readonly TimeSpan Longest = TimeSpan.FromDays(7);
 
     /// <summary>Answers <c>/api/history?id=AGENT/DATASET/DEVICE&amp;hours=8</c>.</summary>
+    /// <remarks><c>seconds</c> can replace <c>hours</c>. With <c>until</c>, in seconds since 1970, the time ends in the past.</remarks>
     public Task SendAsync(HttpContext context)
     {
         var query = context.Request.Query;
-        if (!int.TryParse(query["hours"], NumberStyles.None, CultureInfo.InvariantCulture, out var hours) || hours is < 1 or > MostHours || query["id"].ToString() is not { Length: > 0 } id)
+        var id = query["id"].ToString();
+        var span = query.ContainsKey("seconds")
+            ? TimeSpan.FromSeconds(NumberOf(query["seconds"]))
+            : TimeSpan.FromHours(Math.Min(NumberOf(query["hours"]), Longest.TotalHours + 1));
+        DateTimeOffset? until = query.ContainsKey("until") ? DateTimeOffset.FromUnixTimeSeconds(NumberOf(query["until"])) : null;
+        if (id.Length == 0 || span == TimeSpan.Zero || span > Longest || until == DateTimeOffset.UnixEpoch)
         {
             return PageRequests.RefuseAsync(context);
         }
@@ -23,17 +29,29 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
         return board.Find(id) switch
         {
             null => Refusal.SendAsync(context, StatusCodes.Status404NotFound, $"There is no device '{id}' any more."),
-            { IsLost: true } device => Refusal.SendAsync(context, StatusCodes.Status502BadGateway, $"The agent '{device.Agent}' is lost, and only it has the history. Check that it runs and reaches the broker."),
-            { Id: LiveTopic.All } device when board.Devices.Any(other => other.Value is { Id: not LiveTopic.All } one && one.Agent == device.Agent && one.Dataset == device.Dataset) =>
+            { IsLost: true } device => Refusal.SendAsync(
+                context,
+                StatusCodes.Status502BadGateway,
+                $"The agent '{device.Agent}' is lost, and only it has the history. Check that it runs and reaches the broker."),
+            { Id: LiveTopic.All } device when HasOthers(device) =>
                 Refusal.SendAsync(context, StatusCodes.Status400BadRequest, "All devices together have no history. Choose one of them."),
-            var device => requests.DoAsync(context, token => SendAsync(context, device, TimeSpan.FromHours(hours), token)),
+            var device => requests.DoAsync(context, token => SendAsync(context, device, span, until, token)),
         };
     }
 
-    private async Task SendAsync(HttpContext context, LiveDevice device, TimeSpan span, CancellationToken cancellationToken)
+    // Other texts count as 0.
+    private static long NumberOf(string? text) =>
+        uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    private bool HasOthers(LiveDevice all) =>
+        board.Devices.Any(other => other.Value is { Id: not LiveTopic.All } one && one.Agent == all.Agent && one.Dataset == all.Dataset);
+
+    private async Task SendAsync(HttpContext context, LiveDevice device, TimeSpan span, DateTimeOffset? until, CancellationToken token)
     {
-        var windows = await client.ReadHistoryAsync(device, span, cancellationToken).ToListAsync(cancellationToken);
+        var windows = await client.ReadHistoryAsync(device, span, until, isBrief: false, token).ToListAsync(token);
+        var to = until ?? time.GetUtcNow();
         context.Response.StatusCode = StatusCodes.Status200OK;
-        await context.Response.WriteAsJsonAsync(HistoryReply.Of(windows, time.GetUtcNow() - span, time.GetUtcNow()), DeviceJson.Default.HistoryReply, cancellationToken: cancellationToken);
+        var reply = HistoryReply.Of(windows, to - span, to);
+        await context.Response.WriteAsJsonAsync(reply, DeviceJson.Default.HistoryReply, cancellationToken: token);
     }
 }

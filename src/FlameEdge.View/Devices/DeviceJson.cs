@@ -7,6 +7,7 @@ namespace FlameEdge.View.Devices;
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, Converters = [typeof(UtcTime), typeof(FiniteNumber)])]
 [JsonSerializable(typeof(DeviceRequest))]
 [JsonSerializable(typeof(HistoryReply))]
+[JsonSerializable(typeof(IReadOnlyList<ClassRow>))]
 [JsonSerializable(typeof(IReadOnlyList<DeviceRow>))]
 [JsonSerializable(typeof(LabelRequest))]
 internal sealed partial class DeviceJson : JsonSerializerContext;

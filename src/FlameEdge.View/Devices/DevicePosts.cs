@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using FlameEdge.View.Serving;
 using Microsoft.AspNetCore.Http;
 
@@ -15,19 +14,16 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
             return;
         }
 
-        if (request.Alarm is { } alarm)
+        await PostAsync(context, request.Id, request.Answer, (device, answer, token) => request switch
         {
             // With its id the answer is about this alarm, also if it has ended meanwhile.
-            await PostAsync(context, request.Id, request.Answer, (device, answer, token) =>
-                client.AnswerAsync(device with { Question = null },
-                    new JsonObject { ["id"] = alarm, ["class"] = answer }.ToJsonString(), token));
-            return;
-        }
-
-        await PostAsync(context, request.Id, request.Answer, (device, answer, token) =>
-            request.Question is null || request.Question == device.Question?.Id
-                ? client.AnswerAsync(request.Question is null ? device with { Question = null } : device, answer, token)
-                : throw new ArgumentException("This question is closed, and your answer was not sent. Look at the device again.", nameof(answer)));
+            { Alarm: { } alarm } => SendAsync(device, request.TextOf(alarm, answer), token),
+            { Question: { } question } when question != device.Question?.Id => throw new ArgumentException(
+                "This question is closed, and your answer was not sent. Look at the device again.", nameof(answer)),
+            { IsPlain: false } => SendAsync(device, request.TextOf(request.Question, answer), token),
+            { Question: null } => SendAsync(device, answer, token),
+            _ => client.AnswerAsync(device, answer, token),
+        });
     }
 
     /// <summary>A command to a device's monitor.</summary>
@@ -49,13 +45,18 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
 
         if (request is { From: { } from, To: { } to })
         {
-            await PostAsync(context, request.Id, request.Label, (device, label, token) => client.LabelAsync(device, from, to, label, token));
+            await PostAsync(context, request.Id, request.Label, (device, label, token) => from < to
+                ? SendAsync(device, request.TextOf(from, to, label), token)
+                : throw new ArgumentException("The time must end after it begins", nameof(label)));
         }
         else
         {
             await PageRequests.RefuseAsync(context);
         }
     }
+
+    private Task SendAsync(LiveDevice device, string answer, CancellationToken cancellationToken) =>
+        client.AnswerAsync(device with { Question = null }, answer, cancellationToken);
 
     private async Task PostAsync(HttpContext context, string? id, string? text, Func<LiveDevice, string, CancellationToken, Task> postAsync)
     {

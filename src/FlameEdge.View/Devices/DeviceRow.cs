@@ -17,7 +17,19 @@ internal sealed record DeviceRow
 
     public double? Confidence { get; init; }
 
+    /// <summary>The neighbour whose model has named the class.</summary>
+    public string? From { get; init; }
+
     public double? Unusual { get; init; }
+
+    public DateTimeOffset? LearningUntil { get; init; }
+
+    public DateTimeOffset? Heard { get; init; }
+
+    public DateTimeOffset? Paused { get; init; }
+
+    /// <summary>The most unusual first. It is a list, because JavaScript sorts keys that are numbers.</summary>
+    public IReadOnlyList<NamedValue> Values { get; init; } = [];
 
     /// <summary><c>ok</c>, <c>alarm</c>, <c>silent</c>, <c>paused</c>, <c>lost</c>, or <c>gone</c> for a row that is to be removed.</summary>
     public required string Condition { get; init; }
@@ -50,7 +62,12 @@ internal sealed record DeviceRow
         Name = device.Name,
         Class = device.State.Class,
         Confidence = device.State.Confidence,
+        From = device.State.From,
         Unusual = device.State.Unusual,
+        LearningUntil = device.State.LearningUntil,
+        Heard = device.State.Heard,
+        Paused = device.State.Paused,
+        Values = [.. device.State.Values?.Select(static value => new NamedValue(value.Key, value.Value)) ?? []],
         Condition = isGone ? "gone" : ConditionOf(device),
         Text = TextOf(device),
         Since = device.State.Since,

@@ -5,9 +5,10 @@ namespace FlameEdge.View.Devices;
 
 /// <summary>Sends devices to open pages: first all of them, then those that have changed.</summary>
 /// <param name="board">The devices.</param>
+/// <param name="classes">The classes of their datasets.</param>
 /// <param name="beat">Sets the pace.</param>
 /// <param name="streams">The open pages.</param>
-internal sealed class DeviceStreams(DeviceBoard board, StatusBeat beat, EventStreams streams)
+internal sealed class DeviceStreams(DeviceBoard board, ClassBoard classes, StatusBeat beat, EventStreams streams)
 {
     /// <summary>Serves one page until it is closed.</summary>
     public Task SendAsync(HttpContext context) => streams.ServeAsync(context, SendAsync);
@@ -16,10 +17,17 @@ internal sealed class DeviceStreams(DeviceBoard board, StatusBeat beat, EventStr
     {
         var copy = new PageCopy<LiveDevice>();
         var version = 0L; // An empty board: the page waits for the first ones.
+        var classVersion = 0L;
         await beat.RunAsync(page, SendChangesAsync, cancellationToken);
 
         async Task SendChangesAsync(CancellationToken token)
         {
+            if (classes.Version is var newestClasses && newestClasses != classVersion)
+            {
+                classVersion = newestClasses;
+                await page.SendAsync("classes", classes.Rows, DeviceJson.Default.IReadOnlyListClassRow, token);
+            }
+
             if (board.Version is var newest && newest != version)
             {
                 version = newest;

@@ -11,10 +11,16 @@ namespace FlameEdge.View.Devices;
 /// <param name="Classes">What people can name it.</param>
 internal sealed record HistoryReply(DateTimeOffset From, DateTimeOffset To, IReadOnlyList<DateTimeOffset> Times, IReadOnlyList<HistorySignal> Signals, IReadOnlyList<LiveEarlierState> States, IReadOnlyList<string> Classes)
 {
+    /// <summary>The times that people have given a class.</summary>
+    public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
+
     /// <summary>Puts the windows of an answer together.</summary>
     public static HistoryReply Of(IReadOnlyList<LiveWindow> windows, DateTimeOffset from, DateTimeOffset to) => windows is not [var first, ..]
         ? new(from, to, [], [], [], [])
-        : new(from, to, [.. windows.Select(static window => window.Time)], [.. first.Values.Keys.Select(name => HistorySignal.Of(name, windows))], first.States, first.Classes);
+        : new(from, to, [.. windows.Select(static window => window.Time)], [.. first.Values.Keys.Select(name => HistorySignal.Of(name, windows))], first.States, first.Classes)
+        {
+            Labels = first.Labels,
+        };
 }
 
 /// <summary>A value over time.</summary>

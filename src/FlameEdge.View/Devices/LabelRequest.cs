@@ -5,4 +5,4 @@ namespace FlameEdge.View.Devices;
 /// <param name="From">Begin of the time.</param>
 /// <param name="To">End of the time.</param>
 /// <param name="Label">What it showed.</param>
-internal sealed record LabelRequest(string? Id, DateTimeOffset? From, DateTimeOffset? To, string? Label);
+internal sealed record LabelRequest(string? Id, DateTimeOffset? From, DateTimeOffset? To, string? Label) : AnswerRequest;

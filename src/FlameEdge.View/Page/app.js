@@ -1,5 +1,6 @@
 // The page of `flame-edge view`. The address says which part of it is shown.
 
+import { AgentsView } from "./agents/view.js";
 import { read } from "./base/address.js";
 import { Connection } from "./base/connection.js";
 import { Stream } from "./base/stream.js";
@@ -10,6 +11,9 @@ import { DevicesView } from "./devices/view.js";
 import { JobsView } from "./jobs/list.js";
 import { JobView } from "./jobs/view.js";
 
+// Texts such as "23 h left" depend on the time.
+const renewEvery = 20_000;
+
 const part = id => document.getElementById(id);
 const fleet = new Fleet();
 const news = new News(part("news"));
@@ -17,7 +21,13 @@ const connection = new Connection(part("connection"), part("trouble"), part("cer
 
 // Each has `element`, `open(parts)` for what the address says, `close()`, and `changed()` for changed devices.
 // The first one whose name stands in the address is shown, such as `device` for #device=line-1/presses/press-1; without any, all devices are.
-const views = { devices: new DevicesView(fleet), device: new DeviceView(fleet), jobs: new JobsView(), job: new JobView() };
+const views = {
+  devices: new DevicesView(fleet),
+  device: new DeviceView(fleet),
+  agents: new AgentsView(fleet),
+  jobs: new JobsView(),
+  job: new JobView(),
+};
 let current = null;
 
 function follow() {
@@ -40,6 +50,10 @@ function follow() {
 
 addEventListener("hashchange", follow);
 follow();
+setInterval(() => {
+  fleet.renew();
+  current.changed();
+}, renewEvery);
 
 new Stream("/api/devices", {
   open: () => fleet.restart(),
@@ -51,6 +65,10 @@ new Stream("/api/devices", {
     } else {
       current.changed();
     }
+  },
+  classes: lists => {
+    fleet.takeClasses(lists);
+    current.changed();
   },
   status: status => connection.status(status),
   lost: reason => connection.lost(reason),

@@ -1,4 +1,5 @@
 import { element, write } from "./dom.js";
+import { isSameClass } from "./words.js";
 
 // A button that has just appeared under a finger was not the one that was meant.
 const settleTime = 400;
@@ -33,13 +34,14 @@ export class Actions {
       return;
     }
 
-    if (awaited.kind !== "answer" || kept?.class !== awaited.text || JSON.stringify(kept) === awaited.before) {
+    if (awaited.kind !== "answer" || !kept || !isSameClass(kept.class, awaited.text) || JSON.stringify(kept) === awaited.before) {
       return;
     }
 
     const isClass = kept.class !== "usual" && kept.class !== "unusual";
     const number = `${kept.rows} ${isClass ? "row" : "window"}${kept.rows === 1 ? "" : "s"}`;
-    this.tell(isClass ? `Kept: ${number} of ${kept.class}.` : `Kept: ${number} as ${kept.class}.`, false);
+    const before = kept.before ? `, ${kept.beforeRows ?? 0} of ${kept.before}` : "";
+    this.tell(isClass ? `Kept: ${number} of ${kept.class}${before}.` : `Kept: ${number} as ${kept.class}.`, false);
   }
 
   /** A button that sends the answer `text`. The line reports `done` until the agent confirms or refuses it. */
@@ -55,27 +57,31 @@ export class Actions {
   /** A button. `send` returns what went wrong, or null; `done` is then reported, or what it returns. */
   button(label, effect, send, done, request = null) {
     const button = element("button", { type: "button" }, element("strong", {}, label), effect === null ? null : element("span", {}, effect));
-    button.addEventListener("click", async () => {
-      if (this.#isSending) {
-        return;
-      }
-
-      if (performance.now() - this.#moved < settleTime) {
-        this.tell("The buttons have just moved. Look again, then press.", true);
-        return;
-      }
-
-      this.#isSending = true;
-      this.tell("Sending…", false);
-      const before = JSON.stringify(this.#kept);
-      const refused = this.#refusal?.id;
-      const problem = await send();
-      this.#isSending = false;
-      this.tell(problem ?? (typeof done === "function" ? done() : done), problem !== null);
-      this.#awaited = request === null || problem !== null ? null : { ...request, before, refused };
-      this.confirm(this.#kept, this.#refusal);
-    });
+    button.addEventListener("click", () => this.press(send, done, request));
     return button;
+  }
+
+  /** Does what a button does. Returns true if it was sent. */
+  async press(send, done, request) {
+    if (this.#isSending) {
+      return false;
+    }
+
+    if (performance.now() - this.#moved < settleTime) {
+      this.tell("The buttons have just moved. Look again, then press.", true);
+      return false;
+    }
+
+    this.#isSending = true;
+    this.tell("Sending…", false);
+    const before = JSON.stringify(this.#kept);
+    const refused = this.#refusal?.id;
+    const problem = await send();
+    this.#isSending = false;
+    this.tell(problem ?? (typeof done === "function" ? done() : done), problem !== null);
+    this.#awaited = request === null || problem !== null ? null : { ...request, before, refused };
+    this.confirm(this.#kept, this.#refusal);
+    return problem === null;
   }
 
   /** Reports something. */

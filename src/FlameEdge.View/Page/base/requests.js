@@ -2,11 +2,11 @@
 const longestWait = 20_000;
 
 /** Answers a device's question or its alarm. Returns what went wrong, in words; null if nothing did. */
-export const answer = (id, text, { question, alarm }) =>
-  send("/api/answer", { id, answer: text, question: question?.id ?? null, alarm: alarm?.id ?? null });
+export const answer = (id, text, { question, alarm, add, before }) =>
+  send("/api/answer", { id, answer: text, question: question?.id ?? null, alarm: alarm?.id ?? null, add, before });
 
 /** Says what a device showed from one time to another. Returns what went wrong, in words; null if nothing did. */
-export const label = (id, from, to, text) => send("/api/label", { id, from, to, label: text });
+export const label = (id, from, to, text, { add, before }) => send("/api/label", { id, from, to, label: text, add, before });
 
 /** Sends a command to a device's monitor. Returns what went wrong, in words; null if nothing did. */
 export const command = (id, text) => send("/api/command", { id, command: text });

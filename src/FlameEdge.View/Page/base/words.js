@@ -32,11 +32,26 @@ export const numbers = row => Object.entries(row.numbers ?? {})
   .map(([name, number]) => `${name} ${measured(number.value, number.unit)}${typeof number.expected === "number" ? `, expected ${digits(number.expected)}` : ""}`)
   .join("; ");
 
-/** A device's name. "all" stands for all devices of a dataset. */
-export const nameOf = row => isAll(row) ? `All devices of ${row.dataset}` : row.name;
+/** A device's name. The only device of a dataset may have none, and then has the dataset's. */
+export const nameOf = row => row.isGroup ? `All devices of ${row.dataset}` : row.name === "all" ? row.dataset : row.name;
 
-/** Whether a row stands for all devices of its dataset. */
-export const isAll = row => row.id.endsWith("/all");
+/** A value's name in a list. Its mean needs no word. */
+export const valueName = name => name.replace(/ mean$/, "");
+
+/** A number with its noun, such as "1 row" or "58 rows". */
+export const several = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
+
+/** Whether agents read two names as one class. */
+export const isSameClass = (one, other) => one.normalize().toLowerCase() === other.normalize().toLowerCase();
+
+/** Milliseconds of each unit in which agents write a length of time. */
+export const units = { s: 1_000, min: 60_000, h: 3_600_000, days: 86_400_000 };
+
+/** A length of time in the largest unit of which it has two. */
+export function duration(milliseconds) {
+  const unit = Object.keys(units).findLast(name => milliseconds >= 2 * units[name]) ?? "s";
+  return `${Math.floor(milliseconds / units[unit])} ${unit}`;
+}
 
 function timeOf(text, ofAnotherDay) {
   const time = new Date(text);

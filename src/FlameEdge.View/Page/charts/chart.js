@@ -7,6 +7,7 @@ import { follow } from "./pointer.js";
 import { Readout, sentenceAt, summaryOf } from "./reading.js";
 import { saveAs } from "./saving.js";
 import { tableFile } from "./table.js";
+import { Zoom } from "./zoom.js";
 
 const letterShare = 0.8;
 let charts = 0;
@@ -20,22 +21,35 @@ export class Chart {
   #summary = element("p", { class: "unseen", id: `chart-${++charts}` });
   #report = element("p", { class: "report problem", role: "status" });
   #ground;
+  #content = { x: "number" };
 
   /** Position that is read, and marked stretch; null without one. */
   position = null;
   marked = null;
 
-  /** @param options `title` for people; `name` begins the names of saved files; `selected(from, to)` is called with each marked stretch, and with null twice when there is none. */
-  constructor({ title, name = title, selected = null }) {
+  /** The part of the time that is shown; null for a chart without zoom. */
+  zoom = null;
+
+  /**
+   * @param options `title` for people; `name` begins the names of saved files.
+   * `selected(from, to)` is called with each marked stretch, and with null twice when there is none.
+   * With `zoomed(view)` people can zoom; `from` and `to` of the content must then be milliseconds.
+   */
+  constructor({ title, name = title, selected = null, zoomed = null }) {
     this.title = title;
     this.name = name;
     this.selected = selected;
-    const keys = `Arrow keys read values${selected ? ", with Shift they mark a stretch, Escape removes the mark" : ""}.`;
+    const marks = selected ? ", with Shift they mark a stretch, Escape removes the mark" : "";
+    const keys = `Arrow keys read values${marks}.${zoomed ? " Plus and minus zoom, 0 shows the whole time." : ""}`;
     this.#ground = element("div", { class: "plot", role: "slider", tabindex: "0", "aria-label": `${title}. ${keys}`, "aria-describedby": this.#summary.id, "aria-valuemin": 0, title: "" });
+    this.zoom = zoomed && new Zoom(this.#ground, this, () => {
+      this.#renew();
+      zoomed(this.zoom.view);
+    });
     this.element = element("figure", { class: "chart" },
-      element("figcaption", {}, element("h3", {}, title), element("div", { class: "files" },
+      element("figcaption", {}, element("h3", {}, title), this.zoom?.element ?? null, element("div", { class: "files" },
         this.#button("Picture", "Saves the chart as a picture (PNG)", async () => saveAs(this.name, "png", await pictureOf(this.#model, this.title))),
-        this.#button("Table", "Saves all values as a table (CSV)", async () => saveAs(this.name, "csv", tableFile(this.#model))))),
+        this.#button("Table", "Saves the shown values as a table (CSV)", async () => saveAs(this.name, "csv", tableFile(this.#model))))),
       this.#summary, element("div", { class: "frame" }, this.#ground, this.#readout.element), this.#report);
     follow(this.#ground, this);
     this.element.addEventListener("recolour", () => this.#draw());
@@ -48,13 +62,13 @@ export class Chart {
   /**
    * Shows `{ x: "time" | "number", xName, lines: [{ name, unit, points: [[x, y or null], …], usual: [low, high], panel }], bands: [{ from, to, state, text, row }] }`.
    * Times are milliseconds or ISO texts. Lines with the same `panel`, else with the same unit, share an axis. States are those of devices/states.js.
+   * A band's `caption` names its row, and `short` replaces its text inside the band.
    * `from` and `to` are the axis's ends, else those of the values; `nothing` is shown where there is no line.
    */
   show(content) {
-    this.#model = modelOf(content);
-    this.position = this.stops.includes(this.position) ? this.position : null;
-    write(this.#summary, summaryOf(this.#model));
-    this.#draw();
+    this.#content = content;
+    this.zoom?.limit(content.from, content.to);
+    this.#renew();
   }
 
   /** Marks a stretch; null twice removes the mark. `isDone` passes it on to `selected`. */
@@ -84,6 +98,18 @@ export class Chart {
 
   /** Nobody reads any more. */
   leave() { this.#readout.hide(); }
+
+  #renew() {
+    const [from, to] = this.zoom?.view ?? [this.#content.from, this.#content.to];
+    this.#model = modelOf({ ...this.#content, from, to });
+    if (!this.stops.includes(this.position)) {
+      this.position = null;
+      this.leave();
+    }
+
+    write(this.#summary, summaryOf(this.#model));
+    this.#draw();
+  }
 
   #resize() {
     if (this.#ground.clientWidth !== Number(this.#plot?.element.getAttribute("width") ?? 0)) {
@@ -115,7 +141,7 @@ export class Chart {
     const { xOf, start, end, panels } = this.#plot;
     const theme = colours();
     const marks = [];
-    if (this.marked !== null && !this.#model.isEmpty) {
+    if (this.marked !== null && !this.#model.isEmpty && this.marked[1] >= this.#model.from && this.marked[0] <= this.#model.to) {
       const [from, to] = this.marked.map(at => xOf(Math.min(this.#model.to, Math.max(this.#model.from, at))));
       marks.push(drawing("rect", { x: from, y: start, width: Math.max(2, to - from), height: end - start, fill: theme.accent, "fill-opacity": 0.16, stroke: theme.accent, "stroke-width": 1.5 }));
     }

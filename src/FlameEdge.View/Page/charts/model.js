@@ -1,21 +1,31 @@
 // What a chart shows, in the form in which it is drawn, read out and saved.
 
-const mostPoints = 500;
+const stretches = 400;
 
-// A pause so many times longer than usual is a gap.
+// A pause is a gap if it is so many times longer than the pauses around it.
 const gapFactor = 4;
+const neighbours = 6;
 
-/** Brings lines and bands into order. Lines with the same `panel`, else with the same unit, share an axis. */
+/** Brings lines and bands into order, and leaves out what is beyond the axis. Lines with the same `panel` or unit share an axis. */
 export function modelOf({ x, xName = "", lines = [], bands = [], from, to, nothing = "No values" }) {
   const isTime = x === "time";
   const place = value => typeof value === "number" ? value : isTime ? Date.parse(value) : Number.NaN;
-  const all = lines.map((line, index) => {
-    const points = line.points.map(([at, y]) => [place(at), Number.isFinite(y) ? y : null]).filter(([at]) => Number.isFinite(at)).sort(([one], [other]) => one - other);
-    return { name: line.name, unit: line.unit ?? "", usual: rangeOf(line.usual), panel: line.panel ?? line.unit ?? "", index, points, values: new Map(points), drawn: thinned(points) };
-  });
-  const stops = [...new Set(all.flatMap(line => line.points.map(([at]) => at)))].sort((one, other) => one - other);
+  const isShown = at => Number.isFinite(at) && !(at < place(from) || at > place(to));
+  const pointsOf = line => line.points.map(([at, y]) => [place(at), Number.isFinite(y) ? y : null]).filter(([at]) => isShown(at));
+  const sorted = lines.map(line => pointsOf(line).sort(([one], [other]) => one - other));
+  const stops = [...new Set(sorted.flatMap(points => points.map(([at]) => at)))].sort((one, other) => one - other);
   const start = [place(from), stops[0], 0].find(Number.isFinite);
   const end = [place(to), stops.at(-1), 1].find(Number.isFinite);
+  const all = lines.map((line, index) => ({
+    name: line.name,
+    unit: line.unit ?? "",
+    usual: rangeOf(line.usual),
+    panel: line.panel ?? line.unit ?? "",
+    index,
+    points: sorted[index],
+    values: new Map(sorted[index]),
+    drawn: partsOf(sorted[index], isTime).map(part => thinned(part, (end - start || 1) / stretches)),
+  }));
   return {
     isTime,
     isWhole: !isTime && stops.every(Number.isInteger),
@@ -25,35 +35,52 @@ export function modelOf({ x, xName = "", lines = [], bands = [], from, to, nothi
     from: start,
     to: end > start ? end : start + 1,
     stops,
-    longestStep: isTime ? gapFactor * middle(stops.slice(1).map((at, index) => at - stops[index])) : Infinity,
     panels: [...Map.groupBy(all, line => line.panel).values()],
     lines: all,
     bands: bands.map(band => ({ ...band, text: band.text ?? "", from: Math.max(start, place(band.from ?? start)), to: Math.min(end, place(band.to ?? end)) })).filter(band => band.to > band.from),
   };
 }
 
+/** For each of some sorted times, whether a gap comes before it. Old windows are further apart than new ones, so only neighbours count. */
+export function gapsOf(times) {
+  const steps = times.slice(1).map((at, index) => at - times[index]);
+  return [false, ...steps.map((step, index) => {
+    const around = [...steps.slice(Math.max(0, index - neighbours), index), ...steps.slice(index + 1, index + 1 + neighbours)];
+
+    // One of the neighbours may be a gap itself.
+    return around.length > 1 && around.filter(other => other * gapFactor >= step).length < 2;
+  })];
+}
+
 /** The bands at a position. */
 export const bandsAt = (model, at) => model.bands.filter(band => band.from <= at && at < band.to || (at === model.to && band.to === at));
 
 const rangeOf = usual => Array.isArray(usual) && usual.length === 2 && usual.every(Number.isFinite) ? usual : null;
-const middle = values => values.length === 0 ? Infinity : values.sort((one, other) => one - other)[values.length >> 1];
 
-// Each stretch keeps its lowest and its highest value, so that no peak is lost.
-function thinned(points) {
-  if (points.length <= mostPoints) {
-    return points;
-  }
-
-  const size = Math.ceil(points.length / (mostPoints / 2));
-  return Array.from({ length: Math.ceil(points.length / size) }, (_, index) => {
-    const part = points.slice(index * size, (index + 1) * size);
-    const known = part.filter(([, y]) => y !== null);
-    if (known.length === 0) {
-      return [part[0]];
+// A missing value or a long pause interrupts the line.
+function partsOf(points, isTime) {
+  const parts = [];
+  const gaps = isTime ? gapsOf(points.map(([at]) => at)) : [];
+  points.forEach((point, index) => {
+    if (point[1] === null) {
+      return;
     }
 
-    const low = known.reduce((best, point) => point[1] < best[1] ? point : best);
-    const high = known.reduce((best, point) => point[1] > best[1] ? point : best);
+    if (index === 0 || gaps[index] || points[index - 1][1] === null) {
+      parts.push([]);
+    }
+
+    parts.at(-1).push(point);
+  });
+  return parts;
+}
+
+// Each stretch keeps its lowest and its highest value, so that no peak is lost.
+function thinned(points, stretch) {
+  const stretches = Map.groupBy(points, ([at]) => Math.floor(at / stretch)).values();
+  return [...stretches].flatMap(part => {
+    const low = part.reduce((best, point) => point[1] < best[1] ? point : best);
+    const high = part.reduce((best, point) => point[1] >= best[1] ? point : best);
     return low === high ? [low] : low[0] < high[0] ? [low, high] : [high, low];
-  }).flat();
+  });
 }

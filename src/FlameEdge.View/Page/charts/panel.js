@@ -8,7 +8,7 @@ const room = 0.08;
 /** Lines that share an axis. */
 export class Panel {
   constructor(lines, height, size) {
-    const values = lines.flatMap(line => [...line.drawn.map(([, y]) => y).filter(y => y !== null), ...line.usual ?? []]);
+    const values = lines.flatMap(line => [...line.drawn.flat().map(([, y]) => y), ...line.usual ?? []]);
     const low = values.reduce((one, other) => Math.min(one, other), Infinity);
     const high = values.reduce((one, other) => Math.max(one, other), -Infinity);
     const margin = high > low ? (high - low) * room : Math.abs(high) * room || 1;
@@ -25,7 +25,7 @@ export class Panel {
   }
 
   /** Draws it below `top`. */
-  draw(top, left, right, model, xOf, theme) {
+  draw(top, left, right, xOf, theme) {
     this.top = top;
     return drawing("g", {},
       ...this.lines.filter(line => line.usual).map(line => this.#usual(line, left, right, theme)),
@@ -33,8 +33,8 @@ export class Panel {
         drawing("line", { x1: left, x2: right, y1: this.yOf(at), y2: this.yOf(at), stroke: theme.grid }),
         letters(text, left - this.size * 0.6, this.yOf(at) + this.size * 0.35, this.size, theme.soft, { "text-anchor": "end" })]),
       ...this.lines.map(line => drawing("path", {
-        d: pathOf(line.drawn, model.longestStep, xOf, value => this.yOf(value)),
-        fill: "none", "stroke-width": 2, "stroke-linejoin": "round", "stroke-linecap": "round", ...strokeOf(line, this.lines, theme),
+        d: pathOf(line.drawn, xOf, value => this.yOf(value)),
+        fill: "none", "stroke-width": 1.6, "stroke-linejoin": "round", "stroke-linecap": "round", ...strokeOf(line, this.lines, theme),
       })));
   }
 
@@ -45,19 +45,6 @@ export class Panel {
   }
 }
 
-// A missing value or a long pause interrupts the line; a value alone becomes a dot.
-function pathOf(points, longestStep, xOf, yOf) {
-  let path = "";
-  let before = null;
-  for (const [at, y] of points) {
-    if (y !== null) {
-      const place = `${xOf(at).toFixed(1)} ${yOf(y).toFixed(1)}`;
-      path += before === null || at - before > longestStep ? `M${place}h0` : `L${place}`;
-      before = at;
-    } else {
-      before = null;
-    }
-  }
-
-  return path;
-}
+// A value alone becomes a dot.
+const pathOf = (parts, xOf, yOf) =>
+  parts.map(part => `M${part.map(([at, y]) => `${xOf(at).toFixed(1)} ${yOf(y).toFixed(1)}`).join("L")}h0`).join("");

@@ -14,10 +14,11 @@ export function plot(model, { width, size, theme, title = "" }) {
   const share = model.panels.length > 1 ? [0.15, 7, 11] : [0.32, 13, 20];
   const panelHeight = between(size * share[1], width * share[0], size * share[2]);
   const panels = model.panels.map(lines => new Panel(lines, panelHeight, size));
-  const left = Math.ceil(Math.max(size * 2, ...panels.flatMap(panel => panel.ticks.map(tick => widthOf(tick.text, size)))) + size);
+  const strip = new Strip(model.bands, size);
+  const tickWidths = panels.flatMap(panel => panel.ticks.map(tick => widthOf(tick.text, size)));
+  const left = Math.ceil(Math.max(size * 2, strip.captionWidth, ...tickWidths) + size);
   const right = width - Math.ceil(size * 0.8);
   const xOf = at => left + (at - model.from) / (model.to - model.from) * (right - left);
-  const strip = new Strip(model.bands, size);
   const parts = [];
   let top = size * 0.4;
   if (title) {
@@ -26,7 +27,7 @@ export function plot(model, { width, size, theme, title = "" }) {
     top += size;
   }
 
-  parts.push(strip.draw(top, xOf, theme));
+  parts.push(strip.draw(top, left, xOf, theme));
   const start = top;
   top += strip.height;
   const shades = drawing("g", {});
@@ -36,7 +37,7 @@ export function plot(model, { width, size, theme, title = "" }) {
     parts.push(legend.draw(top + size * 0.5, left, theme));
     top += size * 0.7 + legend.height;
     shades.append(...tints(model, top, panelHeight, xOf, theme));
-    parts.push(panel.draw(top, left, right, model, xOf, theme));
+    parts.push(panel.draw(top, left, right, xOf, theme));
     top += panelHeight;
   }
 

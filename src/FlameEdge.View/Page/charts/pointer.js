@@ -1,6 +1,7 @@
 // Keys and pointer on a chart: both read values at a position and mark a stretch.
 
 const shortestDrag = 5;
+const edgeShare = 0.5;
 const jumps = { ArrowLeft: -1, ArrowRight: 1, PageUp: -0.1, PageDown: 0.1, Home: -Infinity, End: Infinity };
 
 /** @param target What is pointed at. @param chart Has `placeOf(x)`, `read(at)`, `mark(from, to, isDone)`, `leave()`, `stops` and `position`. */
@@ -8,8 +9,15 @@ export function follow(target, chart) {
   let start = null;
   let anchor = null;
   let isMarking = false;
+  let earlierMark = null;
 
   target.addEventListener("keydown", event => {
+    // At the edge of a zoomed chart, an arrow key moves the view.
+    const edge = { ArrowLeft: chart.stops[0], ArrowRight: chart.stops.at(-1) };
+    if (Object.hasOwn(edge, event.key) && (edge[event.key] ?? null) === chart.position) {
+      chart.zoom?.move(jumps[event.key] * edgeShare);
+    }
+
     const { stops } = chart;
     if (event.key === "Escape" && chart.marked !== null) {
       chart.mark(null, null, true);
@@ -30,10 +38,21 @@ export function follow(target, chart) {
   });
 
   target.addEventListener("pointerdown", event => {
-    start = event.button === 0 ? event.offsetX : null;
+    if (!isMarking) {
+      earlierMark = chart.marked;
+    } else if (chart.zoom?.isPinching) {
+      chart.mark(...earlierMark ?? [null, null], false); // The first finger of two has moved too early.
+    }
+
+    start = event.button === 0 && !chart.zoom?.isPinching ? event.offsetX : null;
     anchor = null;
+    isMarking = false;
   });
   target.addEventListener("pointermove", event => {
+    if (chart.zoom?.isPinching) {
+      return;
+    }
+
     const at = chart.placeOf(event.offsetX);
     if (start !== null && !isMarking && Math.abs(event.offsetX - start) >= shortestDrag && chart.canMark) {
       isMarking = true;

@@ -8,12 +8,22 @@ export class Strip {
     this.rows = rowsOf(bands);
     this.size = size;
     this.rowHeight = Math.round(size * 1.75);
+    this.captionWidth = Math.max(0, ...this.rows.map(([{ caption = "" }]) => widthOf(caption, size)));
     this.height = this.rows.length * this.rowHeight;
   }
 
   /** Draws them below `top`. */
-  draw(top, xOf, theme) {
-    return drawing("g", {}, ...this.rows.flatMap((row, index) => row.map(band => this.#band(band, top + index * this.rowHeight, xOf, theme))));
+  draw(top, left, xOf, theme) {
+    return drawing("g", {}, ...this.rows.flatMap((row, index) => {
+      const y = top + index * this.rowHeight;
+      const { caption } = row[0];
+      const name = caption && letters(caption, left - this.size * 0.6, this.#baseOf(y), this.size, theme.soft, { "text-anchor": "end" });
+      return [name ?? null, ...row.map(band => this.#band(band, y, xOf, theme))];
+    }));
+  }
+
+  #baseOf(top) {
+    return top + this.rowHeight - 3 - this.size * 0.45;
   }
 
   #band(band, top, xOf, theme) {
@@ -21,10 +31,10 @@ export class Strip {
     const left = xOf(band.from);
     const width = Math.max(1.5, xOf(band.to) - left);
     const gap = width > 6 ? 1 : 0; // Neighbours stay apart.
-    const words = this.#wordsOf(band.text, width - this.size);
+    const words = this.#wordsOf(band.short ?? band.text, width - this.size);
     return drawing("g", {},
       drawing("rect", { x: left, y: top, width: width - gap, height: this.rowHeight - 3, rx: Math.min(3, width / 4), fill: ground }),
-      words === "" ? null : letters(words, left + this.size / 2, top + this.rowHeight - 3 - this.size * 0.45, this.size, ink, { "font-weight": 600 }));
+      words === "" ? null : letters(words, left + this.size / 2, this.#baseOf(top), this.size, ink, { "font-weight": 600 }));
   }
 
   // The first word says what it is about, such as "silent for 10 s".

@@ -1,17 +1,36 @@
-// The states of a time as bands: which class the model named, and what needed attention.
+// The states of a time as bands: which class the model named, what needed attention, and what people have labelled.
+
+import { units } from "../base/words.js";
+import { gapsOf } from "../charts/model.js";
+import { timeless } from "../devices/reasons.js";
 
 const colours = { class: "alarm", silent: "alarm", unusual: "warning", test: "test" };
 
-/** @param answer What the server sent of a device's last hours. */
-export function bandsOf({ states, times, to }) {
-  const ends = states.map((_, index) => states[index + 1]?.time ?? to);
-  const classes = joined(states.map((state, index) => ({ from: state.time, to: ends[index], text: state.class ?? "", state: "other", row: "class" })));
-  const needs = joined(states.map((state, index) => ({ from: state.time, to: ends[index], row: "need", ...needOf(state) })));
-  return [...classes.flatMap(band => whileSending(band, times)), ...needs];
+/** @param answer What `History` has read. @param times The times of its windows, in order. */
+export function bandsOf({ states, labels, classes, to }, times) {
+  const periods = states.map((state, index) => ({
+    state,
+    time: { from: Date.parse(state.time), to: index + 1 < states.length ? Date.parse(states[index + 1].time) : to },
+  }));
+  const named = joined(periods.map(({ state, time }) => ({ ...time, ...rowOf("class"), text: state.class ?? "", state: "other" })));
+  const needs = joined(periods.map(({ state, time }) => ({ ...time, ...rowOf("state"), ...needOf(state) })));
+  const sending = runsOf(times);
+  return [...named.flatMap(band => within(band, sending)), ...needs, ...labels.map(label => labelBand(label, classes[0]))];
+}
+
+/** The time of a label in milliseconds. A label of one row needs a length too. */
+export const periodOf = ({ from, to }) => [Date.parse(from), Math.max(Date.parse(to), Date.parse(from) + units.s)];
+
+const rowOf = name => ({ row: name, caption: name });
+
+function labelBand(label, healthy) {
+  const [from, to] = periodOf(label);
+  const state = label.class === healthy ? "ok" : "question";
+  return { from, to, ...rowOf("label"), state, text: `label ${label.class}`, short: label.class };
 }
 
 function needOf({ kind, text, silent, paused }) {
-  return kind ? { state: Object.hasOwn(colours, kind) ? colours[kind] : "alarm", text: text || kind }
+  return kind ? { state: Object.hasOwn(colours, kind) ? colours[kind] : "alarm", text: timeless(text || kind) }
     : paused ? { state: "paused", text: "paused" }
     : silent ? { state: "silent", text: "silent" }
     : { state: "", text: "" };
@@ -32,24 +51,20 @@ function joined(bands) {
   return all.filter(band => band.text);
 }
 
-// Nobody knows the class of a device whose agent did not run. Pauses are judged as in the lines of the chart.
-function whileSending(band, times) {
-  const [from, to] = [band.from, band.to].map(Date.parse);
-  const stops = times.map(Date.parse);
-  const steps = stops.slice(1).map((at, index) => at - stops[index]);
-  const longest = 4 * (steps.toSorted((one, other) => one - other)[steps.length >> 1] ?? Infinity);
-  const parts = [];
-  for (const at of stops.filter(at => at >= from && at <= to)) {
-    if (parts.length > 0 && at - parts.at(-1).to <= longest) {
-      parts.at(-1).to = at;
-    } else {
-      parts.push({ ...band, from: parts.length === 0 && at - from <= longest ? from : at, to: at });
+// The times in which windows came without a gap.
+function runsOf(times) {
+  const runs = [];
+  gapsOf(times).slice(0, times.length).forEach((isGap, index) => {
+    if (index === 0 || isGap) {
+      runs.push({ from: times[index] });
     }
-  }
 
-  if (parts.length > 0 && to - parts.at(-1).to <= longest) {
-    parts.at(-1).to = to;
-  }
-
-  return parts;
+    runs.at(-1).to = times[index];
+  });
+  return runs;
 }
+
+// The class of a device is unknown while its agent does not run.
+const within = (band, runs) => runs
+  .map(run => ({ ...band, from: Math.max(band.from, run.from), to: Math.min(band.to, run.to) }))
+  .filter(part => part.from < part.to);

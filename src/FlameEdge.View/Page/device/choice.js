@@ -11,6 +11,9 @@ export class Choice {
   device = "";
   hours = usualHours;
 
+  /** False while neither people nor the address have chosen the hours. */
+  isChosen = false;
+
   /** Names of signals; null for those that need attention. */
   signals = null;
 
@@ -24,7 +27,8 @@ export class Choice {
     this.device = parts.get("device") ?? "";
     this.signals = parts.has("signals") ? parts.get("signals").split(",").map(decoded).filter(Boolean) : null;
     this.period = from < to ? [from, to] : null;
-    this.hours = Object.hasOwn(spans, hours) ? hours : usualHours;
+    this.isChosen = Object.hasOwn(spans, hours);
+    this.hours = this.isChosen ? hours : usualHours;
 
     // An address may be opened hours later. The marked time must still be seen.
     const age = this.period === null ? 0 : (Date.now() - from) / hour;

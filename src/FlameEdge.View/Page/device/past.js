@@ -1,23 +1,34 @@
 import { element, write } from "../base/dom.js";
-import { clock, nameOf } from "../base/words.js";
+import { clock, nameOf, units } from "../base/words.js";
 import { Chart } from "../charts/chart.js";
 import { bandsOf } from "./bands.js";
 import { spans } from "./choice.js";
 import { History } from "./history.js";
+import { Labels } from "./labels.js";
 import { Period } from "./period.js";
 import { SignalChoice, urgentSignals } from "./signals.js";
 
-const hour = 3_600_000;
+const longestHours = Number(Object.keys(spans).at(-1));
 
-/** A device's last hours: its signals and states as a chart, and what people say about a marked time. */
+// The axis is at least this long, also for a device's first window.
+const shortestTime = units.min;
+const hint = "Draw to mark a time. Zoom with Ctrl and the wheel, or two fingers.";
+
+// The chart shows these at once: an alarm with its reasons, a question, a label, and an agent that is lost or back.
+const newsOf = row => JSON.stringify([row.alarm?.time, row.question?.id, row.answer, row.condition === "lost"]);
+
+/** A device's last hours: its signals, states and labels as a chart, and what people say about a marked time. */
 export class Past {
-  #history = new History(() => this.#draw());
+  #history = new History(() => this.row, () => this.#draw());
   #signals = new SignalChoice(names => this.#choose({ signals: names }));
   #period = new Period((from, to) => this.#choose({ period: [from, to] }));
+  #labels = new Labels(period => this.#visit(period));
   #spans = element("fieldset", { class: "spans" }, element("legend", { class: "unseen" }, "Time"));
   #readAt = element("span");
   #note = element("span", { class: "note", role: "status" });
   #again = element("button", { type: "button" }, "Read again");
+  #urgent = { key: null, names: [] };
+  #marked;
 
   element = element("div", { class: "past" });
 
@@ -25,26 +36,33 @@ export class Past {
   constructor(row, choice) {
     this.row = row;
     this.choice = choice;
-    this.chart = new Chart({ title: `Signals of ${nameOf(row)}`, name: `${row.name} signals`, selected: (from, to) => this.#choose({ period: from === null ? null : [from, to] }) });
+    this.chart = new Chart({
+      title: `Signals of ${nameOf(row)}`,
+      name: `${nameOf(row)} signals`,
+      selected: (from, to) => this.#choose({ period: from === null ? null : [from, to] }),
+      zoomed: view => this.#history.lookAt(view),
+    });
     for (const [hours, text] of Object.entries(spans)) {
       const input = element("input", { type: "radio", name: "hours", value: hours });
-      input.addEventListener("change", () => this.#choose({ hours: Number(hours) }));
+      input.addEventListener("change", () => this.#choose({ hours: Number(hours), isChosen: true }));
       this.#spans.append(element("label", { class: "choice" }, input, text));
     }
 
     this.#again.addEventListener("click", () => this.#read());
     this.element.append(
-      element("div", { class: "range-of-chart" }, this.#spans, this.#signals.element), this.chart.element,
-      element("div", { class: "reading" }, element("p", {}, this.#readAt, this.#note), this.#again), this.#period.element);
-    this.#period.confirm(row.answer, row.refusal);
+      element("div", { class: "range-of-chart" }, this.#spans, this.#signals.element),
+      this.chart.element,
+      element("div", { class: "reading" }, element("p", {}, this.#readAt, this.#note), this.#again),
+      this.#period.element,
+      this.#labels.element);
     this.follow();
   }
 
-  /** The device has changed. A new alarm is shown with its reasons at once, and so is all that an agent knows after it was lost. */
+  /** The device has changed. */
   update(row) {
-    const isNews = row.alarm?.time !== this.row.alarm?.time || (row.condition === "lost") !== (this.row.condition === "lost");
+    const isNews = newsOf(row) !== newsOf(this.row);
     this.row = row;
-    this.#period.confirm(row.answer, row.refusal);
+    this.#showPeriod();
     if (isNews) {
       this.#read();
     }
@@ -54,19 +72,25 @@ export class Past {
   follow() {
     this.#spans.querySelector(`[value="${this.choice.hours}"]`).checked = true;
     if (this.choice.hours !== this.#history.hours) {
+      this.chart.zoom.show(null);
       this.#read();
     } else {
       this.#draw();
     }
   }
 
-  /** Nobody looks at it any more. */
+  /** The chart is closed. */
   end() {
     this.#history.close();
   }
 
-  #read() {
-    this.#history.read(this.row.id, this.choice.hours);
+  // A device that has been silent for long opens on the time that has its last windows.
+  async #read() {
+    const { choice } = this;
+    await this.#history.read(choice.hours);
+    if (this.element.isConnected && !choice.isChosen && choice.hours < longestHours && this.#history.answer?.windows.size === 0) {
+      this.#choose({ hours: longestHours });
+    }
   }
 
   #choose(change) {
@@ -75,31 +99,63 @@ export class Past {
     this.follow();
   }
 
-  #draw() {
-    const { answer, isReading } = this.#history;
-    const { period, hours } = this.choice;
-    const signals = answer?.signals ?? [];
-    const shown = this.choice.signals?.filter(name => signals.some(signal => signal.name === name)) ?? urgentSignals(signals, this.row);
-    this.#signals.show(signals.map(signal => signal.name), shown, this.choice.signals === null);
-    this.chart.mark(...period ?? [null, null]);
-    this.chart.show({
-      x: "time",
-      from: answer?.from ?? Date.now() - hours * hour,
-      to: answer?.to ?? Date.now(),
-      lines: shown.map(name => signals.find(signal => signal.name === name)).map(({ name, usual, values }) => ({ name, usual, panel: name, points: answer.times.map((at, index) => [at, values[index]]) })),
-      bands: answer === null ? [] : bandsOf(answer),
-      nothing: isReading ? "Asking the agent…" : "No values",
-    });
-    this.#period.show(this.row, period, answer?.classes.length > 0 ? answer.classes : this.row.question?.classes ?? []);
-    this.#tell();
+  #visit(period) {
+    this.#choose({ period });
+    this.chart.zoom.showAround(period);
+    this.chart.element.scrollIntoView({ block: "nearest" });
   }
 
-  #tell() {
-    const { answer, problem, readAt } = this.#history;
+  #draw() {
+    const { answer, isReading } = this.#history;
+    const signals = answer?.signals ?? [];
+    const names = signals.map(signal => signal.name);
+    const times = [...answer?.windows.keys() ?? []].sort((one, other) => one - other);
+    const shown = (this.choice.signals ?? this.#urgentSignals(answer)).filter(name => names.includes(name));
+    const to = Math.max(answer?.to ?? Date.now(), times.at(-1) ?? 0);
+    const asked = answer?.from ?? to - this.choice.hours * units.h;
+    const lineOf = index => ({ ...signals[index], panel: names[index], points: times.map(at => [at, answer.windows.get(at)[index]]) });
+    this.#signals.show(names, shown, this.choice.signals === null);
+    this.chart.show({
+      x: "time",
+      from: Math.min(to - shortestTime, Math.max(asked, times[0] ?? asked)),
+      to,
+      lines: shown.map(name => lineOf(names.indexOf(name))),
+      bands: answer === null ? [] : bandsOf({ ...answer, to }, times),
+      nothing: answer === null && isReading ? "Asking the agent…" : "No values",
+    });
+    this.#labels.show(answer?.labels ?? []);
+    this.#showPeriod();
+    this.#tell(times);
+  }
+
+  // New windows must not change which signals people look at.
+  #urgentSignals(answer) {
+    const key = `${answer?.readAt} ${answer?.signals.length}`;
+    if (key !== this.#urgent.key) {
+      this.#urgent = { key, names: urgentSignals(answer?.signals ?? [], this.row) };
+    }
+
+    return this.#urgent.names;
+  }
+
+  // New windows must not remove a mark that people are still drawing.
+  #showPeriod() {
+    const { period } = this.choice;
+    const { answer } = this.#history;
+    if (period !== this.#marked) {
+      this.#marked = period;
+      this.chart.mark(...period ?? [null, null]);
+    }
+
+    this.#period.show(this.row, period, answer?.classes.length > 0 ? answer.classes : this.row.question?.classes ?? []);
+  }
+
+  #tell(times) {
+    const { answer, problem } = this.#history;
+    const hasWindows = problem === null && times.length > 0;
     this.#note.classList.toggle("problem", problem !== null);
-    write(this.#readAt, problem === null && answer?.times.length > 0 ? `Read at ${clock(new Date(readAt).toISOString())}` : "");
-    write(this.#note, problem ?? (answer === null ? "Asking the agent…"
-      : answer.times.length === 0 ? "The agent has no window of this time."
-      : ""));
+    this.#again.hidden = problem === null;
+    write(this.#readAt, hasWindows ? `Last window at ${clock(new Date(times.at(-1)).toISOString())}. ${hint}` : "");
+    write(this.#note, problem ?? (answer === null ? "Asking the agent…" : hasWindows ? "" : "The agent has no window of this time."));
   }
 }

@@ -3,11 +3,12 @@ import { element, write } from "../base/dom.js";
 const fewest = 3;
 const most = 12;
 
-/** The signals that say most: the reasons of the alarm, else those furthest from what is usual. */
+/** The signals that matter most: the reasons of the alarm or the question, then those furthest from what is usual. */
 export function urgentSignals(signals, row) {
-  const reasons = (row?.alarm?.because ?? []).map(reason => reason.value).filter(name => signals.some(signal => signal.name === name));
+  const reasons = ((row.alarm ?? row.question)?.because ?? []).map(reason => reason.value);
+  const named = [...reasons, ...row.values.slice(0, 1).map(value => value.name)].filter(name => signals.some(one => one.name === name));
   const others = signals.map(signal => ({ name: signal.name, share: shareOf(signal) })).sort((one, other) => other.share - one.share).map(signal => signal.name);
-  return [...new Set([...reasons.slice(0, fewest), ...reasons.length > 0 ? [] : others])].slice(0, fewest);
+  return [...new Set([...named, ...reasons.length > 0 && named.length > 0 ? [] : others])].slice(0, fewest);
 }
 
 // How far the values come from the middle of what is usual; 1 is its edge.

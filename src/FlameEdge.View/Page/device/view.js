@@ -2,7 +2,8 @@ import { linkTo } from "../base/address.js";
 import { element, shape, write } from "../base/dom.js";
 import { nameOf } from "../base/words.js";
 import { Details } from "../devices/details.js";
-import { stateOf, states, whyOf } from "../devices/states.js";
+import { whyOf } from "../devices/reasons.js";
+import { stateOf, states } from "../devices/states.js";
 import { Choice } from "./choice.js";
 import { Past } from "./past.js";
 

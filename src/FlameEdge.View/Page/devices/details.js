@@ -1,11 +1,14 @@
 import { Actions } from "../base/actions.js";
 import { linkTo } from "../base/address.js";
-import { element } from "../base/dom.js";
-import { range } from "./range.js";
+import { element, write } from "../base/dom.js";
 import { answer, command } from "../base/requests.js";
-import { clock, digits, isAll, measured, nameOf, percent } from "../base/words.js";
+import { nameOf } from "../base/words.js";
+import { Answers } from "./answers.js";
+import { factList, factsOf, numberTable, reasonTable, valueList } from "./facts.js";
+import { alarmOf, questionOf } from "./reasons.js";
 
-const movesOthers = ["question", "alarm"];
+const movesButtons = ["question", "alarm", "commands"];
+const usual = ["usual", "This is usual", "Raises no alarm again."];
 
 // The chart marks so many milliseconds before and after a question's window.
 const aroundQuestion = 10_000;
@@ -14,15 +17,22 @@ const aroundQuestion = 10_000;
 export class Details {
   #parts = new Map();
   #actions = new Actions();
+  #row;
+  #title = element("h3");
+  #alarm = new Answers(this.#actions, (text, more) => this.#answer(text, "alarm", more), text => `Sent: this is ${text}.`);
+  #question = new Answers(this.#actions, (text, more) => this.#answer(text, "question", more), text => `Sent: it was ${text}.`);
+  #sections = {
+    alarm: element("section", { class: "alarm" }, this.#title, this.#add("alarm", "cause"), this.#alarm.element),
+    question: element("section", { class: "question" }, this.#add("question", "cause"), this.#question.element),
+  };
 
   /** @param row The device. @param hasPage Whether to lead to the device's own page. */
   constructor(row, hasPage = false) {
     this.hasPage = hasPage;
-    this.id = row.id;
-    this.element = element("div", { class: "details", role: "group", tabindex: "-1", "aria-label": nameOf(row) });
-    this.element.append(
-      element("div", { class: "needs" }, this.#add("alarm"), this.#add("question")),
-      element("div", { class: "facts" }, this.#add("numbers"), this.#add("place")),
+    this.needs = element("div", { class: "needs" });
+    this.element = element("div", { class: "details", role: "group", tabindex: "-1", "aria-label": nameOf(row) },
+      this.needs,
+      element("div", { class: "facts" }, this.#add("values"), this.#add("numbers"), this.#add("place")),
       this.#add("commands"),
       this.#actions.report);
     this.update(row);
@@ -30,17 +40,27 @@ export class Details {
 
   /** Shows a device as it is. A part changes only where its content does, so that the focus stays. */
   update(row) {
-    this.#show("question", row.question, question => this.#question(question));
-    this.#show("alarm", row.alarm, alarm => this.#alarm(alarm));
-    this.#show("numbers", row.numbers, numbers => this.#numbers(numbers));
-    this.#show("place", [row.agent, row.dataset, row.name, clock(row.time), row.class, row.confidence, row.unusual, row.refusal],
-      () => this.#place(row));
-    this.#show("commands", isAll(row), all => this.#commands(all));
+    const hadFocus = this.element.contains(document.activeElement);
+    this.#row = row;
+    this.#showAlarm(row);
+    this.#showQuestion(row);
+    const sections = Object.keys(this.#sections).filter(name => row[name]).map(name => this.#sections[name]);
+    if (sections.length !== this.needs.children.length || sections.some(section => section.parentElement === null)) {
+      this.needs.replaceChildren(...sections);
+    }
+
+    this.#show("values", row.values.length > 0 && row.condition !== "lost" ? row.values : null, values => [valueList(values)]);
+    this.#show("numbers", row.numbers, numbers => [numberTable(numbers)]);
+    this.#show("place", factsOf(row), pairs => [factList(pairs)]);
+    this.#show("commands", [Boolean(row.isGroup), Boolean(row.paused)], content => this.#commands(...content));
     this.#actions.confirm(row.answer, row.refusal);
+    if (hadFocus && !this.element.contains(document.activeElement)) {
+      this.element.focus({ preventScroll: true });
+    }
   }
 
-  #add(name) {
-    const part = element("section", { class: name });
+  #add(name, style = name) {
+    const part = element("div", { class: style });
     this.#parts.set(name, { element: part, key: "" });
     return part;
   }
@@ -52,99 +72,70 @@ export class Details {
       return;
     }
 
-    const hadFocus = part.element.contains(document.activeElement);
-    if (part.key !== "" && movesOthers.includes(name)) {
+    if (part.key !== "" && movesButtons.includes(name)) {
       this.#actions.move();
     }
 
     part.key = key;
     part.element.hidden = key === "null";
     part.element.replaceChildren(...key === "null" ? [] : build(content));
-    if (hadFocus) {
-      this.element.focus({ preventScroll: true });
+  }
+
+  #showAlarm(row) {
+    const { alarm } = row;
+    const canBeAnswered = alarm?.kind === "class" || alarm?.kind === "unusual";
+    this.#show("alarm", alarm, () => [
+      Array.isArray(alarm.checks) ? element("p", {}, readyChecks(alarm.checks)) : "",
+      reasonTable(alarm.because ?? []),
+      canBeAnswered && alarm.classes?.length > 0 ? element("p", {}, "What is it? Your answer labels the windows of this alarm.") : "",
+    ]);
+    write(this.#title, alarm ? `${nameOf(row)}: ${alarmOf(row)}` : "");
+    this.#alarm.element.hidden = !canBeAnswered;
+    if (canBeAnswered) {
+      this.#alarm.show(row, alarm.classes ?? [], [usual], alarm.kind === "class" ? row.class : null);
     }
   }
 
-  #question(question) {
-    return [
-      element("h3", {}, `What was it at ${clock(question.time)}?`),
-      element("p", {}, `The model is not sure${question.guess ? `. Its guess is ${question.guess}` : ""}. Your answer teaches it.`),
+  #showQuestion(row) {
+    const { question } = row;
+    this.#show("question", question, () => [
+      element("h3", {}, questionOf(question)),
+      element("p", {}, question.text ? "This is no alarm. Your answer labels the windows of this change." : doubtOf(question)),
       reasonTable(question.because ?? []),
       element("p", {}, element("a", { href: this.#chartAt(question.time) }, "Show this time in the chart")),
-      element("div", { class: "buttons" }, ...(question.classes ?? []).map(name =>
-        this.#actions.answer(name, null, name, () => answer(this.id, name, { question }), `Sent: it was ${name}.`))),
-    ];
+    ]);
+    if (question) {
+      this.#question.show(row, question.classes ?? [], question.text ? [usual] : []);
+    }
+  }
+
+  #answer(text, about, more) {
+    return answer(this.#row.id, text, { [about]: this.#row[about], ...more });
   }
 
   #chartAt(time) {
     const [from, to] = [-aroundQuestion, aroundQuestion].map(shift => new Date((Date.parse(time) || 0) + shift).toISOString());
-    return linkTo({ device: this.id, hours: 1, from, to });
+    return linkTo({ device: this.#row.id, hours: 1, from, to });
   }
 
-  #alarm(alarm) {
-    const canBeAnswered = alarm.kind === "class" || alarm.kind === "unusual";
-    const button = (label, effect, text) => this.#actions.answer(label, effect, text, () => answer(this.id, text, { alarm }), `Sent: this is ${text}.`);
-    return [
-      element("h3", {}, alarm.text),
-      element("p", {}, `Severity ${alarm.severity}, since ${clock(alarm.time)}.`),
-      Array.isArray(alarm.checks) ? element("p", {}, readyChecks(alarm.checks)) : "",
-      reasonTable(alarm.because ?? []),
-      canBeAnswered && alarm.classes?.length > 0 ? element("p", {}, "What is it? Your answer labels the windows of this alarm.") : "",
-      canBeAnswered
-        ? element("div", { class: "buttons" },
-          ...(alarm.classes ?? []).map(name => button(name, null, name)),
-          button("This is usual", "Behaviour like this raises no more alarms.", "usual"))
-        : "",
-    ];
-  }
-
-  #numbers(numbers) {
-    const all = Object.entries(numbers);
-    const hasForecast = all.some(([, number]) => typeof number.forecast === "number");
-    return [table(["Measured", "Is", "Expected", ...hasForecast ? ["Forecast"] : []], all.map(([name, number]) =>
-      [name, measured(number.value, number.unit), measured(number.expected, number.unit), ...hasForecast ? [measured(number.forecast, number.unit)] : []]))];
-  }
-
-  #place(row) {
-    const facts = [
-      ["Device", nameOf(row)], ["Agent", row.agent], ["Dataset", row.dataset],
-      ["Class", row.class ? `${row.class}${typeof row.confidence === "number" ? `, ${percent(row.confidence)} sure` : ""}` : "the model is not sure, or there is none"],
-      ["Unusual", typeof row.unusual === "number" ? `${row.unusual.toFixed(2)}; an alarm begins at 1` : "not known yet"],
-      ["Last message", clock(row.time) || "not known"],
-      ...row.refusal ? [[`Refused ${row.refusal.kind}`, `${clock(row.refusal.time)}: ${row.refusal.why}`]] : [],
-    ];
-    return [element("dl", {}, ...facts.map(([name, value]) => element("div", {}, element("dt", {}, name), element("dd", {}, value))))];
-  }
-
-  #commands(all) {
-    const whom = all ? " For all devices of the dataset." : "";
-    const one = (label, effect, text) => this.#actions.command(label, effect + whom, text, () => command(this.id, text),
+  // The row of all devices does not show whether some of them are paused.
+  #commands(isGroup, isPaused) {
+    const { id } = this.#row;
+    const whom = isGroup ? " For all devices of the dataset." : "";
+    const one = (label, effect, text) => this.#actions.command(label, effect + whom, text, () => command(id, text),
       `Sent: ${label.toLowerCase()}. The row changes when the agent has done it.`);
+    const chart = element("a", { href: linkTo({ device: id }) },
+      element("strong", {}, "Last hours"), element("span", {}, "Shows its signals and states as a chart."));
     return [element("div", { class: "buttons" },
-      this.hasPage ? element("a", { href: linkTo({ device: this.id }) }, element("strong", {}, "Last hours"), element("span", {}, "Shows its signals and states as a chart.")) : null,
-      one("Pause for 8 hours", "No alarms, no questions and no learning.", "pause 8h"),
-      one("Resume", "Ends a pause at once.", "resume"),
+      this.hasPage && !isGroup ? chart : null,
+      isGroup || !isPaused ? one("Pause for 8 hours", "No alarms, no questions and no learning.", "pause 8h") : null,
+      isGroup || isPaused ? one("Resume", "Ends a pause at once.", "resume") : null,
       one("Test alarm", "Raises an alarm for a short time.", "test"))];
   }
 }
 
+const doubtOf = ({ guess }) => `The model is not sure${guess ? `. Its guess is ${guess}` : ""}. Your answer teaches it.`;
+
 function readyChecks(checks) {
   return checks.length === 0 ? "No check for unusual behaviour is ready yet." : `Ready checks: ${checks.join(", ")}.`;
-}
-
-function reasonTable(reasons) {
-  return reasons.length === 0 ? "" : table(["Value", "Is", "Usually", "Alarm"], reasons.map(reason => [
-    element("div", {}, typeof reason.text === "string" ? reason.text : reason.value, range(reason)),
-    measured(reason.is),
-    reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${digits(reason.usual[1])}` : "–",
-    [["below", reason.alarmBelow], ["above", reason.alarmAbove]]
-      .filter(([, limit]) => typeof limit === "number")
-      .map(([side, limit]) => `${side} ${digits(limit)}`).join(", ") || "–",
-  ]));
-}
-
-function table(heads, rows) {
-  return element("div", { class: "wide" }, element("table", {},
-    element("thead", {}, element("tr", {}, ...heads.map(head => element("th", { scope: "col" }, head)))),
-    element("tbody", {}, ...rows.map(([name, ...cells]) => element("tr", {}, element("th", { scope: "row" }, element("div", {}, name)), ...cells.map(cell => element("td", {}, cell)))))));
 }

@@ -1,8 +1,12 @@
 import { compare, conditions } from "./states.js";
 
-/** All devices as the server last described them. */
+const placeOf = row => `${row.agent}/${row.dataset}`;
+const isAll = row => row.id.endsWith("/all");
+
+/** All devices as the server last described them. A row is a new object whenever it needs to be drawn again. */
 export class Fleet {
   #rows = new Map();
+  #classes = new Map();
   #hasStarted = false;
   #isWhole = false;
 
@@ -37,29 +41,61 @@ export class Fleet {
       if (row.condition === "gone") {
         this.#rows.delete(row.id);
       } else {
-        this.#rows.set(row.id, row);
+        this.#put(row);
       }
     }
 
+    this.#findGroups();
     const isFirst = !this.#hasStarted;
     this.#hasStarted = true;
     return isFirst ? [] : alarmed;
   }
 
-  /** How many devices each condition holds for. */
+  /** Takes the classes of all agents' datasets. */
+  takeClasses(lists) {
+    this.#classes = Map.groupBy(lists, list => list.dataset);
+    this.renew();
+  }
+
+  /** Lets all rows be drawn again, because their texts depend on the time. */
+  renew() {
+    this.#rows.forEach(row => this.#put(row));
+  }
+
+  /** How many devices each condition holds for. The row of all devices together counts only with its alarm. */
   counts() {
     const counts = Object.fromEntries(Object.keys(conditions).map(name => [name, 0]));
     for (const row of this.#rows.values()) {
       for (const name in conditions) {
-        counts[name] += conditions[name].holds(row) ? 1 : 0;
+        counts[name] += (!row.isGroup || name === "alarm") && conditions[name].holds(row) ? 1 : 0;
       }
     }
 
     return counts;
   }
 
+  /** The devices of each agent. */
+  byAgent() {
+    return Map.groupBy([...this.#rows.values()].filter(row => !row.isGroup), row => row.agent);
+  }
+
   /** The identities of the devices that a filter leaves, in the order in which people should look at them. */
   sorted(filter) {
     return [...this.#rows.values()].filter(row => filter.holds(row)).sort(compare).map(row => row.id);
+  }
+
+  #put(row) {
+    this.#rows.set(row.id, { ...row, classLists: this.#classes.get(row.dataset) ?? [] });
+  }
+
+  // The only device of a dataset has the topics of all devices together.
+  #findGroups() {
+    const rows = [...this.#rows.values()];
+    const withDevices = new Set(rows.filter(row => !isAll(row)).map(placeOf));
+    for (const row of rows.filter(isAll)) {
+      if (row.isGroup !== withDevices.has(placeOf(row))) {
+        this.#put({ ...row, isGroup: withDevices.has(placeOf(row)) });
+      }
+    }
   }
 }

@@ -1,3 +1,4 @@
+import { Curves } from "./curves.js";
 import { Layout } from "./layout.js";
 import { DeviceRow } from "./row.js";
 
@@ -13,6 +14,7 @@ const touchHolds = 3_000;
 export class DeviceList {
   #layout = new Layout();
   #rows = new Map();
+  #curves = new Curves(id => this.find(id), () => this.drawSoon());
   #isMeasured = false;
   #current = "";
   #frame = 0;
@@ -58,6 +60,11 @@ export class DeviceList {
     }
   }
 
+  /** The list is out of sight, and needs no curves until it is drawn again. */
+  rest() {
+    this.#curves.want([]);
+  }
+
   /** Draws with the browser's next picture: many changes cost one drawing. */
   drawSoon() {
     this.#frame ||= requestAnimationFrame(() => this.draw());
@@ -81,6 +88,7 @@ export class DeviceList {
       focused.focus({ preventScroll: true });
     }
 
+    this.#curves.want(this.element.offsetParent !== null ? wanted : []);
     this.element.style.height = `${layout.total}px`;
     this.#measure();
   }
@@ -105,7 +113,7 @@ export class DeviceList {
 
       const index = this.#layout.indexOf(id);
       row.place(this.#layout.topOf(index), index, this.#layout.order.length);
-      row.update(this.find(id));
+      row.update(this.find(id), this.#curves.get(id));
       row.reach(id === reachable);
       this.#expand(row);
     }

@@ -1,6 +1,8 @@
 import { Details } from "./details.js";
 import { drawing, element, shape, write } from "../base/dom.js";
-import { stateOf, states, whyOf } from "./states.js";
+import { whyOf } from "./reasons.js";
+import { stateOf, states } from "./states.js";
+import { ValueCell } from "./value.js";
 import { classOf, nameOf, numbers, shortClock } from "../base/words.js";
 
 // The bar ends at one and a half times the limit for an alarm.
@@ -10,8 +12,11 @@ const barEnd = 1.5;
 /** One device in the list: a button that opens its details. */
 export class DeviceRow {
   #shown = null;
+  #curve;
   #state = "";
-  #cells = Object.fromEntries(["state", "name", "place", "why", "class", "numbers", "figure", "since"].map(name => [name, element("span", { class: name })]));
+  #cells = Object.fromEntries(["state", "name", "place", "why", "figure", "since"].map(name => [name, element("span", { class: name })]));
+  #value = new ValueCell();
+  #unusual = element("span", { class: "unusual" }, element("span", { class: "unseen" }, "unusual "));
   #shape = shape("ok");
   #bar = drawing("rect", { class: "share", height: 6, width: 0 });
 
@@ -19,13 +24,14 @@ export class DeviceRow {
   details = null;
 
   constructor(id) {
-    const { state, name, place, why, class: named, numbers: values, figure, since } = this.#cells;
+    const { state, name, place, why, figure, since } = this.#cells;
     const bar = drawing("svg", { class: "bar", viewBox: `0 0 ${barWidth} 6`, "aria-hidden": "true" },
       drawing("rect", { class: "track", width: barWidth, height: 6 }), this.#bar, drawing("rect", { class: "limit", x: barWidth / barEnd, width: 1.5, height: 6 }));
     this.id = id;
+    this.#unusual.append(figure, bar);
     this.head = element("button", { type: "button", class: "head", "aria-expanded": "false" },
-      this.#shape, state, element("span", { class: "device-name" }, name, " ", place), why, named, values, element("span", { class: "unusual" }, element("span", { class: "unseen" }, "unusual "), figure, bar), since);
-    this.element = element("li", { class: "device" }, this.head);
+      this.#shape, state, element("span", { class: "device-name" }, name, " ", place), this.#value.element, why, this.#unusual, since);
+    this.element = element("li", { class: "device", "data-id": id }, this.head);
   }
 
   /** Puts the row where it belongs in the whole list. */
@@ -60,8 +66,8 @@ export class DeviceRow {
   }
 
   /** Shows a device as it is; undefined for one that is gone while the list is held. */
-  update(row) {
-    if (row === this.#shown) {
+  update(row, curve) {
+    if (row === this.#shown && curve === this.#curve) {
       return;
     }
 
@@ -71,16 +77,18 @@ export class DeviceRow {
     }
 
     this.#shown = row;
+    this.#curve = curve;
     this.#show(stateOf(row));
     write(this.#cells.name, nameOf(row));
-    write(this.#cells.place, `${row.agent} · ${row.dataset}`);
-    write(this.#cells.why, whyOf(row));
+    write(this.#cells.place, nameOf(row).includes(row.dataset) ? row.agent : `${row.agent} · ${row.dataset}`);
     const isCurrent = row.condition !== "lost"; // What a lost agent said last is not what its devices do.
-    write(this.#cells.class, isCurrent ? classOf(row) : "");
-    write(this.#cells.numbers, isCurrent ? numbers(row) : "");
+    const shown = row.condition === "ok" && !row.question ? [classOf(row), numbers(row)] : [];
+    write(this.#cells.why, [...shown, whyOf(row)].filter(Boolean).join(" · "));
+    this.#value.show(row, curve);
     write(this.#cells.since, shortClock(row.alarm?.time ?? row.since));
     const isKnown = isCurrent && typeof row.unusual === "number";
-    write(this.#cells.figure, isKnown ? row.unusual.toFixed(2) : "–");
+    this.#unusual.classList.toggle("none", !isKnown);
+    write(this.#cells.figure, isKnown ? row.unusual.toFixed(2) : "");
     this.#set(this.#bar, "width", isKnown ? Math.round(Math.min(Math.max(row.unusual, 0), barEnd) / barEnd * barWidth) : 0);
     this.details?.update(row);
   }

@@ -1,6 +1,6 @@
 // What a device's row shows first, and which rows come first.
 
-import { clock } from "../base/words.js";
+import { nameOf } from "../base/words.js";
 
 /** States in the order in which people should look at them. */
 export const states = {
@@ -12,6 +12,7 @@ export const states = {
   unknown: "Unknown",
   unusual: "Unusual",
   paused: "Paused",
+  learning: "Learning",
   ok: "OK",
 };
 
@@ -24,6 +25,7 @@ export const conditions = {
   unknown: { label: "unknown", one: "unknown", holds: row => row.condition === "lost" },
   unusual: { label: "unusual", one: "unusual", holds: isUnusual },
   paused: { label: "paused", one: "paused", holds: row => row.condition === "paused" },
+  learning: { label: "learning", one: "learning", holds: isLearning },
 };
 
 const severities = ["critical", "major", "minor", "warning"];
@@ -40,30 +42,32 @@ export function stateOf(row) {
     return "question";
   }
 
-  return row.condition === "lost" ? "unknown" : row.condition !== "ok" ? row.condition : isUnusual(row) ? "unusual" : "ok";
-}
-
-/** Why a device has its state, in words; empty where the state says it all. */
-export function whyOf(row) {
-  const question = row.question ? `What was it at ${clock(row.question.time)}?` : "";
-  switch (row.condition) {
-    case "alarm": return [row.text || row.alarm?.text || "", question].filter(Boolean).join(" · ");
-    case "lost": return `${row.agent} is lost`;
-    default: return question || row.text || "";
+  if (row.condition !== "ok") {
+    return row.condition === "lost" ? "unknown" : row.condition;
   }
+
+  return isUnusual(row) ? "unusual" : isLearning(row) ? "learning" : "ok";
 }
 
 /** Alarms by severity and age, the oldest first; then the other states; equal ones by name. */
 export function compare(one, other) {
   const state = stateOf(one);
-  return ranks[state] - ranks[stateOf(other)]
+  return isAside(one) - isAside(other)
+    || ranks[state] - ranks[stateOf(other)]
     || (one.condition === "alarm" ? severityOf(one) - severityOf(other) || (ageOf(one) < ageOf(other) ? -1 : ageOf(one) > ageOf(other) ? 1 : 0) : 0)
-    || names.compare(one.name, other.name)
+    || names.compare(nameOf(one), nameOf(other))
     || (one.id < other.id ? -1 : 1);
 }
 
 const severityOf = row => Math.max(0, severities.indexOf(row.alarm?.severity));
 const ageOf = row => row.alarm?.time ?? row.since ?? "";
+
+// All devices together are no device, so their row comes last unless it has an alarm.
+const isAside = row => row.isGroup && row.condition !== "alarm" ? 1 : 0;
+
+function isLearning(row) {
+  return row.condition === "ok" && Boolean(row.learningUntil);
+}
 
 // 1 is the limit for an alarm.
 function isUnusual(row) {

@@ -31,12 +31,14 @@ export class DevicesView {
     this.#summary.choose(this.#filter.condition);
     part("words").value = this.#filter.words;
     this.#sort(true);
+    this.list.drawSoon();
     this.list.reveal(this.#filter.open);
   }
 
   /** Another part of the page is shown. */
   close() {
     this.#isOpen = false;
+    this.list.rest();
     clearTimeout(this.#timer);
     this.#timer = 0;
   }
@@ -80,17 +82,21 @@ export class DevicesView {
       list.show(order);
     }
 
-    this.#summary.show(fleet.counts());
+    const counts = fleet.counts();
+    this.#summary.show(counts);
     part("sort").hidden = !mustWait;
-    write(part("shown"), this.#shownText(order.length, mustWait));
+    write(part("shown"), this.#shownText(order, counts.all, mustWait));
   }
 
-  #shownText(size, mustWait) {
+  #shownText(order, all, mustWait) {
     if (mustWait) {
       return "The order has changed. It stays as it is while the pointer or the focus is on a row.";
     }
 
-    const all = this.fleet.size;
-    return all === 0 ? "No devices yet. An agent with a monitor reports them." : size === 0 ? "No device fits. Change what is shown, or what to find." : `${count(size)} of ${count(all)} shown, the most urgent first`;
+    if (order.length === 0) {
+      return all === 0 ? "No devices yet. An agent with a monitor reports them." : "No device fits. Change what is shown, or what to find.";
+    }
+
+    return `${count(order.filter(id => !this.fleet.get(id).isGroup).length)} of ${count(all)} shown, the most urgent first`;
   }
 }

@@ -1,0 +1,63 @@
+using System.Collections.Concurrent;
+using FlameEdge.Channels;
+using FlameEdge.Operating;
+using FlameEdge.View.Serving;
+using Microsoft.Extensions.Hosting;
+
+namespace FlameEdge.View.Agents;
+
+/// <summary>The newest messages of every agent, and its log lines since this program's start.</summary>
+/// <param name="client">Reads them.</param>
+/// <param name="time">Clock and timers.</param>
+internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : BackgroundService
+{
+    /// <summary>Agents that the page can show.</summary>
+    public const int Most = 5000;
+
+    private static readonly BulletinTopic[] Topics =
+        [.. FleetReading.Topics, BulletinTopic.AnyOfFleet(BulletinKind.Event), BulletinTopic.AnyJob(BulletinKind.Event)];
+
+    private readonly ConcurrentDictionary<string, AgentNotices> _senders = new(StringComparer.Ordinal);
+    private long _version;
+
+    /// <summary>Differs after each change.</summary>
+    public long Version => Volatile.Read(ref _version);
+
+    /// <summary>All agents by name.</summary>
+    public IEnumerable<KeyValuePair<string, AgentNotices>> Agents => _senders.Where(static sender => sender.Value.Birth is not null);
+
+    /// <inheritdoc/>
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => Following.RunAsync(FollowAsync, time, stoppingToken);
+
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        await foreach (var notice in client.WatchNoticesAsync(Topics, cancellationToken))
+        {
+            if (notice.Topic.Agent is { } sender)
+            {
+                Take(sender.Value, notice);
+            }
+        }
+    }
+
+    private void Take(string name, Bulletin notice)
+    {
+        var known = _senders.GetValueOrDefault(name);
+        var changed = (known ?? new(name)).With(notice, time.GetUtcNow());
+        if (ReferenceEquals(changed, known) || (known is null && _senders.Count >= Most))
+        {
+            return;
+        }
+
+        if (changed is { Birth: null, State: null, Alive: null })
+        {
+            _senders.TryRemove(name, out _);
+        }
+        else
+        {
+            _senders[name] = changed;
+        }
+
+        Interlocked.Increment(ref _version);
+    }
+}

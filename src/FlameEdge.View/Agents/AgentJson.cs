@@ -1,0 +1,12 @@
+using System.Text.Json.Serialization;
+using FlameEdge.View.Serving;
+
+namespace FlameEdge.View.Agents;
+
+/// <summary>JSON about agents, generated ahead of time.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    Converters = [typeof(UtcTime), typeof(FiniteNumber)])]
+[JsonSerializable(typeof(IReadOnlyList<AgentRow>))]
+internal sealed partial class AgentJson : JsonSerializerContext;

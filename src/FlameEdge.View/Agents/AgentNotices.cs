@@ -1,0 +1,62 @@
+using FlameEdge.Channels;
+using FlameEdge.Channels.Presence;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Operating;
+
+namespace FlameEdge.View.Agents;
+
+/// <summary>The messages that one sender has posted. Controllers and tools have no birth of an agent.</summary>
+/// <param name="Name">The sender.</param>
+internal sealed record AgentNotices(string Name)
+{
+    /// <summary>Log lines that the page shows of an agent.</summary>
+    public const int MostLines = 20;
+
+    private const int LongestLine = 500;
+
+    public AgentBirth? Birth { get; init; }
+
+    public AgentState? State { get; init; }
+
+    public AliveNote? Alive { get; init; }
+
+    /// <summary>The last lines that came as events, the oldest first.</summary>
+    public IReadOnlyList<LogRow> Events { get; init; } = [];
+
+    /// <summary>The same after a message. A message under another agent's name counts as missing.</summary>
+    /// <param name="notice">The message.</param>
+    /// <param name="now">The time of an event that has none.</param>
+    public AgentNotices With(Bulletin notice, DateTimeOffset now)
+    {
+        var json = notice.Json.Span;
+        return notice.Topic.Kind switch
+        {
+            BulletinKind.Birth =>
+                this with { Birth = FleetJson.Read(json, FleetJson.Default.AgentBirth) is { } birth && birth.Agent == Name ? birth : null },
+            BulletinKind.State =>
+                this with { State = FleetJson.Read(json, FleetJson.Default.AgentState) is { } state && state.Agent == Name ? state : null },
+            BulletinKind.Alive => this with { Alive = PresenceJson.ReadAlive(json) },
+            _ => LineOf(notice, now) is { } line ? this with { Events = [.. Events.TakeLast(MostLines - 1), line] } : this,
+        };
+    }
+
+    private static LogRow? LineOf(Bulletin notice, DateTimeOffset now)
+    {
+        var happened = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentEvent);
+        var text = happened switch
+        {
+            { Event: "log" or "refused", Text: { } line } => line,
+            { Event: "dropped", Count: { } count } => FormattableString.Invariant($"{count} lines were left out"),
+            _ => null,
+        };
+        if (text is null)
+        {
+            return null;
+        }
+
+        var whole = notice.Topic.Job is { } job ? $"{job.Value}: {text}" : text;
+        var isProblem = happened is { Level: "warning" or "error" or "critical" };
+        return new(StatusReading.TimeOf(notice) ?? now, whole[..Math.Min(whole.Length, LongestLine)], isProblem);
+    }
+}

@@ -1,0 +1,19 @@
+using FlameEdge.Control.Fleet;
+
+namespace FlameEdge.View.Agents;
+
+/// <summary>A dataset on an agent.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Rows">Number of its rows; null if the agent has not counted them.</param>
+/// <param name="Classes">Labelled rows by class, if it comes from sensors.</param>
+/// <param name="Waiting">How far it is on the way to its first window.</param>
+internal sealed record DatasetRow(string Name, long? Rows, IReadOnlyDictionary<string, int>? Classes, string? Waiting)
+{
+    /// <summary>The files of an agent, and what it collects from sensors.</summary>
+    public static IReadOnlyList<DatasetRow> AllOf(AgentBirth birth)
+    {
+        var collected = birth.Telemetry?.Select(static one => new DatasetRow(one.Key, null, one.Value.Rows, one.Value.Waiting)) ?? [];
+        var stored = birth.DatasetsFor(isLive: true).Select(static dataset => new DatasetRow(dataset.Name, dataset.Rows, null, null));
+        return [.. collected.Concat(stored).DistinctBy(static dataset => dataset.Name, StringComparer.Ordinal)];
+    }
+}

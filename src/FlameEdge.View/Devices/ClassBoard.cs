@@ -1,0 +1,57 @@
+using System.Collections.Concurrent;
+using FlameEdge.Channels;
+using FlameEdge.Live;
+using FlameEdge.View.Serving;
+using FlameEdge.Watching;
+using Microsoft.Extensions.Hosting;
+
+namespace FlameEdge.View.Devices;
+
+/// <summary>The classes of each agent's datasets. The page offers them for the same dataset on other agents.</summary>
+/// <param name="client">Reads them.</param>
+/// <param name="time">Clock and timers.</param>
+internal sealed class ClassBoard(FlameEdgeClient client, TimeProvider time) : BackgroundService
+{
+    private readonly ConcurrentDictionary<string, ClassRow> _rows = new(StringComparer.Ordinal);
+    private long _version;
+
+    /// <summary>Differs after each change; 0 before the first one.</summary>
+    public long Version => Volatile.Read(ref _version);
+
+    /// <summary>All datasets that have classes.</summary>
+    public IReadOnlyList<ClassRow> Rows => [.. _rows.Values];
+
+    /// <inheritdoc/>
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => Following.RunAsync(FollowAsync, time, stoppingToken);
+
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        var session = await client.OpenSessionAsync(cancellationToken);
+        await foreach (var message in session.Live.WatchAsync(null, [LiveKind.Model], cancellationToken))
+        {
+            var classes = Posted<LiveModel>.Read(message.Payload, LiveJson.Default.LiveModel)?.Value.DatasetClasses;
+            Take(new(message.Topic.Agent.Value, message.Topic.Dataset, [.. classes?.OfType<string>() ?? []]));
+        }
+    }
+
+    private void Take(ClassRow row)
+    {
+        var id = $"{row.Agent}/{row.Dataset}";
+        var known = _rows.GetValueOrDefault(id);
+        if (row.Classes.SequenceEqual(known?.Classes ?? [], StringComparer.Ordinal) || (known is null && _rows.Count >= DeviceBoard.Most))
+        {
+            return;
+        }
+
+        if (row.Classes.Count == 0)
+        {
+            _rows.TryRemove(id, out _);
+        }
+        else
+        {
+            _rows[id] = row;
+        }
+
+        Interlocked.Increment(ref _version);
+    }
+}

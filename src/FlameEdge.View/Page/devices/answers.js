@@ -1,0 +1,103 @@
+import { element, write } from "../base/dom.js";
+import { isSameClass } from "../base/words.js";
+
+// Agents accept no longer name.
+const longestClass = 40;
+const mostOfOthers = 8;
+
+// Another first class may be a fault, so people must tick the box themselves.
+const healthy = /^(ok|healthy|normal|good|fine)$/i;
+
+/** The answers that people can give: known classes, those of other agents, a new one, and words such as `usual`. */
+export class Answers {
+  #key = "";
+  #first = null;
+  #buttons = element("div", { class: "buttons" });
+  #box = element("input", { type: "checkbox" });
+  #boxText = element("span");
+  #before = element("label", { class: "before" }, this.#box, this.#boxText);
+  #field = element("input", { type: "text", placeholder: "Another fault…", "aria-label": "Another fault", maxlength: longestClass });
+  #another = element("form", { class: "another", autocomplete: "off" }, this.#field, element("button", { type: "submit" }, "Add"));
+
+  element = element("div", { class: "answers" }, this.#buttons);
+
+  /** @param send Gets a class and `{ add, before }`, and returns what went wrong or null. @param done Words for a class that is sent. */
+  constructor(actions, send, done) {
+    Object.assign(this, { actions, send, done });
+    this.#another.addEventListener("submit", event => {
+      event.preventDefault();
+      this.#add(this.#field.value.trim());
+    });
+  }
+
+  /**
+   * @param row The device.
+   * @param classes Its classes as the alarm, the question or the history names them.
+   * @param words Further buttons, each as `[answer, label, effect]`.
+   * @param shown The class that an alarm shows.
+   */
+  show(row, classes, words, shown = null) {
+    const own = [...new Set([...classes, ...row.classLists.find(list => list.agent === row.agent)?.classes ?? []])];
+
+    // Released agents report no `heard`, and refuse an answer with further keys.
+    const canAdd = Boolean(row.heard) && own.length > 0;
+    const others = canAdd ? othersOf(row, own) : [];
+    const key = JSON.stringify([own, others, words, shown, canAdd]);
+    if (key === this.#key) {
+      return;
+    }
+
+    if (this.#key !== "") {
+      this.actions.move();
+    }
+
+    this.#key = key;
+    this.#offer(canAdd ? own[0] : null);
+    this.#buttons.replaceChildren(
+      ...own.map(name => this.#button(name, name, name === shown ? "The alarm is right." : null, false)),
+      ...others.map(([name, agent]) => this.#button(name, name, `Known from ${agent}.`, true)),
+      ...words.map(([text, label, effect]) => this.#button(text, label, effect, false)));
+  }
+
+  // The field and the box stay while the buttons change, so that typed text is not lost.
+  #offer(first) {
+    if (first === this.#first) {
+      return;
+    }
+
+    this.#first = first;
+    this.#box.checked = healthy.test(first ?? "");
+    write(this.#boxText, `Before that it was ${first}`);
+    this.element.replaceChildren(...first === null ? [this.#buttons] : [this.#before, this.#buttons, this.#another]);
+  }
+
+  #button(text, label, effect, add) {
+    const button = this.actions.answer(label, effect, text, () => this.#send(text, add), () => this.done(text));
+    button.dataset.answer = text;
+    return button;
+  }
+
+  async #add(name) {
+    if (name === "") {
+      this.actions.tell("Type the name of the fault first, such as bearing.", true);
+    } else if (await this.actions.press(() => this.#send(name, true), () => this.done(name), { kind: "answer", text: name })) {
+      this.#field.value = "";
+    }
+  }
+
+  #send(text, add) {
+    const isFault = this.#first !== null && !["usual", "unusual", this.#first].some(name => isSameClass(name, text));
+    return this.send(text, { add, before: isFault && this.#box.checked ? this.#first : null });
+  }
+}
+
+// The classes that only other agents have for this dataset, each with one of these agents.
+function othersOf(row, own) {
+  const others = [];
+  for (const { agent, classes } of row.classLists.toSorted((one, other) => one.agent < other.agent ? -1 : 1)) {
+    const isNew = name => ![...own, ...others.map(([known]) => known)].some(known => isSameClass(known, name));
+    others.push(...classes.filter(isNew).slice(0, mostOfOthers - others.length).map(name => [name, agent]));
+  }
+
+  return others;
+}

@@ -1,0 +1,57 @@
+// The parts of an opened row that only show something.
+
+import { linkTo } from "../base/address.js";
+import { element } from "../base/dom.js";
+import { facts, table } from "../base/table.js";
+import { clock, digits, measured, percent } from "../base/words.js";
+import { range } from "./range.js";
+import { learningOf } from "./reasons.js";
+
+/** The values that led to an alarm or a question; empty without any. */
+export function reasonTable(reasons) {
+  const hasLimits = reasons.some(reason => limitsOf(reason) !== "");
+  return reasons.length === 0 ? "" : table(["Value", "Is", "Usually", ...hasLimits ? ["Alarm"] : []], reasons.map(reason => [
+    element("div", {}, typeof reason.text === "string" ? reason.text : reason.value, range(reason)),
+    measured(reason.is),
+    reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${digits(reason.usual[1])}` : "–",
+    ...hasLimits ? [limitsOf(reason) || "–"] : [],
+  ]));
+}
+
+/** Measured values beside what a model predicts. */
+export function numberTable(numbers) {
+  const all = Object.entries(numbers);
+  const hasForecast = all.some(([, number]) => typeof number.forecast === "number");
+  const keys = ["value", "expected", ...hasForecast ? ["forecast"] : []];
+  return table(
+    ["Measured", "Is", "Expected", "Forecast"].slice(0, keys.length + 1),
+    all.map(([name, number]) => [name, ...keys.map(key => measured(number[key], number.unit))]));
+}
+
+/** The values of the last window. */
+export const valueList = values => element("dl", { class: "values" }, ...values.map(({ name, value }) =>
+  element("div", {}, element("dt", { title: name }, name), element("dd", {}, measured(value)))));
+
+/** What is known of a device, as pairs of texts. */
+export function factsOf(row) {
+  const sure = typeof row.confidence === "number" ? `, ${percent(row.confidence)} sure` : "";
+  const learning = row.learningUntil ? learningOf(row) : "not known yet";
+  return [
+    ["Agent", row.agent],
+    ["Dataset", row.dataset],
+    ["Alarm", row.alarm ? `${row.alarm.severity}, since ${clock(row.alarm.time)}` : ""],
+    ["Class", row.class ? `${row.class}${sure}${row.from ? `, known from ${row.from}` : ""}` : ""],
+    ["Unusual", row.isGroup ? "" : typeof row.unusual === "number" ? `${row.unusual.toFixed(2)} (alarm from 1)` : learning],
+    row.heard ? ["Last message", clock(row.heard)] : ["Agent's report", clock(row.time)],
+    ["Paused until", clock(row.paused)],
+    ...row.refusal ? [[`Refused ${row.refusal.kind}`, `${clock(row.refusal.time)}: ${row.refusal.why}`]] : [],
+  ];
+}
+
+/** The same as a list, with a link to the agent. */
+export const factList = ([[name, agent], ...others]) =>
+  facts([[name, element("a", { href: linkTo({ agents: "all", open: agent }) }, agent)], ...others]);
+
+const limitsOf = reason => [["below", reason.alarmBelow], ["above", reason.alarmAbove]]
+  .filter(([, limit]) => typeof limit === "number")
+  .map(([side, limit]) => `${side} ${digits(limit)}`).join(", ");

@@ -1,0 +1,43 @@
+// Why a device has its state, in words.
+
+import { clock, duration, units } from "../base/words.js";
+
+// An alarm's text has the time that its cause had lasted at first.
+const lasted = / for (\d+) (s|min|h|days)(?=$|[:;,])/;
+
+/** An alarm's text without that time. */
+export const timeless = text => text.replace(lasted, "");
+
+/** The alarm as it is at present, without the device. */
+export function alarmOf(row) {
+  const text = row.text || row.alarm?.text || "";
+  const began = row.alarm?.time ?? row.since;
+  if (row.alarm ? row.alarm.kind === "silent" : text.startsWith("silent")) {
+    const passed = Math.max(0, Date.now() - Date.parse(began)) || 0;
+    return text.replace(lasted, (_, number, unit) => ` for ${duration(number * units[unit] + passed)}`);
+  }
+
+  const isBorrowed = row.alarm?.kind === "class" && row.from && !text.includes("known from");
+  return `${text.replace(lasted, () => ` since ${clock(began)}`)}${isBorrowed ? `, known from ${row.from}` : ""}`;
+}
+
+/** A question as people read it. */
+export const questionOf = question => question.text ? `${question.text}. What is it?` : `What was it at ${clock(question.time)}?`;
+
+/** How long the agent still learns what is usual. A time that has passed is left out. */
+export function learningOf(row) {
+  const left = Date.parse(row.learningUntil) - Date.now();
+  return `learns what is usual${left >= 2 * units.min ? `, ${duration(left)} left` : ""}`;
+}
+
+/** The reason for the state that a row shows; empty if the state needs none. */
+export function whyOf(row) {
+  const question = row.question ? questionOf(row.question) : "";
+  switch (row.condition) {
+    case "alarm": return [alarmOf(row), question].filter(Boolean).join(" · ");
+    case "lost": return `${row.agent} is lost`;
+    case "paused": return `until ${clock(row.paused)}`;
+    case "ok": return question || row.text || (row.learningUntil ? learningOf(row) : "");
+    default: return question || row.text || "";
+  }
+}

@@ -1,0 +1,60 @@
+import { drawing, element, write } from "../base/dom.js";
+import { measured, valueName } from "../base/words.js";
+
+const width = 104;
+const height = 28;
+const edge = 3;
+
+// The curve is at least this share of the value high, so that noise looks flat.
+const leastShare = 0.2;
+
+/** A device's most unusual value, and its small curve. */
+export class ValueCell {
+  #name = element("span", { class: "value-name" });
+  #number = element("span", { class: "number" });
+  #area = drawing("path", { class: "area" });
+  #line = drawing("path", { class: "line" });
+  #end = drawing("path", { class: "end" });
+
+  element = element("span", { class: "value" }, this.#name, " ", this.#number,
+    drawing("svg", { class: "curve", viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true" }, this.#area, this.#line, this.#end));
+
+  /** @param row The device. @param curve What `Curves` has read of it. */
+  show(row, curve) {
+    const first = row.condition === "lost" ? undefined : row.values[0] ?? predictedOf(row);
+    const signal = curve?.answer?.signals.find(({ name }) => name === first?.name);
+    const points = (signal?.values ?? []).map((y, index) => [Date.parse(curve.answer.times[index]), y]).filter(([, y]) => y !== null);
+
+    // A state comes once a minute, so either can be the newer one.
+    const heard = Date.parse(row.heard);
+    if (points.length > 0 && heard > points.at(-1)[0] && typeof first.value === "number") {
+      points.push([heard, first.value]);
+    }
+
+    write(this.#name, first ? valueName(first.name) : "");
+    write(this.#number, first ? measured(points.at(-1)?.[1] ?? first.value, first.unit) : "");
+    this.element.title = curve?.problem ? `The curve cannot be read. ${curve.problem}` : first?.name ?? "";
+    this.#draw(placesOf(points, signal?.usual ?? []));
+  }
+
+  #draw(places) {
+    const line = places.length === 0 ? "" : `M${places.join("L")}`;
+    this.#line.setAttribute("d", line);
+    this.#area.setAttribute("d", places.length < 2 ? "" : `${line}V${height}H${edge}Z`);
+    this.#end.setAttribute("d", places.length === 0 ? "" : `M${places.at(-1)}h0`);
+  }
+}
+
+const predictedOf = row => Object.entries(row.numbers ?? {}).map(([name, number]) => ({ ...number, name }))[0];
+
+function placesOf(points, usual) {
+  const values = [...points.map(([, y]) => y), ...usual];
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const middle = (low + high) / 2;
+  const span = Math.max(high - low, Math.abs(middle) * leastShare) || 1;
+  const length = points.at(-1)?.[0] - points[0]?.[0];
+  return points.map(([at, y]) => [
+    edge + (length > 0 ? (at - points[0][0]) / length : 1) * (width - 2 * edge),
+    height / 2 - (y - middle) / span * (height - 2 * edge),
+  ].map(place => place.toFixed(1)).join(" "));
+}
