@@ -163,6 +163,23 @@ public sealed class ConfigurationTests : IDisposable
         Assert.Equal((new DatasetOnBoard("vibration", 70), 1), (Assert.Single(birth.Datasets), birth.DatasetCount));
     }
 
+    [Theory]
+    [InlineData("false", null, true)]
+    [InlineData("true", null, false)]
+    [InlineData("false", false, false)]
+    public void Log_lines_stay_on_a_metered_device_and_on_one_without_history(string isMetered, bool? history, bool isSent)
+    {
+        var hardware = new HardwareFacts { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 };
+        var log = new RecentLog(TimeProvider.System);
+        log.Add("heat is no number");
+        log.TryRenew();
+        var parts = new AgentParts(HostParts.Of(null, null), new() { History = history }, null, hardware) { Log = log };
+
+        var facts = parts.FactsOf(Read([], ("limits.isMetered", isMetered, "--set")).Settings, null, new Dictionary<DatasetId, int>());
+
+        Assert.Equal(isSent ? "heat is no number" : null, facts.Birth.Log?.Single().Text);
+    }
+
     [Fact]
     public void A_policy_with_a_key_nobody_knows_is_no_policy()
     {

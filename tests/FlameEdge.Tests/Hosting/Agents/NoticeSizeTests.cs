@@ -41,6 +41,22 @@ public class NoticeSizeTests
     }
 
     [Fact]
+    public void The_log_gets_only_the_room_that_is_left_and_keeps_its_newest_lines()
+    {
+        AgentLogLine[] log = [.. "abcdefghij".Select(static letter => new AgentLogLine(DateTimeOffset.UnixEpoch, new(letter, 400)))];
+        var full = AgentBench.FactsOf(datasets: 1000).Birth;
+
+        var json = NoticeSize.Fit(AgentBench.FactsOf(datasets: 20).Birth with { Log = log });
+
+        var birth = FleetJson.Read(json, FleetJson.Default.AgentBirth)!;
+        Assert.InRange(json.Length, 1, BulletinTopic.MaximumRetainedBytes);
+        Assert.InRange(birth.Log!.Count, 1, 9);
+        Assert.Equal(log.TakeLast(birth.Log.Count), birth.Log);
+        Assert.Equal(20, birth.Datasets.Count);
+        Assert.Equal(NoticeSize.Fit(full), NoticeSize.Fit(full with { Log = log }));
+    }
+
+    [Fact]
     public void A_state_with_a_hundred_workers_lists_who_does_not_run_first_and_counts_all()
     {
         var state = new AgentState
