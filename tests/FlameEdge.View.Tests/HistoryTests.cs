@@ -51,6 +51,27 @@ public class HistoryTests
         await RefusedAsync(page, Of(id, hours), code, words);
     }
 
+    [Theory]
+    [InlineData("seconds=0")]
+    [InlineData("seconds=604801")]
+    [InlineData("hours=4000000000")]
+    [InlineData("seconds=60&until=soon")]
+    public async Task A_time_without_a_meaning_is_refused(string time)
+    {
+        await using var page = await OpenAsync(new LiveState { Device = "Press 1", Since = Noon });
+
+        await RefusedAsync(page, new($"/api/history?id={Press1}&{time}", UriKind.Relative), HttpStatusCode.BadRequest, "Reload the page");
+    }
+
+    [Fact]
+    public async Task An_agent_that_sends_no_values_is_not_asked_for_a_curve()
+    {
+        await using var page = await OpenAsync(new LiveState { Device = "Press 1", Heard = Noon, Since = Noon });
+        await KnownAsync(page);
+
+        await RefusedAsync(page, new($"/api/curve?id={Press1}", UriKind.Relative), HttpStatusCode.NotFound, "There are no values");
+    }
+
     [Fact]
     public async Task A_lost_agent_is_not_waited_for()
     {

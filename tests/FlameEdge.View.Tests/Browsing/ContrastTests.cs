@@ -48,14 +48,17 @@ public class ContrastTests(Chromium chromium)
     public async Task Texts_differ_enough_from_their_ground(bool isDark)
     {
         await using var fleet = await StartAsync();
-        var session = await fleet.AddAgentAsync("line-1");
+        var session = await AgentsTests.JoinAsync(
+            fleet, "line-1", """ ,"stateFault":"full","log":[{"time":"2026-03-01T12:00:00Z","text":"late"}] """);
+        var values = new Dictionary<string, double>(StringComparer.Ordinal) { ["heat mean"] = 21 };
         await using var agent = new RememberingAgent(session, """ "values":["heat mean"],"usual":[[18,25]],"rows":[["2026-03-01T12:00:00Z",20.5],["2026-03-01T12:01:00Z",21]],"states":[{"time":"2026-03-01T12:00:30Z","kind":"class","text":"worn"}],"classes":["fine","worn"] """);
         LiveState[] devices =
         [
             new() { Device = "warm", Alarm = true, Text = "heat", Unusual = 1.4, Since = OpenPage.Noon },
-            new() { Device = "asked", Class = "fine", Confidence = 0.9, Since = OpenPage.Noon },
+            new() { Device = "asked", Class = "fine", Confidence = 0.9, Heard = OpenPage.Noon, Values = values, Since = OpenPage.Noon },
             new() { Device = "quiet", Silent = true, Since = OpenPage.Noon },
             new() { Device = "paused", Paused = OpenPage.Noon.AddYears(9), Since = OpenPage.Noon },
+            new() { Device = "young", LearningUntil = OpenPage.Noon, Since = OpenPage.Noon },
             new() { Device = "odd", Unusual = 1.2, Since = OpenPage.Noon },
         ];
         foreach (var device in devices)
@@ -71,10 +74,13 @@ public class ContrastTests(Chromium chromium)
         }
 
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/asked"), isDark: isDark);
-        await tab.UntilAsync("document.querySelectorAll('.question button').length === 2");
+        await tab.UntilAsync("document.querySelectorAll('.question .buttons button').length === 2");
         Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
         await tab.GoToPartAsync("device=line-1/presses/warm&hours=8");
         await tab.UntilAsync("Boolean(document.querySelector('#device-view .plot text'))");
+        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
+        await tab.GoToPartAsync("agents=all&open=line-1");
+        await tab.UntilTextAsync(".log li span", "late");
         Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
         await tab.GoToPartAsync("jobs=all");
         await tab.UntilAsync($"document.querySelectorAll('.jobs .job').length === {Enum.GetValues<JobPhase>().Length}");

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using PuppeteerSharp;
@@ -45,12 +46,16 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
     public Task<string> ReadAsync(string expression) => page.EvaluateExpressionAsync<string>($"String({expression})");
 
     /// <summary>The text of the first element that fits, as a person sees it.</summary>
-    public Task<string> TextAsync(string selector) => ReadAsync($"document.querySelector({System.Text.Json.JsonSerializer.Serialize(selector)})?.innerText ?? ''");
+    public Task<string> TextAsync(string selector) => ReadAsync($"document.querySelector({JsonSerializer.Serialize(selector)})?.innerText ?? ''");
+
+    /// <summary>Waits until the first element that fits has exactly this text.</summary>
+    public Task UntilTextAsync(string selector, string text) =>
+        UntilAsync($"document.querySelector({JsonSerializer.Serialize(selector)})?.textContent === {JsonSerializer.Serialize(text)}");
 
     /// <summary>Presses a button or link that has this text, once it is there.</summary>
     public async Task PressAsync(string text)
     {
-        var wanted = System.Text.Json.JsonSerializer.Serialize(text);
+        var wanted = JsonSerializer.Serialize(text);
         var find = $"[...document.querySelectorAll('button, a, summary')].find(one => one.checkVisibility() && (one.querySelector('strong') ?? one).textContent.trim() === {wanted})";
         await UntilAsync($"{find} !== undefined");
         await page.EvaluateExpressionAsync($"{find}.click()");

@@ -46,6 +46,12 @@ internal sealed class WatchedFleet : IAsyncDisposable
     public static Task AskAsync(MqttSession agent, string id, LiveQuestion question) =>
         agent.Live.PostAsync(new(agent.Agent, "presses", id, LiveKind.Question), JsonSerializer.SerializeToUtf8Bytes(question, LiveJson.Default.LiveQuestion), TestContext.Current.CancellationToken);
 
+    /// <summary>Raises an alarm of a device, as its agent does.</summary>
+    public static Task RaiseAsync(MqttSession agent, string id, LiveAlarm alarm) => agent.Live.PostAsync(
+        new(agent.Agent, "presses", id, LiveKind.Alarm),
+        JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm),
+        TestContext.Current.CancellationToken);
+
     public async ValueTask DisposeAsync()
     {
         await server.DisposeAsync();

@@ -102,7 +102,7 @@ export class Details {
       element("h3", {}, questionOf(question)),
       element("p", {}, question.text ? "This is no alarm. Your answer labels the windows of this change." : doubtOf(question)),
       reasonTable(question.because ?? []),
-      element("p", {}, element("a", { href: this.#chartAt(question.time) }, "Show this time in the chart")),
+      element("p", {}, element("a", { href: this.#chartOf(question) }, "Show this time in the chart")),
     ]);
     if (question) {
       this.#question.show(row, question.classes ?? [], question.text ? [usual] : []);
@@ -113,7 +113,12 @@ export class Details {
     return answer(this.#row.id, text, { [about]: this.#row[about], ...more });
   }
 
-  #chartAt(time) {
+  // A change may still last, so its time is not marked.
+  #chartOf({ time, text }) {
+    if (text) {
+      return linkTo({ device: this.#row.id });
+    }
+
     const [from, to] = [-aroundQuestion, aroundQuestion].map(shift => new Date((Date.parse(time) || 0) + shift).toISOString());
     return linkTo({ device: this.#row.id, hours: 1, from, to });
   }

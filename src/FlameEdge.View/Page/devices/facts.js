@@ -5,7 +5,6 @@ import { element } from "../base/dom.js";
 import { facts, table } from "../base/table.js";
 import { clock, digits, measured, percent } from "../base/words.js";
 import { range } from "./range.js";
-import { learningOf } from "./reasons.js";
 
 /** The values that led to an alarm or a question; empty without any. */
 export function reasonTable(reasons) {
@@ -35,13 +34,14 @@ export const valueList = values => element("dl", { class: "values" }, ...values.
 /** What is known of a device, as pairs of texts. */
 export function factsOf(row) {
   const sure = typeof row.confidence === "number" ? `, ${percent(row.confidence)} sure` : "";
-  const learning = row.learningUntil ? learningOf(row) : "not known yet";
+  const unusual = typeof row.unusual === "number" ? `${row.unusual.toFixed(2)} (alarm from 1)` : "";
   return [
     ["Agent", row.agent],
     ["Dataset", row.dataset],
     ["Alarm", row.alarm ? `${row.alarm.severity}, since ${clock(row.alarm.time)}` : ""],
     ["Class", row.class ? `${row.class}${sure}${row.from ? `, known from ${row.from}` : ""}` : ""],
-    ["Unusual", row.isGroup ? "" : typeof row.unusual === "number" ? `${row.unusual.toFixed(2)} (alarm from 1)` : learning],
+    ["Unusual", unusual],
+    ["Learns until", Date.parse(row.learningUntil) > Date.now() ? clock(row.learningUntil) : ""],
     row.heard ? ["Last message", clock(row.heard)] : ["Agent's report", clock(row.time)],
     ["Paused until", clock(row.paused)],
     ...row.refusal ? [[`Refused ${row.refusal.kind}`, `${clock(row.refusal.time)}: ${row.refusal.why}`]] : [],

@@ -24,8 +24,8 @@ export function alarmOf(row) {
 /** A question as people read it. */
 export const questionOf = question => question.text ? `${question.text}. What is it?` : `What was it at ${clock(question.time)}?`;
 
-/** How long the agent still learns what is usual. A time that has passed is left out. */
-export function learningOf(row) {
+// A time that has passed is left out.
+function learningOf(row) {
   const left = Date.parse(row.learningUntil) - Date.now();
   return `learns what is usual${left >= 2 * units.min ? `, ${duration(left)} left` : ""}`;
 }

@@ -1,0 +1,120 @@
+using System.Collections.Concurrent;
+using FlameEdge.Live;
+using static FlameEdge.View.Tests.Browsing.WatchedFleet;
+
+namespace FlameEdge.View.Tests.Browsing;
+
+/// <summary>What a device's row shows in a real browser.</summary>
+[Trait("group", "all")]
+public sealed class RowTests(Chromium chromium)
+{
+    private const string Opened = "open=line-1/presses/press-1";
+    private const string Commands = "[...document.querySelectorAll('.details .commands button strong')].map(one => one.textContent).join()";
+    private static readonly LiveState Press = new() { Device = "press-1", Since = OpenPage.Noon };
+
+    [Fact]
+    public async Task A_row_shows_the_first_value_with_a_curve_from_the_agents_history()
+    {
+        var asked = new ConcurrentQueue<string>();
+        await using var fleet = await StartAsync();
+        await using var agent = new RememberingAgent(await fleet.AddAgentAsync("line-1"), words =>
+        {
+            asked.Enqueue(words);
+            return """ "values":["1","heat mean"],"usual":[],"rows":[["2026-03-01T11:58:00Z",7,10],["2026-03-01T11:59:00Z",7,10]] """;
+        });
+        var values = new Dictionary<string, double>(StringComparer.Ordinal) { ["heat mean"] = 40, ["1"] = 7 };
+        await PostAsync(agent.Session, "press-1", Press with { Heard = OpenPage.Noon, Values = values });
+        await using var tab = await chromium.OpenAsync(fleet.Address);
+
+        // Two windows of the history, then the newer value of the state. The drawing has 104 by 28 points, with an edge of 3.
+        await tab.UntilAsync("document.querySelector('.curve .line')?.getAttribute('d') === 'M3.0 25.0L52.0 25.0L101.0 3.0'");
+
+        await tab.UntilTextAsync(".head .value", "heat 40");
+        Assert.Equal(["3600s brief", "86400s brief"], asked.Distinct(StringComparer.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("class", "worn for 30 s", "^worn since [-0-9 :]+, known from line-2$")]
+    [InlineData("class", "looks like worn, known from line-2: heat", "^looks like worn, known from line-2: heat$")]
+    [InlineData("unusual", "unusual for 5 min: heat is 9", "^unusual since [-0-9 :]+: heat is 9$")]
+    [InlineData("silent", "silent for 60 min", "^silent for 4 h$")]
+    public async Task An_alarms_text_holds_hours_later(string kind, string text, string shown)
+    {
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        await PostAsync(agent, "press-1", Press with { Alarm = true, Text = text, From = "line-2" });
+        await RaiseAsync(agent, "press-1", new($"press-1: {text}", "major", TimeProvider.System.GetUtcNow().AddHours(-3.1), kind, []));
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
+
+        await tab.UntilAsync("document.querySelector('.alarm h3') !== null");
+
+        var why = await tab.TextAsync(".head .why");
+        Assert.Matches(shown, why);
+        Assert.Equal($"press-1: {why}", await tab.TextAsync(".alarm h3"));
+    }
+
+    [Fact]
+    public async Task A_reason_shows_its_text_and_all_its_figures_on_a_phone()
+    {
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        var reason = new LiveReason("heat mean", 91234.5, [51234.5, 71234.5])
+        {
+            Text = "heat is higher than its load explains",
+            AlarmBelow = 41234,
+            AlarmAbove = 81234,
+        };
+        await RaiseAsync(agent, "press-1", new("unusual", "warning", OpenPage.Noon, "unusual", [reason]));
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened), width: 360);
+
+        await tab.UntilTextAsync(".alarm tbody th", "heat is higher than its load explains");
+
+        await tab.UntilTextAsync(".alarm td:last-child", "below 41,234, above 81,234");
+        var cut = "[...document.querySelectorAll('.alarm td')].filter(cell => cell.getBoundingClientRect().right > innerWidth).length";
+        Assert.Equal("0", await tab.ReadAsync(cut));
+    }
+
+    [Fact]
+    public async Task A_test_alarm_names_the_checks_that_are_ready()
+    {
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        var alarm = new LiveAlarm("test alarm", "warning", OpenPage.Noon, "test", []) { Checks = [] };
+        await RaiseAsync(agent, "press-1", alarm);
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
+
+        await tab.UntilTextAsync(".alarm p", "No check for unusual behaviour is ready yet.");
+        await RaiseAsync(agent, "press-1", alarm with { Checks = ["range", "stuck"] });
+        await tab.UntilTextAsync(".alarm p", "Ready checks: range, stuck.");
+    }
+
+    [Fact]
+    public async Task Only_a_paused_device_can_be_resumed()
+    {
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        await PostAsync(agent, "press-1", Press);
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
+
+        await tab.UntilAsync($"{Commands} === 'Pause for 8 hours,Test alarm'");
+        await PostAsync(agent, "press-1", Press with { Paused = OpenPage.Noon.AddHours(8) });
+        await tab.UntilAsync($"{Commands} === 'Resume,Test alarm'");
+    }
+
+    [Fact]
+    public async Task A_lone_device_has_its_datasets_name_and_all_devices_together_are_not_counted()
+    {
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        await PostAsync(agent, "all", Press with { Device = "all" });
+        await using var tab = await chromium.OpenAsync(fleet.Address);
+        await tab.UntilTextAsync(".device .name", "presses");
+        await tab.UntilTextAsync("#conditions strong", "1");
+
+        await PostAsync(agent, "press-1", Press);
+        await PostAsync(agent, "press-2", Press with { Device = "press-2" });
+
+        await tab.UntilTextAsync(".device:nth-child(3) .name", "All devices of presses");
+        await tab.UntilTextAsync("#shown", "2 of 2 shown, the most urgent first");
+    }
+}
