@@ -11,6 +11,7 @@ internal sealed class Notifier : IAsyncDisposable
     private static readonly TimeSpan s_afterFailure = TimeSpan.FromSeconds(30);
     private readonly Lock _gate = new();
     private readonly Wakeup _changed = new();
+    private readonly NotifyLog _log;
     private readonly AlarmBook _book;
     private readonly WebhookQueue[] _queues;
     private readonly NotifyStore _store;
@@ -19,15 +20,15 @@ internal sealed class Notifier : IAsyncDisposable
 
     private Notifier(IReadOnlyList<WebhookSettings> webhooks, IStateStore state, ILogger logger, TimeProvider time)
     {
-        var log = new NotifyLog(logger);
+        _log = new(logger);
         _time = time;
-        _book = new(log);
-        _queues = [.. webhooks.Select(webhook => new WebhookQueue(webhook, log, time))];
-        _store = new(state, _gate, _book, _queues, log);
+        _book = new(_log);
+        _queues = [.. webhooks.Select(webhook => new WebhookQueue(webhook, _log, time))];
+        _store = new(state, _gate, _book, _queues, _log);
         _tasks = new(FailureLog.Of(logger, "The sending of notifications"));
         foreach (var status in Statuses().Where(static status => !status.IsWell))
         {
-            log.LogNoAddress(status.Text);
+            _log.LogNoAddress(status.Text);
         }
     }
 
@@ -96,7 +97,7 @@ internal sealed class Notifier : IAsyncDisposable
     {
         foreach (var queue in _queues)
         {
-            _tasks.StartAndRestart(s_afterFailure, _time, new WebhookSender(queue, _gate, _store, _time).RunAsync);
+            _tasks.StartAndRestart(s_afterFailure, _time, new WebhookSender(queue, _gate, _store, _log, _time).RunAsync);
         }
 
         if (_queues.Length > 0)

@@ -53,6 +53,19 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
         _ => "the connection has ended without a response",
     };
 
+    private static async Task<string> ReasonOfAsync(HttpResponseMessage response, Uri address, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await RefusalText.ReadAsync(response.Content, address, cancellationToken);
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException)
+        {
+            // It is a refusal also if its text does not arrive.
+            return string.Empty;
+        }
+    }
+
     private async Task<WebhookOutcome> TryPostAsync(Uri address, Notification message, CancellationToken cancellationToken)
     {
         using var deadline = new Deadline(LongestAttempt, time, cancellationToken);
@@ -107,7 +120,7 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
             return new(false, $"{address.Host} redirects ({status}), which is not followed; write the final address into the file");
         }
 
-        var reason = await RefusalText.ReadAsync(response.Content, address, cancellationToken);
+        var reason = await ReasonOfAsync(response, address, cancellationToken);
         var cause = reason.Length == 0 ? status : $"{status}: {reason}";
         return new(false, $"{address.Host} refuses the message ({cause}); check the address and the format");
     }

@@ -77,7 +77,6 @@ internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, Time
         if (outcome.IsDelivered)
         {
             _waiting.RemoveAll(entry => ReferenceEquals(entry.Message, message));
-            log.LogDelivered(NotificationText.HeadOf(message), outcome.Text);
         }
         else if (!outcome.IsPassing)
         {

@@ -8,8 +8,9 @@ namespace FlameEdge.Live.Notifying;
 /// <param name="queue">The messages.</param>
 /// <param name="gate">Guards the queue.</param>
 /// <param name="store">Stores it.</param>
+/// <param name="log">Gets a line for each message whose confirmation is stored.</param>
 /// <param name="time">The clock.</param>
-internal sealed class WebhookSender(WebhookQueue queue, Lock gate, NotifyStore store, TimeProvider time)
+internal sealed class WebhookSender(WebhookQueue queue, Lock gate, NotifyStore store, NotifyLog log, TimeProvider time)
 {
     private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(5);
@@ -83,6 +84,11 @@ internal sealed class WebhookSender(WebhookQueue queue, Lock gate, NotifyStore s
         }
 
         await store.SaveAsync();
+        if (outcome.IsDelivered)
+        {
+            log.LogDelivered(NotificationText.HeadOf(message), outcome.Text);
+        }
+
         return outcome;
     }
 }

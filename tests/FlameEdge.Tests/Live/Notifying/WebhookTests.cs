@@ -78,6 +78,16 @@ public sealed class WebhookTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_refusal_whose_text_is_damaged_is_not_repeated()
+    {
+        _server.Respond = static _ => "HTTP/1.1 403 Any\r\nTransfer-Encoding: chunked\r\n\r\nno length\r\n";
+
+        var outcome = await SendAsync();
+
+        Assert.Equal((false, false), (outcome.IsDelivered, outcome.IsPassing));
+    }
+
+    [Fact]
     public async Task A_login_in_the_address_is_sent_as_a_header()
     {
         await SendAsync($"http://anna:p%40ss@{_server.Url.Authority}/plant");
