@@ -55,7 +55,7 @@ internal sealed class AgentConfiguration
     public IReadOnlyList<ConfigProblem> Problems { get; }
 
     /// <summary>A sentence for each of them, and for each sensor or monitor that cannot be.</summary>
-    public IReadOnlyList<string> Faults => [.. Problems.Select(problem => problem.Message), .. Settings.Telemetry.Refused.Select(item => $"{item.Key}: {item.Why}"), .. Settings.Watched.Refused.Select(item => $"{item.Key}: {item.Why}")];
+    public IReadOnlyList<string> Faults => [.. Problems.Select(problem => problem.Message), .. ItemFaults.Of(Settings, Values)];
 
     /// <summary>The same with a layer above.</summary>
     public AgentConfiguration With(ConfigLayer above) => new([.. layers, above], Settings.Kinds, host);

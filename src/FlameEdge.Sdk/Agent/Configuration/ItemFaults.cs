@@ -1,0 +1,50 @@
+using System.Globalization;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Agent.Configuration;
+
+/// <summary>The mistakes under <c>telemetry</c> and <c>monitors</c>, each once and with its place.</summary>
+internal static class ItemFaults
+{
+    /// <summary>A sentence for each, such as <c>agent.json:7:19: telemetry[0].format: it must be json, …</c>.</summary>
+    public static IEnumerable<string> Of(AgentSettings settings, IReadOnlyDictionary<string, ConfigValue> values)
+    {
+        // A monitor of a dataset that has a mistake is not wrong itself.
+        var written = (values.GetValueOrDefault("telemetry")?.Node as SpecSequence)?.Items ?? [];
+        string[] datasets = [.. written.Select(static item => ((item as SpecMapping)?["name"] as SpecScalar)?.Text).OfType<string>()];
+        return settings.Telemetry.Refused.Select(static item => (item.Key, item.Why))
+            .Concat(settings.Monitors.For(datasets).Refused.Select(static item => (item.Key, item.Why)))
+            .Select(item => PlaceOf(item.Key, values) is { } place ? $"{place}: {item.Key}: {item.Why}" : $"{item.Key}: {item.Why}");
+    }
+
+    // The place of the key, or of the nearest thing around it that is written.
+    private static string? PlaceOf(string key, IReadOnlyDictionary<string, ConfigValue> values)
+    {
+        var steps = key.Split(['.', '[', ']'], StringSplitOptions.RemoveEmptyEntries);
+        if (values.GetValueOrDefault(steps[0]) is not { } list)
+        {
+            return null;
+        }
+
+        var (node, place) = (list.Node, list.Place);
+        foreach (var step in steps.Skip(1))
+        {
+            if (Below(node, step) is not { } below)
+            {
+                break;
+            }
+
+            node = below;
+            place = below.Position.Line > 0 ? below.Position.ToString() : place;
+        }
+
+        return place;
+    }
+
+    private static SpecNode? Below(SpecNode node, string step) => node switch
+    {
+        SpecMapping mapping => mapping[step],
+        SpecSequence list when int.TryParse(step, CultureInfo.InvariantCulture, out var index) => list.Items.ElementAtOrDefault(index),
+        _ => null,
+    };
+}
