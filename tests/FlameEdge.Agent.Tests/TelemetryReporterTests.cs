@@ -81,6 +81,16 @@ public sealed class TelemetryReporterTests
         Assert.Equal(1, reporter.Announced["press"].Dropped["malformed x"]);
     }
 
+    [Fact]
+    public void Messages_stay_up_to_date_while_the_rows_stand_still()
+    {
+        var reporter = new TelemetryReporter(time);
+        reporter.Announce(Of(messages: 600, rows: 116));
+
+        Assert.False(reporter.Update(Of(messages: 650, rows: 116)));
+        Assert.True(reporter.Update(Of(messages: 720, rows: 116)));
+    }
+
     private static Dictionary<string, TelemetryFigures> Of(long messages, int rows = 0, long dropped = 0) => new(StringComparer.Ordinal)
     {
         ["press"] = new()

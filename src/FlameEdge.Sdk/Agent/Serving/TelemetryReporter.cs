@@ -6,6 +6,7 @@ namespace FlameEdge.Agent.Serving;
 internal sealed class TelemetryReporter(TimeProvider time)
 {
     private const int ChangedShare = 10;
+    private const int ManyMessages = 100;
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private readonly Lock gate = new();
     private readonly long started = time.GetTimestamp();
@@ -85,11 +86,15 @@ internal sealed class TelemetryReporter(TimeProvider time)
         || now.Blind != before.Blind
         || (now.DroppedPercent > 50) != (before.DroppedPercent > 50)
         || (now.Waiting is null) != (before.Waiting is null)
-        || ((now.Waiting is not null || (now.Windows ?? now.Rows.Count) == 0) && HasChanged(before.Messages, now.Messages))
+        || (CountsMessages(before, now) && HasChanged(before.Messages, now.Messages))
         || HasChanged(before.Windows ?? 0, now.Windows ?? 0)
         || now.Dropped.Keys.Except(before.Dropped.Keys).Any()
         || HasChanged(before.Rows.Values.Sum(), now.Rows.Values.Sum())
         || HasChanged(before.Dropped.Values.Sum(), now.Dropped.Values.Sum());
+
+    // Rows that come only from answers, or fill the reservoir, stand still while messages come.
+    private static bool CountsMessages(TelemetryFigures before, TelemetryFigures now) =>
+        now.Waiting is not null || (now.Windows ?? now.Rows.Count) == 0 || now.Messages - before.Messages >= ManyMessages;
 
     private static bool HasChanged(long before, long now) => Math.Abs(now - before) * ChangedShare > before;
 }
