@@ -43,13 +43,13 @@ public sealed class QuestionsOfWeeksTests
             foreach (var (number, device) in Devices.Index())
             {
                 played.Monitor.Hear(device);
-                played.Monitor.Take(device, [0.4f + (float)(random.NextDouble() * 0.1), window(minute / 60, number)]);
+                played.Monitor.Take(device, [0.5f + (float)(random.NextDouble() * 0.1), window(minute / 60, number)]);
             }
 
             played.Turn();
             while (played.Monitor.Lessons.Due() is { } due)
             {
-                played.Learn(due, [.. Enumerable.Range(0, 100).Select(row => new[] { 0.4f + (row * 0.001f), row * 0.01f })]);
+                played.Learn(due, [.. Enumerable.Range(0, 100).Select(row => new[] { 0.5f + (row * 0.001f), row * 0.01f })]);
             }
 
             foreach (var device in Devices.Where(device => played.Memories[device].Question is { } question && question.Text.Id != open.GetValueOrDefault(device)))
