@@ -59,7 +59,7 @@ internal sealed class DeviceTable(DeviceText text)
             Column.Of("agent", devices, device => $"{(selected is null ? string.Empty : device.Id == selected ? "> " : "  ")}{device.Id.Agent}"),
             Column.Of("dataset", devices, static device => device.Id.Dataset),
             Column.Of("device", devices, static device => PlainText.Of(device.Name)),
-            Column.Of("state", devices, static device => $"{DeviceText.Word(device.Condition)}{(device.Question is null ? string.Empty : " ?")}"),
+            Column.Of("state", devices, static device => $"{DeviceText.Word(device)}{(device.Question is null ? string.Empty : " ?")}"),
             Column.Of("class", devices, DeviceText.ClassOf),
             Column.Of("measured", devices, DeviceText.Numbers),
             Column.Of("unusual", devices, DeviceText.Unusual),

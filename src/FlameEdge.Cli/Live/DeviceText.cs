@@ -9,10 +9,18 @@ namespace FlameEdge.Cli.Live;
 internal sealed class DeviceText(TimeProvider time)
 {
     /// <summary>A device in one line, without figures: it changes only where the device does.</summary>
-    public string Line(DeviceReading device) =>
-        $"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {Word(device.Condition)}{(device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } name } ? $", {PlainText.Of(name)}" : string.Empty)}{(Why(device) is { Length: > 0 } why ? $", {why}" : string.Empty)}";
+    public string Line(DeviceReading device)
+    {
+        var name = device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } shown } ? PlainText.Of(shown) : string.Empty;
+        string[] parts = [Word(device), name, device is { IsLearning: true, Question: null } ? string.Empty : Why(device)];
+        var words = string.Join(", ", parts.Where(static part => part.Length > 0));
+        return $"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {words}";
+    }
 
-    /// <summary>How it is, in one word.</summary>
+    /// <summary>How it is, in one word for people.</summary>
+    public static string Word(DeviceReading device) => device.IsLearning ? LearningWords.Word : Word(device.Condition);
+
+    /// <summary>The word of a condition.</summary>
     public static string Word(DeviceCondition condition) => condition.ToString().ToLowerInvariant();
 
     /// <summary>What is to be known of its condition; empty where that says it all.</summary>
@@ -21,7 +29,8 @@ internal sealed class DeviceText(TimeProvider time)
         DeviceCondition.Alarm => PlainText.Of(device.Text),
         DeviceCondition.Unknown => $"{device.Id.Agent} is lost",
         DeviceCondition.Paused when device.State?.Value.Paused is { } until => $"until {Clock(until)}",
-        _ when device.Question is { Value: var question } => $"{PlainText.Of(question.Guess)}?",
+        _ when device.Question is { Value: var question } => PlainText.Of(question.Text ?? $"{question.Guess}?"),
+        _ when device is { IsLearning: true, State.Value.LearningUntil: { } until } => LearningWords.Text(until, time.GetUtcNow()),
         _ => string.Empty,
     };
 
@@ -52,12 +61,17 @@ internal sealed class DeviceText(TimeProvider time)
     public string Since(DeviceReading device) => (device.State?.Value.Since ?? device.Alarm?.Value.Time) is { } since ? Clock(since) : "-";
 
     /// <summary>What people are asked.</summary>
-    public string Question(LiveQuestion question) =>
-        string.Create(CultureInfo.InvariantCulture, $"What was it at {Clock(question.Time)}? The model's guess is {PlainText.Of(question.Guess)}, {question.Confidence * 100:0} % sure.");
+    public string Question(LiveQuestion question) => question.Text is { } change
+        ? $"{PlainText.Of(change)}. What is it?"
+        : string.Create(
+            CultureInfo.InvariantCulture,
+            $"What was it at {Clock(question.Time)}? The model's guess is {PlainText.Of(question.Guess)}, "
+                + $"{question.Confidence * 100:0} % sure.");
 
     /// <summary>Confirms the last answer.</summary>
     public string Answer(LiveAnswer answer) =>
-        $"Kept at {Clock(answer.Time)}: {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {PlainText.Of(answer.Class)}.";
+        $"Kept at {Clock(answer.Time)}: {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {PlainText.Of(answer.Class)}"
+        + (answer is { Before: { } before, BeforeRows: { } rows } ? $", {rows} of {PlainText.Of(before)}." : ".");
 
     /// <summary>Why a request had no effect.</summary>
     public string Refusal(LiveRefusal refusal) =>

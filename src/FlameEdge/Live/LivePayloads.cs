@@ -24,10 +24,10 @@ public sealed record LiveState
     /// <summary>Measured values by name, such as <c>power</c>, if a model predicts them.</summary>
     public IReadOnlyDictionary<string, LiveNumber>? Numbers { get; init; }
 
-    /// <summary>When the agent expects to know what is usual for the device. Missing once it does.</summary>
+    /// <summary>When the agent expects to know what is usual for the device. Missing once it does, past if that is overdue.</summary>
     public DateTimeOffset? LearningUntil { get; init; }
 
-    /// <summary>When the sensor's last value came.</summary>
+    /// <summary>When the sensor's last value before this message came.</summary>
     public DateTimeOffset? Heard { get; init; }
 
     /// <summary>At most eight values of the last window, the most unusual first. Missing if metered, or without <c>history</c>.</summary>

@@ -22,6 +22,9 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// <summary>The class of an equally long time before it; null for none.</summary>
     public string? Before { get; init; }
 
+    /// <summary>Where the time before it ends, if its cause began earlier than <see cref="From"/>; else null.</summary>
+    public DateTimeOffset? CauseFrom { get; init; }
+
     /// <summary>True if it replaces only earlier answers of its own class.</summary>
     public bool KeepsOtherClasses { get; init; }
 }

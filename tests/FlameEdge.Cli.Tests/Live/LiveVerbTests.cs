@@ -21,13 +21,13 @@ public sealed class LiveVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         await Eventually.HoldsAsync(async () =>
         {
             await session.PublishAsync("plant/Pump [1]/flow", "{\"flow\":3}"u8.ToArray(), retain: false, TestContext.Current.CancellationToken);
-            return (await fleet.AskAsync("live", "--list")).Output.Contains("Pump [1]   ok", StringComparison.Ordinal);
+            return (await fleet.AskAsync("live", "--list")).Output.Contains("Pump [1]   learning", StringComparison.Ordinal);
         });
 
         var screen = new LiveScreen(new DeviceText(TimeProvider.System));
         var keys = Channel.CreateUnbounded<ConsoleKeyInfo>();
         var feed = new LiveFeed(session.Live, session.Bulletin, session.Agent, static agent => agent.Value == "edge-1", TimeProvider.System);
-        var pressed = new Queue<(string Awaited, char Key)>([("Pump [1]   ok", 't'), ("Pump [1]   alarm", 'p'), ("Pump [1]   paused", 'r'), ("Pump [1]   alarm", 'q')]);
+        var pressed = new Queue<(string Awaited, char Key)>([("Pump [1]   learning", 't'), ("Pump [1]   alarm", 'p'), ("Pump [1]   paused", 'r'), ("Pump [1]   alarm", 'q')]);
         await new ScreenLoop(feed, new RequestSender(session.Live, session.Bulletin), () => session.IsConnected, TimeProvider.System).RunAsync(
             screen,
             keys.Reader,

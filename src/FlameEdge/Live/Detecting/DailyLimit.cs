@@ -30,6 +30,10 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     /// <summary>The time until a day ends at which it may be settled; null if it is.</summary>
     public TimeSpan? UntilSettling(TimeSpan age) => IsSettled ? null : _begun + (settings.Day * (DayOf(age) + 1)) - age;
 
+    /// <summary>The age at which a device with this time between its windows has enough of them for a first limit.</summary>
+    public TimeSpan ExpectedAt(TimeSpan step) =>
+        _begun + TimeSpan.FromTicks(Math.Max(settings.Day.Ticks, step.Ticks * (HistorySpan.FewestRows - 1)));
+
     /// <summary>Replaces all scores so far by the highest of the first day. Null leaves no limit: too little is known yet.</summary>
     public void Settle(double? highest, TimeSpan age)
     {

@@ -56,6 +56,9 @@ internal sealed class UsualBehaviour
     /// <inheritdoc cref="DailyLimit.UntilSettling"/>
     public TimeSpan? UntilSettling(TimeSpan age) => _limit.UntilSettling(age);
 
+    /// <inheritdoc cref="DailyLimit.ExpectedAt"/>
+    public TimeSpan ExpectedAt(TimeSpan step) => _limit.ExpectedAt(step);
+
     /// <summary>Windows have other values from now on.</summary>
     /// <param name="kept">The first of them are the same as before.</param>
     /// <param name="valueCount">Their number.</param>

@@ -27,7 +27,8 @@ internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ran
     /// <summary>Each value with its usual range.</summary>
     public IReadOnlyList<LiveReason> Limits() => [.. ranges.Select(FindingOf).Select(ReasonOf)];
 
-    private static double DistanceOf(UsualRange range) =>
+    /// <summary>How far a value is outside its usual range, in widths of that range. Negative inside it.</summary>
+    public static double DistanceOf(UsualRange range) =>
         Math.Max(range.Low - range.Is, range.Is - range.High) / Math.Max(range.High - range.Low, double.Epsilon);
 
     private static LiveReason ReasonOf(Finding finding)

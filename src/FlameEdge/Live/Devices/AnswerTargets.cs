@@ -6,7 +6,8 @@ namespace FlameEdge.Live.Devices;
 /// <summary>What an answer under one device can be about: its alarm, its open question, or its last window.</summary>
 /// <param name="level">The device as a topic's level.</param>
 /// <param name="alarm">Its alarm.</param>
-internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
+/// <param name="changes">Its last change.</param>
+internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch changes)
 {
     // An answer to an alarm is about its newest windows for sure, also about those from before it was raised.
     private const int MostRecent = 16;
@@ -18,8 +19,8 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
     /// <summary>The last window since the agent's start; null for none.</summary>
     public HistoryRow? Last { get; private set; }
 
-    /// <summary>The time of the newest window, also of an earlier run; null for none.</summary>
-    public DateTimeOffset? NewestTime => (Last ?? _recent.FirstOrDefault())?.Time;
+    /// <summary>The newest window, also of an earlier run; null for none.</summary>
+    public HistoryRow? Newest => Last ?? _recent.FirstOrDefault();
 
     /// <summary>Takes the newest window.</summary>
     public void Add(HistoryRow row)
@@ -43,12 +44,23 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
             : time;
 
     /// <summary>Closes the question if the answer is about its time.</summary>
-    public void Close(GivenAnswer answer) =>
-        Question = Question is { Text.Time: var asked } && asked >= answer.From && asked <= answer.To ? null : Question;
+    public void Close(GivenAnswer answer)
+    {
+        if (Question is { Text: var asked }
+            && (ChangeOf(asked.Id)?.Overlaps(answer) ?? (asked.Time >= answer.From && asked.Time <= answer.To)))
+        {
+            Question = null;
+        }
+    }
 
-    /// <summary>What an answer with a mark is about: the open question or the last alarm. Null if neither has this mark.</summary>
+    /// <summary>What an answer with a mark is about: the open question, the last change or the last alarm. Else null.</summary>
     public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc)
     {
+        if (ChangeOf(id) is { } change)
+        {
+            return About(change, utc);
+        }
+
         if (Question is { } open && id == open.Text.Id)
         {
             return About(open);
@@ -65,7 +77,20 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
             return About(period, isUsual, utc);
         }
 
-        return Question is { } open ? About(open) : new(level, Last?.Time ?? utc, utc, Last is null ? [] : [Last]);
+        return (Question is { } open ? Asked(open.Text.Id, isUsual, utc) : null)
+            ?? new(level, Last?.Time ?? utc, utc, Last is null ? [] : [Last]);
+    }
+
+    private AskedChange? ChangeOf(string id) => changes.Last is { } last && last.Id == id ? last : null;
+
+    // After a restart, the question's window may be the only one that is left of a brief change.
+    private GivenAnswer About(AskedChange change, DateTimeOffset utc)
+    {
+        var to = change.To < utc ? change.To : utc;
+        var rows = Question is { } open && open.Text.Id == change.Id && open.Window.Length == Newest?.Values.Length
+            ? _recent.Append(new(change.AskedAt[^1], open.Window, false))
+            : _recent;
+        return new(level, change.From, to, [.. rows.Where(row => row.Time >= change.From && row.Time <= to)]);
     }
 
     private GivenAnswer About(OpenQuestion open) => new(level, open.Text.Time, open.Text.Time, [new(open.Text.Time, open.Window, false)]);
@@ -74,6 +99,11 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm)
     private GivenAnswer About(AlarmPeriod period, bool isUsual, DateTimeOffset utc)
     {
         var to = isUsual && alarm.IsForBehaviour ? utc : period.To;
-        return new(level, period.From, to, [.. _recent.Where(row => row.Time >= period.From && row.Time <= to)]);
+        var answer = new GivenAnswer(level, period.From, to, [.. _recent.Where(row => row.Time >= period.From && row.Time <= to)]);
+
+        // A model may learn of a fault long after it began. That part of it is not the healthy time before.
+        return changes.Last is { } change && change.From < period.From && change.Overlaps(answer)
+            ? answer with { CauseFrom = change.From }
+            : answer;
     }
 }

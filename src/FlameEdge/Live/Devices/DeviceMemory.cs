@@ -77,6 +77,12 @@ internal sealed record DeviceMemory
     /// <summary>What people are asked about it; null for nothing.</summary>
     public OpenQuestion? Question { get; init; }
 
+    /// <summary>The last change that people were asked about; null for none.</summary>
+    public AskedChange? Change { get; init; }
+
+    /// <summary>When its last value came; null in older states.</summary>
+    public DateTimeOffset? Heard { get; init; }
+
     /// <summary>Since when it shows what it shows.</summary>
     public DateTimeOffset Since { get; init; }
 
@@ -99,7 +105,8 @@ internal sealed record DeviceMemory
     }
 
     /// <summary>The same without what the device was doing. That is out of date when a monitor that had ended begins again.</summary>
-    public DeviceMemory WithoutPresent() => this with { SilentSeconds = 0, Sight = null, Unusual = null, Classes = null };
+    public DeviceMemory WithoutPresent() =>
+        this with { SilentSeconds = 0, Sight = null, Unusual = null, Classes = null, Change = null, Heard = null };
 }
 
 /// <summary>JSON of what is kept, generated ahead of time.</summary>

@@ -197,7 +197,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
         PostAlarm(device.Level, isCovered ? null : alarm, state);
         PostQuestion(device);
-        PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, alarm?.Kind ?? string.Empty);
+        PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, device, alarm?.Kind);
     }
 
     // True if it differs from the last one.
@@ -242,12 +242,14 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
-    // All devices together have no history, and no kind.
-    private void PostState(string level, LiveState state, TimeSpan now, DateTimeOffset utc, string? kind = null)
+    // All devices together have no values and no history. Values are chosen only for a message: that takes too long for each turn.
+    private void PostState(
+        string level, LiveState state, TimeSpan now, DateTimeOffset utc, WatchedDevice? device = null, string? kind = null)
     {
-        if (posted.IsDue(level, state, now))
+        if (posted.IsDue(level, state, device?.ShowsValues == true, now))
         {
-            due.Add(new(level, LiveKind.State, LivePost.Of(state with { Time = utc })) { Shown = kind is null ? null : EarlierOf(state, kind, utc) });
+            var json = LivePost.Of(state with { Time = utc, Values = device?.Values });
+            due.Add(new(level, LiveKind.State, json) { Shown = device is null ? null : EarlierOf(state, kind ?? string.Empty, utc) });
         }
     }
 

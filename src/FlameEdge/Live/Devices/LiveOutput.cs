@@ -52,10 +52,15 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         };
     }
 
-    /// <summary>Measured values are left out from the end until the message fits.</summary>
+    /// <summary>Values and then measured values are left out from the end until the message fits.</summary>
     public static byte[] Of(LiveState state)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(state, LiveJson.Default.LiveState);
+        if (json.Length > BulletinTopic.MaximumRetainedBytes && state.Values is { Count: > 0 } values)
+        {
+            return Of(state with { Values = values.Take(values.Count - 1).ToDictionary(StringComparer.Ordinal) });
+        }
+
         return json.Length <= BulletinTopic.MaximumRetainedBytes || state.Numbers is not { Count: > 0 } numbers ? json
             : Of(state with { Numbers = numbers.Take(numbers.Count - 1).ToDictionary(StringComparer.Ordinal) });
     }

@@ -78,6 +78,9 @@ internal sealed record MonitorTerms
     /// <inheritdoc cref="MonitorHost.SendsHistory"/>
     public bool SendsHistory { get; init; } = true;
 
+    /// <summary>The time zone of times in texts.</summary>
+    public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
+
     /// <summary>True in a replay, which needs no messages and no regular writes of its devices.</summary>
     public bool IsReplayed { get; init; }
 

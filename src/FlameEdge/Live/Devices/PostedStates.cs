@@ -5,21 +5,25 @@ internal sealed class PostedStates(bool isMetered)
 {
     private static readonly TimeSpan Soonest = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Latest = TimeSpan.FromMinutes(1);
-    private readonly Dictionary<string, (LiveState State, TimeSpan At)> posted = new(StringComparer.Ordinal);
+
+    // The expected end of learning wavers with the pace of a slow device.
+    private static readonly TimeSpan SameEnd = TimeSpan.FromHours(1);
+    private readonly Dictionary<string, (LiveState State, bool HasValues, TimeSpan At)> posted = new(StringComparer.Ordinal);
 
     /// <summary>Whether to post a state; then it counts as posted.</summary>
-    public bool IsDue(string level, LiveState state, TimeSpan now)
+    public bool IsDue(string level, LiveState state, bool hasValues, TimeSpan now)
     {
         if (posted.TryGetValue(level, out var last))
         {
-            var isChanged = Essence(last.State) != Essence(state);
+            var isChanged = Essence(last.State) != Essence(state) || hasValues != last.HasValues
+                || (last.State.LearningUntil - state.LearningUntil)?.Duration() > SameEnd;
             if (now - last.At < Soonest || (!isChanged && (isMetered || now - last.At < Latest)))
             {
                 return false;
             }
         }
 
-        posted[level] = (state, now);
+        posted[level] = (state, hasValues, now);
         return true;
     }
 
@@ -27,5 +31,14 @@ internal sealed class PostedStates(bool isMetered)
     public void Forget(string level) => posted.Remove(level);
 
     // What wavers with every window is no news.
-    private static LiveState Essence(LiveState state) => state with { Unusual = null, Confidence = null, Numbers = null, Time = default, Paused = state.Paused is null ? null : default(DateTimeOffset) };
+    private static LiveState Essence(LiveState state) => state with
+    {
+        Unusual = null,
+        Confidence = null,
+        Numbers = null,
+        Heard = null,
+        Time = default,
+        Paused = state.Paused is null ? null : default(DateTimeOffset),
+        LearningUntil = state.LearningUntil is null ? null : default(DateTimeOffset),
+    };
 }

@@ -46,11 +46,17 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
             return;
         }
 
+        // A live site also has spare outputs, so a class that it has not learned can come first with less than chance.
+        var (name, sure) = guess.Hint is { } hint ? (hint.Class, hint.Confidence) : (guess.Class, guess.Confidence);
+        if (sure < 1.0 / classes.Count)
+        {
+            return;
+        }
+
         var level = Math.Min(hours.Level, chosen?.Sure ?? 1);
         hours.Note(guess.Confidence, utc);
         if (guess.Confidence <= level && IsTime(utc) && device.CanBeAsked(utc) && IsNew(device, window))
         {
-            var (name, sure) = guess.Hint is { } hint ? (hint.Class, hint.Confidence) : (guess.Class, guess.Confidence);
             var text = new LiveQuestion(string.Empty, utc, name, Math.Round(sure, 2), classes, device.Reasons);
             chosen = (device.Level, new(text, window), chosen?.Since ?? utc, guess.Confidence);
         }
@@ -65,7 +71,7 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         }
 
         chosen = null;
-        if (devices.At(found.Level) is not { IsPaused: false } device)
+        if (devices.At(found.Level) is not { IsPaused: false } device || !device.CanBeAsked(utc))
         {
             return null;
         }

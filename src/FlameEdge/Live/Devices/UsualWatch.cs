@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Detecting.Daily;
+using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -75,6 +76,12 @@ internal sealed class UsualWatch
 
     /// <inheritdoc cref="WindowPace.Step"/>
     public TimeSpan Step => pace.Step;
+
+    /// <summary>True until the check <c>range</c> has its limit.</summary>
+    public bool IsLearning => usual.Limit is null;
+
+    /// <summary>The age at which that is expected. Zero for a device so slow that its history never holds enough windows.</summary>
+    public TimeSpan LearnedAt => Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : usual.ExpectedAt(Step);
 
     /// <summary>The names of the checks that can raise an alarm.</summary>
     public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(detector.IsReady).Select(CheckSet.NameOf)];

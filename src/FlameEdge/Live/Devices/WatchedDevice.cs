@@ -18,11 +18,15 @@ internal sealed class WatchedDevice
     private readonly AnswerTargets targets;
     private readonly UsualWatch usual;
     private readonly ClassWatch classes;
+    private readonly ChangeWatch changes;
     private readonly NumberWatch numbers = new();
     private readonly DeviceClock clock;
     private readonly FitSchedule fits;
     private readonly PendingAlarms pending;
     private readonly MinuteChoice minute;
+    private readonly DateTimeOffset? heardBefore;
+    private TimeSpan? heardAt;
+    private OpenQuestion? savedQuestion;
     private TimeSpan? pausedUntil;
     private DateTimeOffset since;
     private string? shownClass;
@@ -49,7 +53,10 @@ internal sealed class WatchedDevice
             alarm.Restore(memory, utc);
         }
 
-        targets = new(level, alarm) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        changes = new(terms, memory?.Change);
+        targets = new(level, alarm, changes) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        savedQuestion = Question;
+        heardBefore = memory?.Heard ?? memory?.Unusual?.Time;
         if (memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
         {
             targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
@@ -121,8 +128,19 @@ internal sealed class WatchedDevice
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
     public IReadOnlyList<LiveReason> Reasons => usual.Reasons();
 
+    /// <summary>True if its state shows the values of its last window.</summary>
+    public bool ShowsValues => terms is { IsMetered: false, SendsHistory: true } && !IsSilent && targets.Newest is not null;
+
+    /// <summary>These values; null if it shows none.</summary>
+    public IReadOnlyDictionary<string, double>? Values =>
+        ShowsValues && targets.Newest is { } last ? ShownValues.Of(terms, last.Values, Usual, changes.Changed) : null;
+
     /// <inheritdoc cref="SilenceWatch.Hear"/>
-    public void Hear(FieldSigns fields, TimeSpan now) => silence.Hear(fields, now);
+    public void Hear(FieldSigns fields, TimeSpan now)
+    {
+        heardAt = fields.Valued == 0 ? heardAt : now;
+        silence.Hear(fields, now);
+    }
 
     /// <inheritdoc cref="SilenceWatch.HearOffline"/>
     public void HearOffline() => silence.HearOffline();
@@ -164,7 +182,13 @@ internal sealed class WatchedDevice
         clock.NoteWindow(now);
         classes.Take(named, sureAbove);
         var compared = numbers.Take(features, now);
-        var last = new HistoryRow(utc, features, HasBehaviourAlarm);
+        if (!IsPaused && changes.Take(features, usual.IsLearning, now, utc) is { } question && !classes.ShowsFault)
+        {
+            // A change that a model names as a fault has its alarm.
+            Ask(new(question, features));
+        }
+
+        var last = new HistoryRow(utc, features, HasBehaviourAlarm || changes.ShowsFault);
         targets.Add(last);
         if (pausedUntil is not null)
         {
@@ -172,7 +196,7 @@ internal sealed class WatchedDevice
         }
 
         var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, usual.Step);
-        usual.Take(compared, peers, clock.Age(now), utc, isKnownFault: Alarm?.Kind == "class" || classes.ShowsFault);
+        usual.Take(compared, peers, clock.Age(now), utc, isKnownFault: Alarm?.Kind == "class" || classes.ShowsFault || changes.ShowsFault);
         minute.Offer(last);
         if (!last.IsUnusual)
         {
@@ -239,6 +263,7 @@ internal sealed class WatchedDevice
     {
         var isPresent = alarm.Judge(answer);
         targets.Close(answer);
+        changes.Judge(answer);
         if (answer.IsUsual == true)
         {
             usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || alarm.Period?.Overlaps(answer) == true, isPresent);
@@ -303,11 +328,17 @@ internal sealed class WatchedDevice
             UpdateAlarm(now, seen, utc);
         }
 
+        if (Question is { Text.Text: not null } && CanBeAsked(utc))
+        {
+            // Without a model no other question would replace it.
+            targets.Question = null;
+        }
+
         var isOther = ticked != Essence;
         since = isOther || shownClass != classes.Class ? utc : since;
         shownClass = classes.Class;
         ticked = Essence;
-        return isOther || silence.IsSaveDue(now) || pending.IsSaveDue(seen) || usual.IsSaveDue;
+        return isOther || silence.IsSaveDue(now) || pending.IsSaveDue(seen) || usual.IsSaveDue || Question != savedQuestion;
     }
 
     /// <summary>What it shows, but for the time.</summary>
@@ -319,6 +350,8 @@ internal sealed class WatchedDevice
         From = classes.From,
         Unusual = usual.OfLimit is { } share && pausedUntil is null ? Math.Round(Math.Min(share, MostShown), 2) : null,
         Numbers = IsSilent ? null : numbers.Shown,
+        LearningUntil = usual.IsLearning ? utc + (usual.LearnedAt - clock.Age(now)) : null,
+        Heard = HeardAt(now, utc),
         Silent = IsSilent,
         Alarm = Alarm is not null,
         Text = alarm.Text,
@@ -334,6 +367,7 @@ internal sealed class WatchedDevice
         var (sight, habit) = silence.Save(now);
         var (learned, last) = usual.Save(seen);
         pending.NoteSave(seen);
+        savedQuestion = Question;
         return new()
         {
             Name = Name,
@@ -348,19 +382,23 @@ internal sealed class WatchedDevice
             Checks = isLast || usual.IsSaveDue ? usual.SaveChecks() : null,
             Lessons = lessons,
             FitSeconds = fits.SecondsLeft(now),
-            Unusual = last with { Time = targets.NewestTime },
+            Unusual = last with { Time = targets.Newest?.Time },
             Classes = classes.Save(seen),
             Alarm = Alarm,
             AlarmFrom = HasBehaviourAlarm ? alarm.Period?.From : null,
             AlarmClass = alarm.Class,
             CorrectedClass = classes.Corrected,
             Question = Question,
+            Change = changes.Last,
+            Heard = HeardAt(now, utc),
             IsJudged = alarm.IsJudged,
             Since = since,
             Paused = utc + (pausedUntil - now),
             PausedSeconds = (pausedUntil - now)?.TotalSeconds,
         };
     }
+
+    private DateTimeOffset? HeardAt(TimeSpan now, DateTimeOffset utc) => utc - (now - heardAt) ?? heardBefore;
 
     // The window that showed the cause raiseAfter ago came before that time. On a slow sensor it is the only one.
     private void UpdateAlarm(TimeSpan now, TimeSpan seen, DateTimeOffset utc)

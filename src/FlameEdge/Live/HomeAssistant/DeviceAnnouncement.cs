@@ -97,7 +97,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         }
 
         components["pause"] = entities.Pause();
-        if (terms is { Model: not null, QuestionsPerDay: > 0 })
+        if (terms.QuestionsPerDay > 0)
         {
             components["question"] = entities.Question();
         }

@@ -95,7 +95,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             return null;
         }
 
-        var to = answer.From - TimeSpan.FromMilliseconds(1);
+        var to = (answer.CauseFrom ?? answer.From) - TimeSpan.FromMilliseconds(1);
         var from = to - length - LongestBreak;
         var known = monitor.Recent.With(await history.ReadAsync(answer.Level, from, to, cancellationToken), answer.Level, from, to);
         var free = await rows.FreeForAsync(name, answer.Level, known.Where(static row => !row.IsUnusual), cancellationToken);

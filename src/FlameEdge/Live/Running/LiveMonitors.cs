@@ -69,6 +69,7 @@ public sealed class LiveMonitors : IAsyncDisposable
                       {
                           IsMetered = isMetered,
                           SendsHistory = host.SendsHistory,
+                          Zone = host.Time.LocalTimeZone,
                           Added = collector.AddedTo(dataset.Name),
                       }).ToList();
         var announced = settings.DistinctBy(static monitor => monitor.Dataset)

@@ -32,6 +32,16 @@ public sealed class QuestionTests
     }
 
     [Fact]
+    public async Task A_guess_below_chance_is_no_question()
+    {
+        var played = await BegunAsync();
+
+        await played.PlayAsync(10 * Minute, Minute, ("press-1", () => [0.16f, 0]));
+
+        Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
+    }
+
+    [Fact]
     public async Task A_class_that_only_a_neighbour_knows_is_the_guess()
     {
         var played = await BegunAsync();
@@ -125,7 +135,7 @@ public sealed class QuestionTests
     [Fact]
     public async Task Where_something_else_gives_labels_nobody_is_asked()
     {
-        var played = await BegunAsync(new() { Rules = [new() { Field = "x", Above = 3, Class = "bearing" }] });
+        var played = await BegunAsync(new() { Rules = [new() { Field = "x", Above = 3, Class = "bearing" }] }, raiseAfter: "30s");
 
         await played.PlayAsync(10 * Minute, Minute, ("press-1", () => [0.3f, 0]));
 
@@ -133,9 +143,21 @@ public sealed class QuestionTests
     }
 
     // Three hours in which the model is rather sure.
-    private static async Task<PlayedRun> BegunAsync(TelemetryLabel? label = null, IStateStore? state = null)
+    private static async Task<PlayedRun> BegunAsync(TelemetryLabel? label = null, IStateStore? state = null, string raiseAfter = "1h")
     {
-        var played = new PlayedRun(dataset: new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["healthy", "bearing"], Label = label ?? new() }, state: state);
+        // The first value sets the confidence. It never lasts as long as raiseAfter, so it is no question about a change.
+        var played = new PlayedRun(
+            new() { Dataset = "presses", SilentAfter = "1h", Alarm = new() { RaiseAfter = raiseAfter } },
+            new()
+            {
+                Name = "presses",
+                Fields = ["x"],
+                Features = ["mean", "std"],
+                DeviceLevel = 1,
+                Classes = ["healthy", "bearing"],
+                Label = label ?? new(),
+            },
+            state);
         played.Monitor.Model.Use(new ByConfidence());
         var random = new Random(1);
         await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [0.96f + (float)(random.NextDouble() * 0.02), 0]));

@@ -1,0 +1,34 @@
+using System.Globalization;
+using FlameEdge.Live.Questions;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>A change as a question to people.</summary>
+internal static class ChangeQuestion
+{
+    private const int DigitsOfText = 2;
+    private const int DigitsOfReason = 4;
+    private const string Mean = " mean";
+
+    /// <summary>The question. It has a guess, because clients of the released versions drop a question without one.</summary>
+    public static LiveQuestion Of(string id, string value, ValueChange change, MonitorTerms terms)
+    {
+        var name = value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : value;
+        var digits = NumberWords.DigitsFor(DigitsOfText, change.Before, change.After);
+        var (before, after) = (NumberWords.Of(change.Before, digits), NumberWords.Of(change.After, digits));
+        var reason = new LiveReason(value, Shown(change.After), [Shown(change.Low), Shown(change.High)]);
+        return new(id, change.From, "unusual", 0, terms.AllClasses, [reason])
+        {
+            Text = $"{name} went from {before} to {after} at {Clock(change.From, terms.Zone)}",
+        };
+    }
+
+    private static double Shown(double number) => NumberWords.Round(number, DigitsOfReason) ?? 0;
+
+    // Many gateways run on UTC, and people would take that for their own time.
+    private static string Clock(DateTimeOffset time, TimeZoneInfo zone)
+    {
+        var local = TimeZoneInfo.ConvertTime(time, zone);
+        return local.ToString(local.Offset == TimeSpan.Zero ? "HH:mm 'UTC'" : "HH:mm", CultureInfo.InvariantCulture);
+    }
+}

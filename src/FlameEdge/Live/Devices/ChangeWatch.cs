@@ -1,0 +1,101 @@
+using FlameEdge.Live.Questions;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>Asks about large changes of a device while no alarm can report them, and follows the last one. Not thread-safe.</summary>
+/// <param name="terms">What the device is watched for.</param>
+/// <param name="stored">The last change of an earlier run; null for none.</param>
+internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
+{
+    private const int MostOfDay = 3;
+    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
+
+    // Further values that follow within this time, as a temperature follows the load, belong to the same change.
+    private static readonly TimeSpan SameChange = TimeSpan.FromMinutes(5);
+    private readonly HashSet<int> _moved = [];
+    private ValueLevel[]? _levels;
+    private int _value = stored is null ? -1 : terms.Form.Values.IndexOf(stored.Value);
+    private int _windowsBack;
+
+    /// <summary>The last change that people were asked about; null for none.</summary>
+    public AskedChange? Last { get; private set; } = stored;
+
+    /// <summary>The place of the value that has changed, while that lasts; else null.</summary>
+    public int? Changed => Last is { IsOver: false } && _value >= 0 ? _value : null;
+
+    /// <summary>True if the last window belongs to a change that people have called a fault.</summary>
+    public bool ShowsFault => Changed is not null && Last is { IsFault: true } && _windowsBack == 0;
+
+    /// <summary>Takes a window. Returns the question if this window confirms a change.</summary>
+    /// <param name="window">Its values.</param>
+    /// <param name="isLearning">False once alarms report unusual behaviour.</param>
+    /// <param name="now">A clock that is never set.</param>
+    /// <param name="utc">The date.</param>
+    public LiveQuestion? Take(float[] window, bool isLearning, TimeSpan now, DateTimeOffset utc)
+    {
+        Follow(window, utc);
+        if (!isLearning || terms.QuestionsPerDay == 0 || terms.IsReplayed)
+        {
+            _levels = null;
+            return null;
+        }
+
+        _levels ??= [.. terms.Values.Select(_ => new ValueLevel(terms.RaiseAfter))];
+        List<(int Value, ValueChange Change)>? found = null;
+        for (var value = 0; value < Math.Min(_levels.Length, window.Length); value++)
+        {
+            if (_levels[value].Take(window[value], now, utc) is { } change)
+            {
+                (found ??= []).Add((value, change));
+            }
+        }
+
+        return found is null ? null : Ask(found, utc);
+    }
+
+    /// <summary>An answer about the beginning of the change also holds for the rest of it.</summary>
+    public void Judge(GivenAnswer answer)
+    {
+        if (Last is { } last && answer.From <= last.From && answer.To >= last.From)
+        {
+            Last = last with { IsFault = answer.IsUsual == false };
+        }
+    }
+
+    private void Follow(float[] window, DateTimeOffset utc)
+    {
+        if (Changed is not { } value || Last is not { } last || value >= window.Length || float.IsNaN(window[value]))
+        {
+            return;
+        }
+
+        _windowsBack = Math.Abs(window[value] - last.After) < Math.Abs(window[value] - last.Before) ? 0 : _windowsBack + 1;
+        Last = _windowsBack >= ValueLevel.FewestWindows || (utc - last.From).Duration() >= Day ? last with { IsOver = true }
+            : _windowsBack == 0 ? last with { To = utc }
+            : last;
+    }
+
+    private LiveQuestion? Ask(List<(int Value, ValueChange Change)> found, DateTimeOffset utc)
+    {
+        var (value, change) = found.MaxBy(static one => one.Change.Size);
+        var isSame = Last is { } last && !_moved.Contains(value)
+            && (change.From - last.From).Duration() <= SameChange && (!last.IsOver || change.From <= last.To);
+        DateTimeOffset[] asked = [.. (Last?.AskedAt ?? []).Where(at => (utc - at).Duration() < Day)];
+        if (!isSame)
+        {
+            _moved.Clear();
+        }
+
+        _moved.UnionWith(found.Select(static one => one.Value));
+        if (isSame || asked.Length >= Math.Min(MostOfDay, terms.QuestionsPerDay))
+        {
+            return null;
+        }
+
+        _value = value;
+        _windowsBack = 0;
+        Last = new(terms.Values[value], change.Before, change.After, change.From, utc, [.. asked, utc]);
+        return ChangeQuestion.Of(Last.Id, terms.Values[value], change, terms);
+    }
+}
