@@ -3,6 +3,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Rounds;
+using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using FlameEdge.Watching;
@@ -72,6 +73,19 @@ public sealed partial class FlameEdgeClient
     /// <exception cref="ChannelException">The controller does not answer, or the broker cannot be reached.</exception>
     public Task<IReadOnlyList<RoundResult>> ReadRoundsAsync(string job, CancellationToken cancellationToken = default) =>
         MeetAsync(job, JobResults.ReadRoundsAsync, cancellationToken);
+
+    /// <summary>Submits the job of a telemetry dataset, as <c>flame-edge learn</c> does.</summary>
+    /// <exception cref="TopologyException">The fleet cannot learn the dataset, or the controller refuses the job.</exception>
+    internal async Task<JobStatus> LearnAsync(string dataset, bool isShared, CancellationToken cancellationToken)
+    {
+        var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
+        new LearningFleet(await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false), dataset).Require(isShared);
+        return await SubmitTextAsync(SensorJob.Yaml(dataset, isShared), $"{dataset}.yaml", cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>The content of a job's <c>predictor.onnx</c>.</summary>
+    internal Task<ReadOnlyMemory<byte>> FetchPredictorAsync(string job, CancellationToken cancellationToken) =>
+        MeetAsync(job, JobResults.FetchPredictorAsync, cancellationToken);
 
     private async Task<T> MeetAsync<T>(string job, Func<OperatorSession, JobId, TimeSpan, CancellationToken, Task<T>> readAsync, CancellationToken cancellationToken)
     {

@@ -55,7 +55,7 @@ public class JobBookTests
     }
 
     [Fact]
-    public void Requests_for_whole_models_that_bring_nothing_are_one_row()
+    public void Requests_for_whole_models_that_bring_nothing_have_no_row()
     {
         var book = new HelpBook();
         var version = 0;
@@ -69,7 +69,19 @@ public class JobBookTests
             book.Take(sent, default, ++version);
         }
 
-        Assert.Equal([("", 14, 0), ("site_1", null, 700)], book.Since(0).Select(static row => (row.Site, row.InVain, row.Bytes ?? -1)));
+        Assert.Equal([("site_1", 700)], book.Since(0).Select(static row => (row.Site, row.Bytes ?? -1)));
+    }
+
+    [Fact]
+    public void An_answer_that_is_reported_before_its_request_is_one_row_with_it()
+    {
+        var book = new HelpBook();
+        book.Take(new() { Event = "sent", Site = "site_2", Batch = 0, Peer = "site_0", Request = 7, Bytes = 500 }, Noon, 1);
+        book.Take(new() { Event = "request", Site = "site_0", Batch = 0, Request = 7, Classes = ["leak"] }, Noon, 2);
+
+        var help = Assert.Single(book.Since(0));
+
+        Assert.Equal(("leak", 500, Noon), (Assert.Single(help.Classes), help.Bytes, help.Answered));
     }
 
     [Fact]

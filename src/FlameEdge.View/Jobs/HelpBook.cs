@@ -21,20 +21,10 @@ internal sealed class HelpBook
             case "request" when step is { WholeModel: true, Peer: not null }:
                 // A live site asks for whole models again and again. Such a request gets a row when it has brought one.
                 break;
-            case "sent" when step is { Bytes: 0, Peer: { } asker } && IsWish(asker, step.Request):
-                CountInVain(asker, time, version);
+            case "sent" when step.Bytes == 0:
                 break;
             case "request":
-                // A request for a better specialist may stay open for ever. It gets a row when it is answered.
-                if (step.Reason != "MoreRows")
-                {
-                    Add(new() { Id = version, Time = time, Site = step.Site, Request = step.Request,
-                        Helper = step.Peer, Classes = step.Classes ?? [] }, version);
-                }
-
-                break;
-            case "ranking" when _rows.FindLastIndex(item => item.Row.Site == step.Peer && item.Row.Request == step.Request) is >= 0 and var index:
-                Change(index, _rows[index].Row with { Helpers = step.Helpers?.Count ?? 0 }, version);
+                Ask(step, time, version);
                 break;
             case "sent" when step.Peer is { } site:
                 Answer(site, step.Site, step, time, version);
@@ -51,21 +41,19 @@ internal sealed class HelpBook
         }
     }
 
-    // Other requests have a row with their classes.
-    private bool IsWish(string site, uint? request) =>
-        !_rows.Exists(item => item.Row.Site == site && item.Row.Request == request && item.Row.Classes.Count > 0);
-
-    private void CountInVain(string site, DateTimeOffset time, long version)
+    // The helper's event may arrive before that of the request.
+    private void Ask(CanoeEvent step, DateTimeOffset time, long version)
     {
-        var index = _rows.FindIndex(static item => item.Row.InVain is not null);
-        if (index < 0)
+        var index = _rows.FindLastIndex(item => item.Row.Site == step.Site && item.Row.Request == step.Request);
+        if (index >= 0)
         {
-            Add(new() { Id = version, Time = time, Site = site, Bytes = 0, InVain = 1 }, version);
-            return;
+            Change(index, _rows[index].Row with { Classes = step.Classes ?? [] }, version);
         }
-
-        var row = _rows[index].Row;
-        Change(index, row with { Time = time, Site = row.Site == site ? site : string.Empty, InVain = row.InVain + 1 }, version);
+        else if (step.Reason != "MoreRows")
+        {
+            // A request for a better specialist may stay open for ever. It gets a row when it is answered.
+            Add(new() { Id = version, Time = time, Site = step.Site, Request = step.Request, Classes = step.Classes ?? [] }, version);
+        }
     }
 
     // A site may ask several helpers with one request.
@@ -79,7 +67,8 @@ internal sealed class HelpBook
             index = _rows.Count - 1;
         }
 
-        Change(index, _rows[index].Row with { Helper = helper, Bytes = step.Bytes, Content = step.Content }, version);
+        var row = _rows[index].Row;
+        Change(index, row with { Helper = helper, Bytes = step.Bytes, Content = step.Content, Answered = row.Answered ?? time }, version);
     }
 
     private void Judge(CanoeEvent step, DateTimeOffset time, long version)

@@ -7,7 +7,10 @@ internal sealed record HelpRow
 
     public required DateTimeOffset Time { get; init; }
 
-    /// <summary>Who asked; empty for several sites.</summary>
+    /// <summary>When the answer was sent.</summary>
+    public DateTimeOffset? Answered { get; init; }
+
+    /// <summary>Who asked.</summary>
     public required string Site { get; init; }
 
     /// <summary>Number of the request.</summary>
@@ -19,14 +22,8 @@ internal sealed record HelpRow
     /// <summary>What the help is about; empty for a whole model.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
 
-    /// <summary>Number of sites that can help; null before that is known.</summary>
-    public int? Helpers { get; init; }
-
-    /// <summary>Size of the answer; 0 if the helper cannot help, null before it answers.</summary>
+    /// <summary>Size of the answer; null before one has come.</summary>
     public int? Bytes { get; init; }
-
-    /// <summary>For the one row of all requests for a whole model that brought nothing: their number.</summary>
-    public int? InVain { get; init; }
 
     /// <summary>Hash of the answer.</summary>
     public string? Content { get; init; }

@@ -20,5 +20,7 @@ internal static class JobEndpoints
         app.MapGet("/api/job", new JobPageStreams(board, client, beat, new(app.Lifetime), time).SendAsync);
         app.MapPost("/api/job/control", posts.ControlAsync);
         app.MapPost("/api/job/submit", posts.SubmitAsync);
+        app.MapPost("/api/job/learn", posts.LearnAsync);
+        app.MapGet("/api/job/model", posts.SendModelAsync);
     }
 }

@@ -7,6 +7,7 @@ namespace FlameEdge.View.Jobs;
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, Converters = [typeof(UtcTime), typeof(FiniteNumber)])]
 [JsonSerializable(typeof(JobRequest))]
 [JsonSerializable(typeof(JobFile))]
+[JsonSerializable(typeof(LearnRequest))]
 [JsonSerializable(typeof(JobName))]
 [JsonSerializable(typeof(IReadOnlyList<JobRow>))]
 [JsonSerializable(typeof(IReadOnlyList<JobWorker>))]

@@ -1,3 +1,4 @@
+using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.View.Serving;
 using Microsoft.AspNetCore.Http;
@@ -5,7 +6,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>Passes on job files and commands from the page to the controller.</summary>
+/// <summary>Passes on job files and commands from the page to the controller, and fetches its models.</summary>
 internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
 {
     /// <summary>Longest body with a job file, in bytes. Controllers take 4 MiB; in JSON a text can be longer.</summary>
@@ -43,13 +44,39 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
             return;
         }
 
-        await DoAsync(context, async token =>
-        {
-            var status = await client.SubmitTextAsync(file.Text, string.IsNullOrWhiteSpace(file.File) ? "job" : file.File, token);
-            context.Response.StatusCode = StatusCodes.Status200OK;
-            await context.Response.WriteAsJsonAsync(new(status.Job), JobJson.Default.JobName, cancellationToken: token);
-        });
+        var name = string.IsNullOrWhiteSpace(file.File) ? "job" : file.File;
+        await StartAsync(context, token => client.SubmitTextAsync(file.Text, name, token));
     }
+
+    /// <summary>Submits the job of a dataset.</summary>
+    public async Task LearnAsync(HttpContext context)
+    {
+        if (await PageRequests.ReadAsync(context, JobJson.Default.LearnRequest) is not { } request)
+        {
+            return;
+        }
+
+        await (request.Dataset is { Length: > 0 } dataset
+            ? StartAsync(context, token => client.LearnAsync(dataset, request.IsShared, token))
+            : PageRequests.RefuseAsync(context));
+    }
+
+    /// <summary>Sends the <c>predictor.onnx</c> of the job that the query names.</summary>
+    public Task SendModelAsync(HttpContext context) => DoAsync(context, async token =>
+    {
+        var model = await client.FetchPredictorAsync(context.Request.Query["name"].ToString(), token);
+        context.Response.StatusCode = StatusCodes.Status200OK;
+        context.Response.ContentType = "application/octet-stream";
+        context.Response.ContentLength = model.Length;
+        await context.Response.Body.WriteAsync(model, context.RequestAborted);
+    });
+
+    private Task StartAsync(HttpContext context, Func<CancellationToken, Task<JobStatus>> submit) => DoAsync(context, async token =>
+    {
+        var status = await submit(token);
+        context.Response.StatusCode = StatusCodes.Status200OK;
+        await context.Response.WriteAsJsonAsync(new(status.Job), JobJson.Default.JobName, cancellationToken: token);
+    });
 
     private Task DoAsync(HttpContext context, Func<CancellationToken, Task> doAsync) => requests.DoAsync(context, async token =>
     {

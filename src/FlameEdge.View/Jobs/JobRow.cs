@@ -1,4 +1,5 @@
 using FlameEdge.Control.Jobs;
+using FlameEdge.Rounds;
 
 namespace FlameEdge.View.Jobs;
 
@@ -16,6 +17,12 @@ internal sealed record JobRow
     public int Round { get; init; }
 
     public int Rounds { get; init; }
+
+    /// <summary>True for a job that learns from live data.</summary>
+    public bool? IsLive { get; init; }
+
+    /// <summary>Scores of each class. Only the job's own page gets them.</summary>
+    public IReadOnlyList<ClassScore>? Classes { get; init; }
 
     public double? Accuracy { get; init; }
 
@@ -51,6 +58,7 @@ internal sealed record JobRow
             Reason = job.Doubt ?? string.Join("; ", new[] { status.Reason, status.RefusedModel is { } refused ? $"the newest model is not in use: {refused}" : null }.OfType<string>()),
             Round = status.Round,
             Rounds = status.Rounds,
+            IsLive = status.IsLive,
             Accuracy = status.Accuracy,
             EvaluationRows = status.EvaluationRows,
             Errors = status.Numbers is { Count: > 0 } numbers ? string.Join(", ", numbers.Select(static number => $"{number.Label} {number.Error}")) : null,

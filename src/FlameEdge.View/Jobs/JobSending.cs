@@ -21,7 +21,8 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
         var job = board.Find(name);
         if (!ReferenceEquals(job, _job))
         {
-            await page.SendAsync("job", JobRow.Of(job ?? _job! with { IsGone = true }), JobJson.Default.JobRow, cancellationToken); // not null: one of them differs from null
+            var row = JobRow.Of(job ?? _job! with { IsGone = true }); // not null: one of them differs from null
+            await page.SendAsync("job", row with { Classes = job?.Status.Matrix?.Classes }, JobJson.Default.JobRow, cancellationToken);
             _job = job;
         }
 

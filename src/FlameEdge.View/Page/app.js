@@ -9,6 +9,7 @@ import { News } from "./devices/news.js";
 import { DeviceView } from "./device/view.js";
 import { DevicesView } from "./devices/view.js";
 import { JobsView } from "./jobs/list.js";
+import { Together } from "./jobs/together.js";
 import { JobView } from "./jobs/view.js";
 
 // Texts such as "23 h left" depend on the time.
@@ -28,6 +29,8 @@ const views = {
   jobs: new JobsView(),
   job: new JobView(),
 };
+const together = new Together(() => fleet.rows);
+views.devices.element.append(together.element);
 let current = null;
 
 function follow() {
@@ -46,6 +49,11 @@ function follow() {
   }
 
   current.open(parts);
+  if (current === views.devices) {
+    together.open();
+  } else {
+    together.close();
+  }
 }
 
 addEventListener("hashchange", follow);

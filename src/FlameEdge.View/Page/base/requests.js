@@ -20,6 +20,12 @@ export const controlJob = (name, text) => send("/api/job/control", { name, comma
 /** Submits a job file. Returns the job's name as `answer.name`, or the `problem` in words. */
 export const submitJob = (file, text) => post("/api/job/submit", { file, text }, reply => reply.json());
 
+/** Submits the job of a dataset. Returns the job's name as `answer.name`, or the `problem` in words. */
+export const learnTogether = (dataset, isShared) => post("/api/job/learn", { dataset, isShared }, reply => reply.json());
+
+/** Fetches a job's model. Returns its file as `answer`, or the `problem` in words. */
+export const fetchModel = name => request(`/api/job/model?name=${encodeURIComponent(name)}`, {}, null, reply => reply.blob());
+
 const send = async (path, body) => (await post(path, body)).problem;
 
 const post = (path, body, read) => request(path, {

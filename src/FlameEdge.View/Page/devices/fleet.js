@@ -14,6 +14,11 @@ export class Fleet {
     return this.#rows.size;
   }
 
+  /** All devices, in no order. */
+  get rows() {
+    return this.#rows.values();
+  }
+
   /** The next rows are all devices: those that are missing there are gone. */
   restart() {
     this.#isWhole = true;

@@ -56,7 +56,8 @@ export class Crew {
     return placed.map(worker => {
       const report = this.#reports.get(worker.name);
       const condition = Object.hasOwn(conditions, report?.condition ?? "") ? report.condition : this.hasEnded ? "ended" : "unreported";
-      return { ...worker, agent: report?.agent ?? worker.agent, condition, reason: report?.reason ?? "", round: report?.round ?? this.#counted.get(worker.name) ?? null };
+      const round = report?.round ?? this.#counted.get(worker.name) ?? null;
+      return { ...worker, agent: report?.agent ?? worker.agent, condition, reason: report?.reason ?? "", round, known: report?.known };
     }).sort((one, other) => ranks[one.condition] - ranks[other.condition] || names.compare(one.name, other.name));
   }
 

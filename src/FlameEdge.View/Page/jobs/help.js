@@ -1,9 +1,8 @@
 import { element } from "../base/dom.js";
 import { clock } from "../base/words.js";
 import { share, size, some } from "./figures.js";
-import { table } from "./table.js";
 
-const mostNeeds = 10;
+const mostLines = 12;
 
 // Why a site does not use what it has received.
 const words = {
@@ -22,14 +21,13 @@ const words = {
   NoBetterThanGuessing: "it was right no more often than guessing",
 };
 
-/** Who asked whom in a Canoe job, what was sent, and what it changed. */
+/** The story of a Canoe job: who asked, what was sent, and what came of it. Requests that brought nothing are left out. */
 export class Help {
   #rows = new Map();
-  #needs = element("ul", { class: "lacks", "aria-label": "What sites lack" });
-  #list = element("div", {});
+  #list = element("ol", { class: "events story", role: "list", "aria-label": "Help between sites, the oldest first" });
 
   constructor() {
-    this.element = element("section", { class: "panel wide" }, element("h3", {}, "Help between sites"), this.#needs, this.#list);
+    this.element = element("section", { class: "panel wide help" }, element("h3", {}, "Help between sites"), this.#list);
   }
 
   get isEmpty() { return this.#rows.size === 0; }
@@ -45,40 +43,34 @@ export class Help {
     }
   }
 
-  /** Shows what running sites lack, and all requests, the newest first. */
-  show(deviceOf, workers) {
-    const needs = workers.filter(worker => worker.condition === "running" && worker.reason).map(worker => `${worker.reason}.`);
-    this.#needs.hidden = needs.length === 0;
-    this.#needs.replaceChildren(...needs.slice(0, mostNeeds).map(need => element("li", {}, need)),
-      needs.length > mostNeeds ? element("li", {}, `The table of workers has ${needs.length - mostNeeds} more.`) : "");
-    const rows = [...this.#rows.values()].sort((one, other) => other.id - one.id);
-    const top = this.#list.querySelector(".sheet")?.scrollTop ?? 0;
-    this.#list.replaceChildren(rows.length === 0
-      ? element("p", {}, "No site has asked for help since this page's start.")
-      : table("Help between sites, the newest first", ["Time", "Who asked", "For", "Who helped", "Sent", "What came of it"], rows.map(row => [
-        clock(row.time), row.site ? deviceOf(row.site) : "several sites",
-        row.classes.length > 0 ? some(row.classes) : "a whole model", row.helper ? deviceOf(row.helper) : "–",
-        typeof row.bytes === "number" && row.bytes > 0 ? size(row.bytes) : "–", resultOf(row)])));
-    const sheet = this.#list.querySelector(".sheet");
-    if (sheet) {
-      sheet.scrollTop = top;
-    }
+  /** Shows the last lines of the story. */
+  show(deviceOf) {
+    const lines = [...this.#rows.values()].filter(row => row.helper).flatMap(row => linesOf(row, deviceOf))
+      .sort((one, other) => Date.parse(one.time) - Date.parse(other.time)).slice(-mostLines);
+    this.#list.replaceChildren(...lines.length === 0
+      ? [element("li", {}, "No site has received help since this page's start.")]
+      : lines.map(({ time, text }) => element("li", {}, element("time", { datetime: time }, clock(time)), element("span", {}, text))));
   }
 }
 
-function resultOf(row) {
-  if (row.inVain) {
-    return `${row.inVain === 1 ? "1 request" : `${row.inVain} requests`} brought nothing: no neighbour had a closer model`;
-  }
+function linesOf(row, deviceOf) {
+  const site = deviceOf(row.site);
+  const helper = deviceOf(row.helper);
+  const about = row.classes.length > 0 ? some(row.classes) : "a whole model";
+  const sent = row.bytes ? `${helper} sends ${size(row.bytes)} for ${about}` : `${helper} has sent a packet for ${about}`;
+  const answer = { time: row.answered ?? row.time, text: `${sent}; ${site} ${resultOf(row)}` };
+  return row.request === undefined ? [answer] : [{ time: row.time, text: `${site} asks for ${about}` }, answer];
+}
 
+function resultOf(row) {
   if (row.isUsed === undefined) {
-    return row.bytes === undefined ? row.helpers === 0 ? "no other site can help yet" : "waits for an answer" : row.bytes === 0 ? "cannot help" : "is being tested";
+    return "tests it";
   }
 
   if (!row.isUsed) {
-    return `${row.reason === "Untested" ? "waits" : "not used"}: ${words[row.reason] ?? row.reason ?? "no reason given"}`;
+    return `${row.reason === "Untested" ? "waits" : "does not use it"}: ${words[row.reason] ?? row.reason ?? "no reason given"}`;
   }
 
-  const [before, after] = [row.before, row.after].map(value => typeof value === "number" ? share(value) : null);
-  return before && after ? `used: accuracy ${before} before, ${after} after` : row.gain > 0 ? "used: predictions became better" : "used";
+  const hasScores = typeof row.before === "number" && typeof row.after === "number";
+  return `has tested it and uses it${hasScores ? `: accuracy ${share(row.before)} before, ${share(row.after)} after` : ""}`;
 }

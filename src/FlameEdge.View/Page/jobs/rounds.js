@@ -2,7 +2,7 @@ import { element } from "../base/dom.js";
 import { count, digits } from "../base/words.js";
 import { Chart } from "../charts/chart.js";
 import { share } from "./figures.js";
-import { table } from "./table.js";
+import { redraw, table } from "./table.js";
 import { reasonsOf } from "./verdicts.js";
 
 const mostListed = 30;
@@ -47,20 +47,37 @@ export class Rounds {
       return;
     }
 
-    const listed = rounds.slice(-mostListed).reverse();
-    const top = this.#list.querySelector(".sheet")?.scrollTop ?? 0;
-    this.#list.replaceChildren(table("Rounds, the newest first", ["Round", "Accuracy", "Took", "Counted", "Not counted"], listed.map(round => [
-      count(round.round),
-      share(round.accuracy),
-      typeof round.seconds === "number" ? `${digits(round.seconds)}\u00a0s` : "–",
-      this.#counted(round, deviceOf),
-      element("ul", {}, ...round.isComplete === false ? [element("li", {}, "Too few updates: the model stayed as it was.")] : [], ...reasonsOf(round, deviceOf).map(reason => element("li", {}, reason))),
-    ])));
-    this.#list.querySelector(".sheet").scrollTop = top;
+    const rows = this.#stretches(rounds.slice(-mostListed), deviceOf).reverse().map(({ first, last, counted, reasons }) => [
+      first === last ? `Round ${count(first.round)}` : `Rounds ${count(first.round)} to ${count(last.round)}`,
+      share(first.accuracy) === share(last.accuracy) ? share(last.accuracy) : `${share(first.accuracy)} to ${share(last.accuracy)}`,
+      typeof last.seconds === "number" ? `${digits(last.seconds)}\u00a0s` : "–",
+      counted,
+      reasons.length === 0 ? "" : element("ul", {}, ...reasons.map(reason => element("li", {}, reason))),
+    ]);
+    redraw(this.#list, table("Rounds, the newest first", ["Rounds", "Accuracy", "The last took", "Counted", "Not counted"], rows));
+  }
+
+  // Rounds in a row in which the same workers were counted are one line.
+  #stretches(rounds, deviceOf) {
+    const stretches = [];
+    for (const round of rounds) {
+      const counted = this.#counted(round, deviceOf);
+      const tooFew = round.isComplete === false ? ["Too few updates: the model stayed as it was."] : [];
+      const reasons = [...tooFew, ...reasonsOf(round, deviceOf)];
+      const key = JSON.stringify([counted, reasons]);
+      const former = stretches.at(-1);
+      if (former?.key === key && former.last.round === round.round - 1) {
+        former.last = round;
+      } else {
+        stretches.push({ key, first: round, last: round, counted, reasons });
+      }
+    }
+
+    return stretches;
   }
 
   #counted(round, deviceOf) {
-    const names = [...new Set((round.countedNames ?? []).map(deviceOf))];
+    const names = [...new Set((round.countedNames ?? []).map(deviceOf))].sort();
     const number = typeof round.workers === "number" ? `${count(round.counted)} of ${count(round.workers)}` : count(names.length);
     return names.length > 0 && names.length <= mostNamed ? `${number}: ${names.join(", ")}` : number;
   }

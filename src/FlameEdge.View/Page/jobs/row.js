@@ -30,7 +30,7 @@ export class JobRow {
     this.#shape.firstChild.setAttribute("href", `#shape-${name}`);
     write(this.#cells.state, word);
     write(this.#cells.why, whyOf(row));
-    write(this.#cells.round, row.round > 0 ? `${count(row.round)} of ${count(row.rounds)}` : "–");
+    write(this.#cells.round, row.round > 0 ? `${count(row.round)} of ${count(row.rounds)}` : row.isLive ? "live" : "–");
     this.#bar.value = row.rounds > 0 ? row.round / row.rounds : 0;
     this.#bar.hidden = row.round === 0; // Sites of a Canoe job count no rounds.
     write(this.#cells.score, scoreOf(row));

@@ -8,6 +8,8 @@ import { Events } from "./events.js";
 import { scoreOf } from "./figures.js";
 import { Graph } from "./graph.js";
 import { Help } from "./help.js";
+import { Knowledge } from "./knowledge.js";
+import { Result } from "./result.js";
 import { Rounds } from "./rounds.js";
 import { hasEnded, stateOf } from "./states.js";
 import { Workers } from "./workers.js";
@@ -58,6 +60,8 @@ export class JobView {
 
   #build() {
     Object.assign(this, { row: null, isNew: false, openedAt: performance.now(), problems: {}, crew: new Crew(), commands: new Commands(), graph: new Graph(), workers: new Workers(), rounds: new Rounds(this.#name), help: new Help(), events: new Events() });
+    this.knowledge = new Knowledge();
+    this.result = new Result(this.#name);
     this.state = element("span", {});
     this.shape = shape("running");
     this.why = element("p", { class: "why" });
@@ -65,7 +69,9 @@ export class JobView {
     this.note = element("p", { class: "note" });
     this.missing = element("p", { class: "report problem", hidden: "" }, `There is no job ${this.#name}. It may have been deleted.`);
     this.places = element("section", { class: "panel" }, element("h3", {}, "Who works where"), this.graph.element, this.note, this.workers.element);
-    this.body = element("div", { class: "panels", hidden: "" }, this.places, element("div", { class: "side" }, this.rounds.progress), this.help.element, this.rounds.element, this.events.element);
+    this.body = element("div", { class: "panels", hidden: "" },
+      this.knowledge.element, this.help.element, this.result.element,
+      this.places, element("div", { class: "side" }, this.rounds.progress), this.rounds.element, this.events.element);
     this.element.replaceChildren(
       element("p", {}, element("a", { href: linkTo({ jobs: "all" }) }, "All jobs")),
       element("div", { class: "job-title" }, element("h2", {}, this.#name), element("p", { class: "state" }, this.shape, this.state)),
@@ -94,6 +100,7 @@ export class JobView {
     ]);
     if (!isGone) {
       this.commands.show(row);
+      this.result.show(row);
       this.#change(() => this.crew.hasEnded = hasEnded(row));
     }
   }
@@ -134,7 +141,9 @@ export class JobView {
 
   #draw() {
     const deviceOf = name => this.crew.deviceOf(name);
-    const isCanoe = this.crew.plan?.isCanoe === true || !this.help.isEmpty;
+    const { workers } = this.crew;
+    const isLive = this.row?.isLive === true || workers.some(worker => worker.known);
+    const isCanoe = isLive || this.crew.plan?.isCanoe === true || !this.help.isEmpty;
     this.graph.show(this.crew);
     this.workers.show(this.crew);
     write(this.note, this.crew.plan !== null ? "" : this.problems.plan ? `The graph cannot be shown: ${this.problems.plan}` : "Reading the graph…");
@@ -145,7 +154,12 @@ export class JobView {
 
     this.help.element.hidden = !isCanoe;
     if (isCanoe) {
-      this.help.show(deviceOf, this.crew.workers);
+      this.help.show(deviceOf);
+    }
+
+    this.knowledge.element.hidden = !isLive || this.crew.hasEnded;
+    if (!this.knowledge.element.hidden) {
+      this.knowledge.show(workers);
     }
   }
 }

@@ -1,7 +1,7 @@
 import { element, write } from "../base/dom.js";
 import { count } from "../base/words.js";
 import { conditions } from "./crew.js";
-import { table } from "./table.js";
+import { redraw, table } from "./table.js";
 
 const mostRows = 500;
 
@@ -33,9 +33,7 @@ export class Workers {
     const { workers } = this.#crew;
     const rows = workers.slice(0, mostRows).map(worker =>
       [worker.agent ?? "none", worker.name, Object.values(worker.groups).filter(group => group !== "default").join(", ") || "–", conditions[worker.condition].word, worker.round === null ? "–" : count(worker.round), worker.reason]);
-    const top = this.#content.querySelector(".sheet")?.scrollTop ?? 0;
-    this.#content.replaceChildren(table("Workers", ["Device", "Worker", "Group", "State", "Last round", "Why"], rows),
+    redraw(this.#content, table("Workers", ["Device", "Worker", "Group", "State", "Last round", "Why"], rows),
       workers.length > mostRows ? element("p", {}, `${count(workers.length - mostRows)} more are not shown. 'flame-edge job show' lists all.`) : "");
-    this.#content.querySelector(".sheet").scrollTop = top;
   }
 }

@@ -1,0 +1,53 @@
+import { element, write } from "../base/dom.js";
+import { fetchModel } from "../base/requests.js";
+import { count } from "../base/words.js";
+import { saveAs } from "../charts/saving.js";
+import { share, some } from "./figures.js";
+import { redraw, table } from "./table.js";
+
+/** What a job has learned: its recall by class, and its model as a file. */
+export class Result {
+  #name;
+  #content = element("div", {});
+  #report = element("p", { class: "report", role: "status" });
+  #button = element("button", { type: "button" },
+    element("strong", {}, "Download the model"), element("span", {}, "An ONNX file, for 'flame-edge model predict' and ONNX Runtime."));
+
+  /** @param name Name of the job. */
+  constructor(name) {
+    this.#name = name;
+    this.element = element("section", { class: "panel wide result", hidden: "" },
+      element("h3", {}, "What it has learned"), this.#content, element("div", { class: "buttons" }, this.#button), this.#report);
+    this.#button.addEventListener("click", () => this.#download());
+  }
+
+  /** Shows a job as it is. */
+  show(row) {
+    this.element.hidden = row.round === 0 && !row.model;
+    const classes = row.classes ?? [];
+    const untested = classes.filter(one => one.rows === 0).map(one => one.name);
+    const rows = classes.map(one => one.rows === 0
+      ? [one.name, "not tested", "", "0"]
+      : [one.name, share(one.recall), share(one.precision), count(one.rows)]);
+    const warning = `${some(untested)} ${untested.length === 1 ? "was" : "were"} not tested: no test row has such a label.`;
+    redraw(this.#content,
+      rows.length === 0 ? null : table("Scores by class", ["Class", "Recall", "Precision", "Test rows"], rows),
+      untested.length === 0 ? null : element("p", { class: "untested" }, warning));
+  }
+
+  async #download() {
+    this.#button.disabled = true;
+    this.#tell("Fetching the model…", false);
+    const { answer, problem } = await fetchModel(this.#name);
+    this.#button.disabled = false;
+    this.#tell(problem ?? "", problem !== null);
+    if (problem === null) {
+      saveAs(this.#name, "onnx", answer);
+    }
+  }
+
+  #tell(text, isProblem) {
+    this.#report.classList.toggle("problem", isProblem);
+    write(this.#report, text);
+  }
+}

@@ -1,0 +1,178 @@
+using FlameEdge.Channels;
+using FlameEdge.Collaborative.Roles;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Mqtt;
+using FlameEdge.Telemetry;
+using FlameEdge.Testing;
+using Microsoft.Extensions.Configuration;
+using static FlameEdge.View.Tests.Browsing.WatchedFleet;
+
+namespace FlameEdge.View.Tests.Browsing;
+
+/// <summary>The button that starts a dataset's job, the table of who knows what, and a finished job, in a real browser.</summary>
+[Trait("group", "all")]
+public sealed class LearningTests(Chromium chromium)
+{
+    private const int Phone = 390;
+    private const string Generation = "0123456789ab";
+
+    // Also no table is wider than its frame.
+    private const string FitsWindow = "[document.documentElement, ...document.querySelectorAll('#job-view .sheet')]"
+        + ".every(one => one.scrollWidth <= one.clientWidth)";
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(false, "\"live\"")]
+    [InlineData(true, "\"repeat\"")]
+    public async Task The_button_submits_the_job_of_a_dataset_and_is_gone_while_that_runs(bool isShared, string key)
+    {
+        await using var fleet = await StartAsync();
+        var controller = await fleet.AddAgentAsync("controller");
+        await AddGatewayAsync(fleet, "gw-1");
+        await AddGatewayAsync(fleet, "gw-2");
+        var submitted = AcceptAsync(controller);
+        await using var tab = await chromium.OpenAsync(fleet.Address);
+        await tab.UntilAsync("document.querySelector('.together li p')?.textContent === 'presses on 2 gateways'");
+
+        await tab.Page.EvaluateExpressionAsync($"document.querySelector('.together input').checked = {(isShared ? "true" : "false")}");
+        await tab.PressAsync("Learn together");
+
+        await tab.UntilAsync("location.hash === '#job=presses' && document.querySelector('.job-title .state').textContent === 'Running'");
+        Assert.Contains(key, await submitted, StringComparison.Ordinal);
+        await tab.GoToPartAsync(string.Empty);
+        await tab.UntilAsync("!document.querySelector('#devices-view').hidden && document.querySelector('.together').hidden");
+    }
+
+    [Fact]
+    public async Task A_page_that_opens_later_shows_who_knows_what_and_its_story_has_no_request_in_vain()
+    {
+        await using var fleet = await StartAsync();
+        await PostJobAsync(await fleet.AddAgentAsync("controller"), null);
+        await AddSiteAsync(fleet, 0, new("ok", 115), new("bearing", 115) { CanHelp = true }, new("leak", 4) { HelpsFrom = 5 });
+        var site = await AddSiteAsync(fleet, 1, new("ok", 58), new("leak", 0), new("bearing", 0) { From = "gw-1", Bytes = 536 });
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=presses"), Phone);
+
+        await tab.UntilAsync("document.querySelectorAll('.knowledge tbody tr').length === 2");
+        Assert.Equal(
+            "Gateway|ok|bearing|leak|gw-1|115 rows|115 rows, can help|4 rows; can help from 5|gw-2|58 rows|from gw-1, 536 bytes|–",
+            await tab.ReadAsync("[...document.querySelectorAll('.knowledge :is(th, td)')].map(one => one.textContent).join('|')"));
+        Assert.Equal("true", await tab.ReadAsync(FitsWindow));
+
+        CanoeEvent step = new() { Event = "request", Site = "site_1", Batch = 0 };
+        CanoeEvent[] steps =
+        [
+            step with { Request = 1, Classes = ["leak"] },
+            step with { Request = 2, Classes = ["bearing"] },
+            step with { Event = "received", Request = 2, Peer = "site_0", Bytes = 536, Content = "aa" },
+            step with { Event = "verdict", Peer = "site_0", Content = "aa", Classes = ["bearing"], Accepted = true },
+        ];
+
+        // Events are not retained, so a server that has just started may miss the first ones.
+        await Eventually.HoldsAsync(async () =>
+        {
+            foreach (var one in steps)
+            {
+                await site.Bulletin.PostAsync(BulletinTopic.OfJob(new("presses"), site.Agent, BulletinKind.Event), one.ToJson(), Token);
+            }
+
+            return await tab.ReadAsync("[...document.querySelectorAll('.story span')].map(one => one.textContent).join('|')")
+                == "gw-2 asks for bearing|gw-1 sends 536 bytes for bearing; gw-2 has tested it and uses it";
+        });
+    }
+
+    [Fact]
+    public async Task A_finished_job_shows_recall_by_class_and_one_line_of_equal_rounds_and_has_its_model()
+    {
+        await using var fleet = new TestFleet();
+        await fleet.InitializeAsync();
+        var rows = Enumerable.Range(0, 44).Select(static row => row < 4 ? $"{row + 900},bearing" : $"{row},ok");
+        await File.WriteAllLinesAsync(fleet.PathOf("rows.csv"), ["x,state", .. rows], Token);
+        await File.WriteAllTextAsync(fleet.PathOf("job.yaml"), """
+            job: pumps
+            topology:
+              roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
+              channels: [{ name: param, pair: [trainer, aggregator] }]
+            datasets: [{ name: rows, path: rows.csv, label: state, standardize: pooled, holdOut: 20% }]
+            model: { kind: softmax }
+            training: { learningRate: 0.5, epochs: 2 }
+            rounds: { count: 10 }
+            """, Token);
+        await fleet.RunAsync("job", "submit", fleet.PathOf("job.yaml"), "--with-data", "--watch");
+        var settings = new ConfigurationBuilder().AddInMemoryCollection([new("FlameEdge:Mqtt:Broker", fleet.Url)]).Build();
+        await using var server = await ViewServer.StartAsync(settings, TextWriter.Null, TimeProvider.System);
+        await using var tab = await chromium.OpenAsync(new($"{server.Address}#job=pumps"), Phone);
+
+        await tab.UntilAsync("document.querySelector('.untested')?.textContent.startsWith('bearing was not tested')");
+        Assert.Equal(
+            "bearing|not tested||0|ok|100.0 %|100.0 %|8",
+            await tab.ReadAsync("[...document.querySelectorAll('.result tbody :is(th, td)')].map(one => one.textContent).join('|')"));
+        await tab.UntilAsync("document.querySelector('[aria-label^=Rounds] tbody')?.innerText.startsWith('Rounds 1 to 10')");
+        Assert.Equal("true", await tab.ReadAsync(FitsWindow));
+
+        await tab.Page.EvaluateExpressionAsync("URL.createObjectURL = blob => { window.saved = blob; return 'data:,'; }");
+        await tab.PressAsync("Download the model");
+        await tab.UntilAsync("window.saved !== undefined");
+        var bytes = await tab.Page.EvaluateExpressionAsync<int[]>("saved.arrayBuffer().then(all => [...new Uint8Array(all)])");
+        await File.WriteAllBytesAsync(fleet.PathOf("saved.onnx"), Array.ConvertAll(bytes, static one => (byte)one), Token);
+        using var model = FlameEdgeModel.Open(fleet.PathOf("saved.onnx"));
+        Assert.Equal(["bearing", "ok"], model.Classes);
+    }
+
+    private static async Task AddGatewayAsync(WatchedFleet fleet, string name)
+    {
+        var agent = await fleet.AddAgentAsync(name);
+        AgentBirth birth = new()
+        {
+            Agent = name,
+            Incarnation = 1,
+            Version = "test",
+            Hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 },
+            Limits = new(),
+            Unlabelled = ["presses"],
+            Uses = ["presses"],
+        };
+        var json = FleetJson.Write(birth, FleetJson.Default.AgentBirth);
+        await agent.Bulletin.PostAsync(BulletinTopic.OfFleet(agent.Agent, BulletinKind.Birth), json, Token);
+        await PostAsync(agent, $"press-{name}", new() { Device = $"press-{name}", Since = OpenPage.Noon });
+    }
+
+    private static async Task<MqttSession> AddSiteAsync(WatchedFleet fleet, int number, params SiteClass[] known)
+    {
+        var agent = await fleet.AddAgentAsync($"gw-{number + 1}");
+        WorkReport work = new()
+        {
+            Job = "presses", Generation = Generation, Worker = $"site_{number}", Attempt = 1, Phase = WorkPhase.Running, Known = known,
+        };
+        AgentState state = new() { Agent = agent.Agent.Value, Incarnation = 1, State = AgentCondition.Busy, Work = [work] };
+        var json = FleetJson.Write(state, FleetJson.Default.AgentState);
+        await agent.Bulletin.PostAsync(BulletinTopic.OfFleet(agent.Agent, BulletinKind.State), json, Token);
+        return agent;
+    }
+
+    private static Task PostJobAsync(MqttSession controller, string? request)
+    {
+        JobStatus job = new()
+        {
+            Job = "presses", Generation = Generation, State = JobPhase.Running, Controller = "controller", Epoch = 1, Request = request,
+        };
+        var topic = BulletinTopic.OfJob(new(job.Job), controller.Agent, BulletinKind.State);
+        return controller.Bulletin.PostAsync(topic, FleetJson.Write(job, FleetJson.Default.JobStatus), Token);
+    }
+
+    // Takes the first job that is submitted, and returns its text.
+    private static async Task<string> AcceptAsync(MqttSession controller)
+    {
+        await foreach (var notice in controller.Bulletin.WatchAsync(BulletinTopic.AnyOfJob(new("presses"), BulletinKind.Desired), Token))
+        {
+            if (FleetJson.Read(notice.Json.Span, FleetJson.Default.DesiredJob) is { Text: { } text } wish)
+            {
+                await PostJobAsync(controller, wish.Request);
+                return text.GetRawText();
+            }
+        }
+
+        throw new InvalidOperationException("no job was submitted");
+    }
+}
