@@ -29,6 +29,7 @@ public sealed class FirmwareProfileTests : IDisposable
     [InlineData("stm32")]
     [InlineData("tasmota")]
     [InlineData("zigbee2mqtt")]
+    [InlineData("zigbee2mqtt-plug")]
     [InlineData("shelly-gen1")]
     [InlineData("shelly-gen2")]
     [InlineData("esphome")]
@@ -94,6 +95,20 @@ public sealed class FirmwareProfileTests : IDisposable
         File.WriteAllText(folder["profile.json"], sound.ToJsonString());
 
         Assert.Contains(named, Assert.Throws<TopologyException>(() => SensorProfile.Read(folder["profile.json"])).Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("[]", "settings must be an object with the list telemetry")]
+    [InlineData("""{ "telemetry": [{ "name": "a", "filter": "a", "fields": ["x"] }] }""", "settings.telemetry[0].window: give samples")]
+    public void Wrong_settings_of_a_sensor_are_named(string value, string named)
+    {
+        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(Folder, "tasmota", "profile.json")))!; // Sound, as another test shows.
+        sound["settings"] = JsonNode.Parse(value);
+        File.WriteAllText(folder["profile.json"], sound.ToJsonString());
+
+        var error = Assert.Throws<TopologyException>(() => SensorProfile.Read(folder["profile.json"]));
+
+        Assert.Contains(named, error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -58,8 +58,8 @@ public sealed class GatewayProfileTests
 
     private static TelemetrySettings Pasted(string name)
     {
-        using var pasted = JsonDocument.Parse(File.ReadAllText(FileOf(name, "README.md")).Split("```json")[1].Split("```")[0]);
-        var list = pasted.RootElement.GetProperty("telemetry").GetRawText();
+        using var pasted = JsonDocument.Parse(File.ReadAllText(FileOf(name, "profile.json")));
+        var list = pasted.RootElement.GetProperty("settings").GetProperty("telemetry").GetRawText();
         return Assert.Single(TelemetryReading.Read(Encoding.UTF8.GetBytes(list)).Sources);
     }
 

@@ -7,7 +7,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Live;
 
-/// <summary>Every sensor profile, from the settings that its README has to paste to an alarm on the third day.</summary>
+/// <summary>Every sensor profile, from its settings to an alarm on the third day.</summary>
 public sealed class SensorProfileAlarmTests
 {
     private const string Device = "device-1";
@@ -95,15 +95,14 @@ public sealed class SensorProfileAlarmTests
 
     private static PlayedAgent Pasted(string name)
     {
-        var json = File.ReadAllText(FileOf(name, "README.md")).Split("```json")[1].Split("```")[0];
-        using var pasted = JsonDocument.Parse(json);
+        using var pasted = JsonDocument.Parse(File.ReadAllText(FileOf(name, "profile.json")));
         var telemetry = TelemetryReading.Read(Section("telemetry"));
         var monitors = MonitorReading.Read(Section("monitors")).For([.. telemetry.Sources.Select(static source => source.Name)]);
         Assert.Empty(telemetry.Refused);
         Assert.Empty(monitors.Refused);
         return new(Assert.Single(telemetry.Sources), Assert.Single(monitors.Monitors));
 
-        byte[] Section(string key) => Encoding.UTF8.GetBytes(pasted.RootElement.GetProperty(key).GetRawText());
+        byte[] Section(string key) => Encoding.UTF8.GetBytes(pasted.RootElement.GetProperty("settings").GetProperty(key).GetRawText());
     }
 
     private static Task PlayAsync(PlayedAgent agent, SensorSimulator sensor, TimeSpan length)

@@ -44,6 +44,9 @@ public sealed record SensorProfile
     /// <summary>Where a person or a machine says what the telemetry shows: the class name as text, in force until the next; null where nobody says.</summary>
     public string? LabelTopic { get; init; }
 
+    /// <summary>The lists <c>telemetry</c> and <c>monitors</c> of an agent that watches such devices; null for none.</summary>
+    public JsonElement? Settings { get; init; }
+
     /// <summary>Reads a profile.</summary>
     /// <exception cref="Diagnostics.TopologyException">The file is missing, no JSON, of an agent, lacks a key or holds a value out of its range; the message names the key and the range.</exception>
     public static SensorProfile Read(string path) =>

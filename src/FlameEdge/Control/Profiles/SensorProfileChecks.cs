@@ -1,3 +1,6 @@
+using System.Text;
+using System.Text.Json;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology.Reading;
 using static FlameEdge.Control.Profiles.FirmwareProfileChecks;
 
@@ -30,6 +33,7 @@ internal static class SensorProfileChecks
             Within("telemetry.qualityOfService", telemetry.QualityOfService, 0, 1),
             telemetry.Fields.Count is > 0 and <= 64 ? null : $"telemetry.fields has {telemetry.Fields.Count}, but must have 1 to 64",
             telemetry.Fields.FirstOrDefault(field => field.Name.Length == 0 || field.Unit.Length == 0) is { } blank ? $"telemetry.fields has '{blank.Name}' in '{blank.Unit}', but must have a name and a unit" : null,
+            profile.Settings is { } settings ? Settings(settings) : null,
         ];
         return found.OfType<string>();
     }
@@ -62,6 +66,17 @@ internal static class SensorProfileChecks
             : null,
         telemetry.Fields.FirstOrDefault(static field => field.Decimals is < 0 or > 9) is { } precise ? $"telemetry.fields has '{precise.Name}' with {precise.Decimals} decimals, but must have 0 to 9" : null,
     ];
+
+    private static string? Settings(JsonElement settings)
+    {
+        if (settings.ValueKind != JsonValueKind.Object || !settings.TryGetProperty("telemetry", out var list))
+        {
+            return "settings must be an object with the list telemetry";
+        }
+
+        var refused = TelemetryReading.Read(Encoding.UTF8.GetBytes(list.GetRawText())).Refused;
+        return refused is [var first, ..] ? $"settings.{first.Key}: {first.Why}" : null;
+    }
 
     private static string? Known(string key, long value, long least, long most) => value == 0 ? null : Within(key, value, least, most);
 
