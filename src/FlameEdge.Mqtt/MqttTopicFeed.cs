@@ -15,7 +15,12 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
     private (string[] Filters, FeedQueue Queue)[] readers = [];
 
     /// <inheritdoc/>
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
+        WatchAsync(filters, static () => { }, cancellationToken);
+
+    /// <summary>The same for a reader that must know when the broker has confirmed the subscription.</summary>
+    public async IAsyncEnumerable<TopicMessage> WatchAsync(
+        IReadOnlyList<string> filters, Action subscribed, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var queue = new FeedQueue(queueName);
         var reader = (filters.ToArray(), queue);
@@ -27,6 +32,7 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         try
         {
             await bulk.SubscribeAsync([.. filters], cancellationToken);
+            subscribed();
             await foreach (var message in queue.Reader.ReadAllAsync(cancellationToken))
             {
                 yield return queue.Taken(message);

@@ -116,8 +116,9 @@ internal sealed class PayloadReader
         return value;
     }
 
-    // Programs in C send the zero at the end of their text, and editors a byte-order mark.
-    private static bool TryFit(ref ReadOnlySpan<byte> payload, PayloadFaults faults)
+    /// <summary>Trims a message of text. False if it is empty or too large.</summary>
+    /// <remarks>Programs in C send the zero at the end of their text, and editors a byte-order mark.</remarks>
+    public static bool TryFit(ref ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         if (payload.Length > LargestBytes)
         {

@@ -1,0 +1,71 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using FlameEdge.Channels;
+using FlameEdge.Live.Settings;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.Finding;
+
+/// <summary>The messages of a search, and the proposals that follow from them. Thread-safe.</summary>
+/// <param name="prefix">The first level of FlameEdge's own topics.</param>
+/// <param name="filters">What the user wants to be read.</param>
+/// <param name="agent">The own agent.</param>
+/// <param name="time">The clock of arrivals.</param>
+internal sealed class HeardSensors(string prefix, IReadOnlyList<string> filters, string agent, TimeProvider time)
+{
+    // The first messages of a sender that comes late show neither its rate nor all its fields. Later proposals wait for more.
+    private const double LateSeconds = 30;
+    private const double SettlingSeconds = 10;
+
+    private readonly long _start = time.GetTimestamp();
+    private readonly TopicSurvey _survey = new(prefix);
+    private readonly OtherAgents _others = new(agent);
+    private int _proposals;
+
+    private double Seconds => time.GetElapsedTime(_start).TotalSeconds;
+
+    /// <summary>Takes a message that may be a sensor's.</summary>
+    public void Add(TopicMessage message) => _survey.Add(message, Seconds);
+
+    /// <summary>Takes a message of an agent.</summary>
+    public void Add(LiveTopic topic, ReadOnlyMemory<byte> payload) => _others.Add(topic, payload);
+
+    /// <summary>Proposes datasets for what an agent with these settings does not read yet. The settings are not changed.</summary>
+    public Proposal Propose(JsonObject? settings)
+    {
+        var (topics, skipped, limits) = _survey.Read();
+        var (now, isFirst) = (Seconds, Interlocked.Increment(ref _proposals) == 1);
+        var settled = topics.FindAll(topic => isFirst || topic.FirstSeconds <= Math.Max(LateSeconds, now - SettlingSeconds));
+        var existing = settings?["telemetry"] as JsonArray ?? [];
+        var found = new DatasetProposal(settled, new(filters, now)
+        {
+            Profiles = EmbeddedProfiles.Read(),
+            Existing = TelemetryReading.Read(BytesOf(existing)).Sources,
+            Names = [.. existing.Select(static item => $"{(item as JsonObject)?["name"]}")],
+            Others = _others,
+        });
+        List<string> notes = [.. found.Notes, .. limits, .. LimitModels(found.Datasets, settings)];
+        return new(
+            topics.Count + skipped.Count,
+            [.. found.Datasets.Select(static one => new ProposedDataset(one.Name, one.Telemetry, one.Monitor, one.Devices, one.Pause))],
+            [.. found.LeftOut.Concat(skipped).Select(static one => (one.What, one.Why))],
+            notes);
+    }
+
+    private static byte[] BytesOf(JsonNode? node) => Encoding.UTF8.GetBytes(node?.ToJsonString() ?? "[]");
+
+    private static string[] LimitModels(IReadOnlyList<FoundDataset> datasets, JsonObject? settings)
+    {
+        var used = MonitorReading.Read(BytesOf(settings?["monitors"])).Monitors.Select(static monitor => monitor.Model).OfType<string>()
+            .Where(static model => LearnedModelName.Read(model) is not null)
+            .Distinct(StringComparer.Ordinal)
+            .Count();
+        var without = datasets.Skip(LearnedModelName.Most - used).ToList();
+        without.ForEach(static dataset => dataset.Monitor.Remove("model"));
+        return without is [var first, ..]
+            ? [$"An agent uses the models of at most {LearnedModelName.Most} jobs, so the monitors from {first.Name} on have no 'model'."]
+            : [];
+    }
+}

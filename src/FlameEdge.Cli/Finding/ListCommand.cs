@@ -1,0 +1,39 @@
+using System.CommandLine;
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.Finding;
+
+/// <summary><c>watch --list</c>: listens, and prints the sensors and their settings.</summary>
+internal static class ListCommand
+{
+    /// <summary>Runs it.</summary>
+    /// <param name="arguments">The verb's options.</param>
+    /// <param name="parsed">Their values.</param>
+    /// <param name="agent">The own agent, whose devices are listed although it watches them.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="cancellationToken">Ends it without a result.</param>
+    public static async Task RunAsync(
+        SearchArguments arguments, ParseResult parsed, string agent, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var (filters, listening, streams) = (arguments.Filters(parsed), arguments.Listening(parsed), parsed.InvocationConfiguration);
+        if (!arguments.Broker.IsGiven(parsed))
+        {
+            throw new TopologyException("watch --list needs your sensors' broker: name it with --broker, such as --broker mqtt://plant");
+        }
+
+        await using var search = await SensorSearch.StartAsync(arguments.Broker.Read(parsed), filters, agent, time, cancellationToken);
+        await streams.Error.WriteLineAsync($"Listening for {Durations.Text(listening)}…");
+        await Task.Delay(listening, time, cancellationToken);
+        var proposal = search.Propose(settings: null);
+        ProposalText.Write(proposal, listening, streams.Output);
+        if (proposal.Datasets.Count == 0)
+        {
+            await streams.Output.WriteLineAsync("No sensor was found. Check the filter and the login's rights, or try --listen 10m.");
+            return;
+        }
+
+        await streams.Output.WriteLineAsync();
+        ProposalText.WriteSettings(proposal, streams.Output);
+    }
+}

@@ -1,0 +1,19 @@
+using System.Text.Json.Nodes;
+
+namespace FlameEdge.Cli.Finding;
+
+/// <summary>What a search has found that the agent does not read yet.</summary>
+/// <param name="Topics">The number of topics that were heard, without FlameEdge's own.</param>
+/// <param name="Datasets">The new datasets.</param>
+/// <param name="LeftOut">Topics, devices and fields that are in none, with the reason.</param>
+/// <param name="Notes">Sentences that the user should read, such as about a limit that was reached.</param>
+internal sealed record Proposal(
+    int Topics, IReadOnlyList<ProposedDataset> Datasets, IReadOnlyList<(string What, string Why)> LeftOut, IReadOnlyList<string> Notes)
+{
+    /// <summary>The lists <c>telemetry</c> and <c>monitors</c>, as a copy.</summary>
+    public JsonObject ToSettings() => new()
+    {
+        ["telemetry"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Telemetry.DeepClone())]),
+        ["monitors"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Monitor.DeepClone())]),
+    };
+}

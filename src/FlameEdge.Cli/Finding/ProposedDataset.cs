@@ -1,0 +1,11 @@
+using System.Text.Json.Nodes;
+
+namespace FlameEdge.Cli.Finding;
+
+/// <summary>A dataset with its monitor, ready for an agent's configuration. The nodes have no parent.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Telemetry">The item of <c>telemetry</c>.</param>
+/// <param name="Monitor">The item of <c>monitors</c>.</param>
+/// <param name="Devices">The devices that were heard, as the broker's messages name them.</param>
+/// <param name="Pause">The usual seconds between two readings of a device; null if too few have come.</param>
+internal sealed record ProposedDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause);

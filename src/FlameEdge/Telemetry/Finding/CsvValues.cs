@@ -1,0 +1,39 @@
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Lists the values in lines of CSV. Without a header, the columns get names of ours.</summary>
+internal static class CsvValues
+{
+    /// <summary>The message; null if it is no CSV, or mostly text.</summary>
+    public static SeenMessage? Of(string text)
+    {
+        if (text.TrimStart('-').Split(',') is [{ Length: > 0 } whole, { Length: > 0 } part] && (whole + part).All(char.IsAsciiDigit))
+        {
+            return new("a decimal comma, or two values without names", []);
+        }
+
+        var separator = ";\t".FirstOrDefault(mark => text.Contains(mark, StringComparison.Ordinal), ',');
+        var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Take(SeenValue.Most)
+            .Select(line => Array.ConvertAll(line.Split(separator), static cell => cell.Trim(' ', '"')))
+            .ToList();
+        if (lines is not [{ Length: <= TelemetryChecks.MaximumFields } first, ..] || lines.Exists(line => line.Length != first.Length))
+        {
+            return null;
+        }
+
+        var hasHead = lines.Count > 1 && Array.TrueForAll(first, static cell => cell is [var start, ..] && char.IsLetter(start))
+            && !Array.Exists(first, IsValue) && first.Distinct(StringComparer.Ordinal).Count() == first.Length;
+        var names = hasHead ? first : NamesOf(first);
+        var readings = lines.Skip(hasHead ? 1 : 0).Select(line => names.Zip(line, SeenValue.Of).ToList()).ToList();
+        return 2 * lines[^1].Count(IsValue) >= first.Length ? new("csv", readings) : null;
+    }
+
+    private static bool IsValue(string cell) => ReadingValue.TimeOf(cell) is not null;
+
+    private static string[] NamesOf(string[] cells)
+    {
+        var time = Array.FindIndex(cells, FieldTrace.MayBeTime);
+        var device = Array.FindIndex(cells, static cell => !IsValue(cell) && TopicWords.IsNumbered(cell));
+        return [.. cells.Select((_, column) => column == time ? "time" : column == device ? "device" : $"column{column + 1}")];
+    }
+}

@@ -1,0 +1,98 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>The settings of a dataset while they are chosen. A change gives a new draft.</summary>
+/// <param name="json">An item of <c>telemetry</c>. Its filters may begin with an empty level.</param>
+internal sealed class DatasetDraft(JsonObject json)
+{
+    /// <summary>The profile that it comes from; null for none.</summary>
+    public KnownSender? Profile { get; init; }
+
+    /// <summary>The settings, which are not checked yet.</summary>
+    public TelemetrySettings Settings => field ??= ToJson().Deserialize(TelemetryJson.Default.TelemetrySettings) ?? new();
+
+    /// <summary>The filters that bring values.</summary>
+    public List<string> Filters => field ??= [.. FilterNodes(json).Select(static node => $"{node}").Distinct(StringComparer.Ordinal)];
+
+    /// <summary>The levels at which all filters have a wildcard that may be replaced by a name.</summary>
+    public IEnumerable<int> OpenLevels => Enumerable.Range(0, Filters[0].Split('/').Length)
+        .Where(level => Filters.TrueForAll(filter => filter.Split('/').ElementAtOrDefault(level) == "+"))
+        .Where(level => level != SparkplugValues.KindLevel || Settings.Format != "sparkplug");
+
+    /// <summary>A filter as the agent accepts it: its first level cannot be empty.</summary>
+    public static string Accepted(string filter) => filter.StartsWith('/') ? $"+{filter}" : filter;
+
+    /// <summary>True if one of its filters matches.</summary>
+    public bool Matches(string topic) => Filters.Exists(filter => TopicFilter.Matches(Accepted(filter), topic));
+
+    /// <summary>The same with a name in place of the wildcard at a level.</summary>
+    public DatasetDraft Narrowed(int level, string name) => WithFilters(filter =>
+        string.Join('/', filter.Split('/').Select((text, at) => at == level && text == "+" ? name : text)));
+
+    /// <summary>The same with other keys. Null removes a key.</summary>
+    public DatasetDraft With(params (string Key, JsonNode? Value)[] keys)
+    {
+        var changed = json.DeepClone().AsObject();
+        foreach (var (key, value) in keys)
+        {
+            if (value is null)
+            {
+                changed.Remove(key);
+            }
+            else
+            {
+                changed[key] = value.DeepClone();
+            }
+        }
+
+        return new(changed) { Profile = Profile };
+    }
+
+    /// <summary>The same with other fields. Plain values are expected on sibling topics.</summary>
+    public DatasetDraft WithFields(IReadOnlyList<string> fields)
+    {
+        var draft = With(("fields", ListOf(fields)), ("counters", Settings.Counters.Count == 0 ? null : ListOf(fields)));
+        if (json["topics"] is not JsonObject topics)
+        {
+            return draft;
+        }
+
+        var (known, topic) = topics.First();
+        var levels = $"{topic}".Split('/');
+        var place = Array.LastIndexOf(levels, known);
+        return draft.With(("topics", new JsonObject(fields.Select(name => KeyValuePair.Create(name, (JsonNode?)(topics[name]?.DeepClone()
+            ?? string.Join('/', levels.Select((text, level) => level == place ? name : text))))))));
+    }
+
+    /// <summary>Why the agent would refuse these settings; null if it accepts them.</summary>
+    public string? Refusal() => TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{ToJson().ToJsonString()}]")).Refused is [var first, ..]
+        ? $"{first.Key[(first.Key.IndexOf('.', StringComparison.Ordinal) + 1)..]}: {first.Why}"
+        : null;
+
+    /// <summary>The item of <c>telemetry</c>, with its name first.</summary>
+    public JsonObject ToJson() => new(Changed(Accepted).OrderBy(static key => key.Key != "name")
+        .Select(static key => KeyValuePair.Create(key.Key, key.Value?.DeepClone())));
+
+    private static JsonArray ListOf(IEnumerable<string> names) => new([.. names.Select(static name => (JsonNode?)name)]);
+
+    private static IEnumerable<JsonNode> FilterNodes(JsonObject dataset) =>
+        (dataset["topics"] as JsonObject ?? []).Select(static topic => topic.Value).Prepend(dataset["filter"]).OfType<JsonNode>();
+
+    private DatasetDraft WithFilters(Func<string, string> change) => new(Changed(change)) { Profile = Profile };
+
+    private JsonObject Changed(Func<string, string> change)
+    {
+        var changed = json.DeepClone().AsObject();
+        foreach (var node in FilterNodes(changed).Append(changed["offlineTopic"]).OfType<JsonNode>().ToList())
+        {
+            node.Parent![node.GetPropertyName()] = change($"{node}"); // not null: it is a member
+        }
+
+        return changed;
+    }
+}

@@ -1,0 +1,40 @@
+using System.Text.Json.Nodes;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>What must be the same on all agents that learn together from a dataset.</summary>
+/// <param name="Agent">The agent that has it.</param>
+/// <param name="Fields">The fields in their order.</param>
+/// <param name="Keys">The other keys as JSON. They are not checked yet.</param>
+internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, IReadOnlyList<(string Key, string Json)> Keys)
+{
+    /// <summary>Reads a <c>model</c> message; null for one without fields and window.</summary>
+    /// <exception cref="InvalidOperationException">A value is of the wrong kind.</exception>
+    public static DatasetForm? Of(string agent, JsonNode? model)
+    {
+        if (model?["fields"] is not JsonArray { Count: > 0 } fields || model["window"] is not JsonObject window)
+        {
+            return null;
+        }
+
+        (string Key, JsonNode? Value)[] keys = [("window", window), ("features", model["features"]), ("classes", model["datasetClasses"])];
+        var given = keys.Where(static key => key.Value is JsonObject or JsonArray { Count: > 0 });
+        return new(
+            agent,
+            [.. fields.Select(static name => $"{name}").Distinct(StringComparer.Ordinal)],
+            [.. given.Select(static key => (key.Key, key.Value!.ToJsonString()))]); // not null: chosen above
+    }
+
+    /// <summary>A draft with this form; null if the agent would refuse it, or would get no value of one of the devices.</summary>
+    public DatasetDraft? ApplyTo(DatasetDraft draft, IReadOnlyList<TopicTrial> topics)
+    {
+        var copy = draft.WithFields(Fields).With([.. Keys.Select(static key => (key.Key, JsonNode.Parse(key.Json)))]);
+        if (copy.Refusal() is not null)
+        {
+            return null;
+        }
+
+        var read = new DatasetTrial(copy.Settings, topics.Select(static topic => topic.Topic)).Topics;
+        return topics.SelectMany(static topic => topic.Devices).Except(read.SelectMany(static topic => topic.Devices)).Any() ? null : copy;
+    }
+}

@@ -1,0 +1,96 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Channels;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Completes drafts with name, window, classes and monitor, and collects them.</summary>
+internal sealed class DatasetList(SurveyTerms terms)
+{
+    private const string HealthyClass = "ok";
+    private readonly HashSet<string> _names = new(terms.Names, StringComparer.Ordinal);
+
+    /// <summary>The datasets.</summary>
+    public List<FoundDataset> All { get; } = [];
+
+    /// <summary>Sentences about them that the user should read.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>Why no further dataset can be added; null if one can.</summary>
+    public string? WhyFull => terms.Names.Count + All.Count < TelemetryReading.MaximumCount
+        ? null
+        : $"an agent has at most {TelemetryReading.MaximumCount} datasets";
+
+    /// <summary>Adds a dataset. Returns the reason if that is not possible, else null.</summary>
+    public string? Add(DatasetDraft draft, List<TopicTrial> topics)
+    {
+        if (WhyFull is { } full)
+        {
+            return full;
+        }
+
+        var pace = SendingPace.Of(topics, terms.Seconds);
+        var devices = topics.SelectMany(static topic => topic.Devices).Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        draft = (draft.Profile is null ? draft.With(pace.Window()) : draft).With(("classes", new JsonArray(HealthyClass)));
+        var (named, source) = DatasetNames.Of(draft, devices).Where(name => !_names.Contains(name))
+            .SelectMany(name => Named(draft, name, topics))
+            .First();
+        if (named.Refusal() is { } refusal)
+        {
+            return refusal;
+        }
+
+        var name = named.Settings.Name;
+        _names.Add(name);
+        var shown = devices.ConvertAll(static device => device.Length == 0 ? LiveTopic.All : device);
+        All.Add(new(name, named.ToJson(), MonitorOf(name, draft.Profile, pace), shown, pace.Pause));
+        if (source is not null)
+        {
+            Notes.Add($"{name} has the fields, window and classes of {source}.");
+        }
+
+        if (named.Settings.Format == "sparkplug")
+        {
+            Notes.Add($"If the nodes of {name} send aliases, the agent needs their next birth: request a rebirth after its start.");
+        }
+
+        return null;
+    }
+
+    private static JsonObject MonitorOf(string name, KnownSender? profile, SendingPace pace)
+    {
+        JsonObject monitor = new() { ["dataset"] = name, ["model"] = name };
+        foreach (var (key, value) in profile?.Monitor ?? [])
+        {
+            monitor.TryAdd(key, value?.DeepClone());
+        }
+
+        if (pace.SilentAfter is { } silence)
+        {
+            monitor.TryAdd("silentAfter", silence);
+        }
+
+        return monitor;
+    }
+
+    // A name under which other agents read other fields is not free: they could not learn together.
+    private IEnumerable<(DatasetDraft Draft, string? Source)> Named(DatasetDraft draft, string name, List<TopicTrial> topics)
+    {
+        var named = draft.With(("name", name));
+        var forms = terms.Others.FormsOf(name);
+        if (forms.Count == 0)
+        {
+            yield return (named, null);
+        }
+
+        foreach (var form in forms.DistinctBy(static form => string.Join('\n', form.Fields), StringComparer.Ordinal))
+        {
+            if (form.ApplyTo(named, topics) is { } copy)
+            {
+                yield return (copy, form.Agent);
+            }
+        }
+    }
+}

@@ -1,0 +1,38 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Finds names for a dataset.</summary>
+internal static class DatasetNames
+{
+    // Room for a dash and a number.
+    private const int LongestStart = SafeName.MaxLength - 6;
+
+    /// <summary>Names that the agent accepts, the best first, without end.</summary>
+    public static IEnumerable<string> Of(DatasetDraft draft, IReadOnlyList<string> devices)
+    {
+        var names = Wanted(draft, devices).Select(SafeName.From).OfType<string>().Distinct(StringComparer.Ordinal).ToList();
+        var start = names[0][..Math.Min(names[0].Length, LongestStart)].TrimEnd('-');
+        return names.Concat(Enumerable.Range(2, int.MaxValue - 2).Select(number => $"{start}-{number}"));
+    }
+
+    private static IEnumerable<string> Wanted(DatasetDraft draft, IReadOnlyList<string> devices)
+    {
+        var settings = draft.Settings;
+        var levels = draft.Filters[0].Split('/');
+        var fixedLevels = levels
+            .Where((level, at) => TopicWords.IsName(level) && !settings.DeviceLevels.Contains(at) && !settings.Topics.ContainsKey(level))
+            .Reverse();
+        var ofProfile = draft.Profile is { } profile ? new[] { $"{profile.Telemetry["name"]}", profile.Name } : [];
+        var alone = devices is [var only] && levels.Contains(only) ? new[] { only } : [];
+        if (TopicWords.StemOf(devices) is { } stem && SafeName.From(stem) is not null)
+        {
+            return [stem, .. alone, .. ofProfile.TakeLast(1).Concat(fixedLevels).Select(name => $"{stem}-{name}")];
+        }
+
+        string[] found = [.. ofProfile, .. fixedLevels.Take(1), .. alone];
+        var field = settings.Fields[0];
+        var others = fixedLevels.Skip(1).Append(field).Select(name => $"{found.FirstOrDefault()}-{name}");
+        return Array.Exists(found, static name => SafeName.From(name) is not null) ? [.. found, .. others] : [field, "sensors"];
+    }
+}

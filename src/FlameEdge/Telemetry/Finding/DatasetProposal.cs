@@ -1,0 +1,174 @@
+using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Proposes datasets for the topics of a survey that the agent does not read yet.</summary>
+internal sealed class DatasetProposal
+{
+    // Samples come at a profile's rate if their times differ from it by less than this share.
+    private const double RateTolerance = 0.1;
+    private const string NotInProfile = "not in the profile";
+
+    private readonly List<HeardTopic> _topics;
+    private readonly SurveyTerms _terms;
+    private readonly FilterChoice _filters;
+    private readonly DatasetList _list;
+    private readonly List<LeftOut> _leftOut = [];
+
+    // The fields that datasets read, by topic. No field is read twice.
+    private readonly Dictionary<string, HashSet<string>> _read = new(StringComparer.Ordinal);
+
+    // Topics that have a dataset, or a reason why they have none.
+    private readonly HashSet<string> _settled = new(StringComparer.Ordinal);
+
+    /// <summary>Makes the proposal.</summary>
+    public DatasetProposal(List<HeardTopic> topics, SurveyTerms terms)
+    {
+        (_topics, _terms) = (topics, terms);
+        _filters = new(terms.Filters, DevicePlaces.Most);
+        _list = new(terms);
+        NoteRead(terms.Existing.SelectMany(settings => new DatasetTrial(settings, topics).Topics));
+        var fresh = topics.FindAll(topic => !_settled.Contains(topic.Name));
+        AddProfiles([.. _settled]);
+        AddUnknown(fresh);
+    }
+
+    /// <summary>The new datasets.</summary>
+    public IReadOnlyList<FoundDataset> Datasets => _list.All;
+
+    /// <summary>Sentences about them that the user should read.</summary>
+    public IReadOnlyList<string> Notes => _list.Notes;
+
+    /// <summary>What they do not read, without texts and ids in messages that they do read.</summary>
+    public IEnumerable<LeftOut> LeftOut => _leftOut.Distinct();
+
+    private void AddProfiles(HashSet<string> old)
+    {
+        foreach (var profile in _terms.Profiles)
+        {
+            var draft = new DatasetDraft(profile.Telemetry) { Profile = profile };
+            var read = new DatasetTrial(draft.Settings, _topics).Topics;
+            if (read.Count > 0 && HasRate(draft, read))
+            {
+                Add(draft, read, old);
+                SkipOtherValues(draft, read);
+            }
+        }
+    }
+
+    private bool HasRate(DatasetDraft draft, List<TopicTrial> read) => draft.Settings.RateHz is not { } rate
+        || SendingPace.Of(read, _terms.Seconds) is not { Pause: { } pause } pace
+        || Math.Abs((pause * rate / pace.Samples) - 1) < RateTolerance;
+
+    private void SkipOtherValues(DatasetDraft draft, List<TopicTrial> read)
+    {
+        var devices = read.Where(topic => _settled.Contains(topic.Topic.Name)).SelectMany(static topic => topic.Devices).ToHashSet();
+        var others = _topics.Where(topic => draft.Profile?.OwnTopics.Any(filter => TopicFilter.Matches(filter, topic.Name)) == true
+            && devices.Contains(topic.Name.Split('/')[draft.Settings.DeviceLevel ?? 0]));
+        LeaveOut(others.Select(static topic => topic.Name), NotInProfile);
+    }
+
+    private void AddUnknown(List<HeardTopic> fresh)
+    {
+        var ofProfiles = SensorSources.Of(fresh.Where(topic => _read.ContainsKey(topic.Name)), []);
+        _leftOut.AddRange(ofProfiles.SelectMany(UnreadFields));
+
+        List<LeftOut> unread = [];
+        var sources = SensorSources.Of(fresh.Where(topic => !_settled.Contains(topic.Name)), unread);
+        foreach (var group in SourceGroup.Of(sources.FindAll(static source => source is { IsLive: true, Fields.Count: > 0 })))
+        {
+            var why = _list.WhyFull ?? AddGroup(group);
+            unread.AddRange(group.Sources.Where(source => !IsSettled(source)).Select(source => new LeftOut(source.Name, why)));
+        }
+
+        _leftOut.AddRange(sources.Where(source => source is not { IsLive: true, Fields.Count: > 0 } && !IsSettled(source))
+            .Select(static source => new LeftOut(source.Name, source.Fields.Count == 0 ? "measures nothing" : "only a retained message")));
+        _leftOut.AddRange(unread);
+    }
+
+    // Returns the reason for those sources of the group that get no dataset.
+    private string AddGroup(SourceGroup group)
+    {
+        List<LeftOut> fields = [];
+        if (GroupSettings.Of(group, fields) is not { } draft)
+        {
+            return FieldKinds.Counters;
+        }
+
+        var trial = new DatasetTrial(draft.Settings, _topics);
+        var names = draft.Settings.Fields.ToLookup(name => trial.Topics.Exists(topic => topic.Fields.Contains(name)));
+        if (!names[true].Any())
+        {
+            return trial.Fault ?? "no values";
+        }
+
+        var count = _list.All.Count;
+        var why = Add(draft.WithFields([.. names[true]]), trial.Topics, [.. _settled]);
+        if (_list.All.Count > count)
+        {
+            _leftOut.AddRange(fields.Concat(group.Sources.SelectMany(ShownOthers)));
+            _leftOut.AddRange(names[false].Select(static name => new LeftOut(name, "the agent cannot read it")));
+        }
+
+        return why;
+    }
+
+    // Returns the reason for those topics that get no dataset.
+    private string Add(DatasetDraft draft, List<TopicTrial> read, HashSet<string> old)
+    {
+        var blocked = read.FindAll(topic => _read.GetValueOrDefault(topic.Topic.Name)?.Overlaps(topic.Fields) == true || IsWatched(topic));
+        var own = read.Except(blocked).Where(topic => !old.Contains(topic.Topic.Name)).ToList();
+        foreach (var (part, topics) in own.Count == 0 ? [] : _filters.Parts(draft, own, blocked))
+        {
+            if (_list.Add(part, topics) is { } refusal)
+            {
+                LeaveOut(topics.Select(static topic => topic.Topic.Name), refusal);
+            }
+            else
+            {
+                NoteRead(topics);
+            }
+        }
+
+        return _filters.HasTooMany(own) ? $"more than {DevicePlaces.Most} devices, and no level of the topics divides them"
+            : own.Count == 0 ? "the agent cannot read it"
+            : "no filter reads it without topics that are read already, or were not asked for";
+    }
+
+    private bool IsWatched(TopicTrial topic)
+    {
+        var watched = topic.Devices.Select(device => (Device: device, Agent: _terms.Others.WatcherOf(device, topic.Fields)))
+            .Where(static one => one.Agent is not null)
+            .ToList();
+        if (watched.Count > 0 && _settled.Add(topic.Topic.Name))
+        {
+            _leftOut.AddRange(watched.Select(one =>
+                new LeftOut(one.Device.Length == 0 ? topic.Topic.Name : one.Device, $"watched by {one.Agent}")));
+        }
+
+        return watched.Count > 0;
+    }
+
+    private static IEnumerable<LeftOut> ShownOthers(SensorSource source) =>
+        source.Others.Where(static other => other.Why is not (FieldKinds.Text or FieldKinds.Ids));
+
+    private IEnumerable<LeftOut> UnreadFields(SensorSource source) => source.Form is SeenMessage.Plain or "csv" ? [] : source.Fields
+        .Where(trace => !source.Topics.Exists(topic => _read[topic.Name].Contains(trace.Name)))
+        .Select(static trace => new LeftOut(trace.Name, FieldKinds.IsCounter(trace.Name, [trace]) ? FieldKinds.Counters : NotInProfile))
+        .Concat(ShownOthers(source));
+
+    private bool IsSettled(SensorSource source) => source.Topics.Exists(topic => _settled.Contains(topic.Name));
+
+    private void LeaveOut(IEnumerable<string> topics, string why) =>
+        _leftOut.AddRange(topics.Where(_settled.Add).Select(topic => new LeftOut(topic, why)));
+
+    private void NoteRead(IEnumerable<TopicTrial> topics)
+    {
+        foreach (var topic in topics)
+        {
+            _settled.Add(topic.Topic.Name);
+            (_read.GetValueOrDefault(topic.Topic.Name) ?? (_read[topic.Topic.Name] = [])).UnionWith(topic.Fields);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Payloads;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Tries settings on surveyed messages, with the agent's own reader.</summary>
+internal sealed class DatasetTrial
+{
+    // A wide filter also matches the topics of other kinds of devices. So many messages without a value show such a topic.
+    private const int MostFailures = 12;
+
+    private readonly PayloadReader _reader;
+    private readonly DeviceNames _devices;
+
+    /// <summary>Reads the messages of all topics that the settings name.</summary>
+    public DatasetTrial(TelemetrySettings settings, IEnumerable<HeardTopic> topics)
+    {
+        _reader = new(settings);
+        _devices = new(settings);
+        var routes = new TopicRoutes(settings, _reader.Fields);
+        var matching = topics.Select(topic => (Trial: new TopicTrial(topic), Route: routes.Of(topic.Name)))
+            .Where(static topic => topic.Route.HasReadings)
+            .ToList();
+        var messages = matching.SelectMany(static topic => topic.Trial.Topic.Messages.Select((message, at) => (topic, message, at)));
+
+        // Sparkplug's data needs the birth that came before it, on another topic.
+        var isOrdered = settings.Format == "sparkplug";
+        var isPatient = isOrdered || settings.DeviceFields.Count > 0;
+        foreach (var ((trial, route), message, at) in isOrdered ? messages.OrderBy(static one => one.message.Number) : messages)
+        {
+            if (isPatient || at < MostFailures || trial.Readings.Count > 0)
+            {
+                Read(trial, route, message);
+            }
+        }
+
+        Topics = [.. matching.Select(static topic => topic.Trial).Where(static trial => trial.Readings.Count > 0)];
+    }
+
+    /// <summary>The topics that gave values.</summary>
+    public List<TopicTrial> Topics { get; }
+
+    /// <summary>Why the first message without a value had none; null if there was no such message.</summary>
+    public string? Fault { get; private set; }
+
+    private void Read(TopicTrial trial, TopicRoute route, HeardMessage message)
+    {
+        var (topic, faults) = (trial.Topic.Name, new PayloadFaults());
+        foreach (var own in route.Own.Where(own => _reader.ReadValue(own, message.Payload.Span, faults) is { } value && !double.IsNaN(value)))
+        {
+            trial.Fields.Add(_reader.Fields[own]);
+            trial.Readings.Add((_devices.Of(topic), message, null, 1));
+        }
+
+        foreach (var samples in route.IsShared ? _reader.Read(topic, message.Payload.Span, faults) : [])
+        {
+            trial.Fields.UnionWith(_reader.Fields.Where((_, at) => !Array.TrueForAll(samples.Fields[at], double.IsNaN)));
+            if (trial.Readings.Count < SeenValue.Most)
+            {
+                trial.Readings.Add((samples.Device ?? _devices.Of(topic), message, samples.TimeSeconds, samples.Count));
+            }
+        }
+
+        Fault ??= faults.All.Select(static fault => fault.Why).FirstOrDefault();
+    }
+}

@@ -1,0 +1,50 @@
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Finds the fields by which the messages of one topic name their devices.</summary>
+internal static class DeviceKeys
+{
+    private const int MostKeys = 3;
+    private static readonly HashSet<string> s_plain = Words.Set(
+        "device deviceid devicename devid deveui sensor sensorid machine machineid node nodeid host mac serial bn");
+
+    // These may also number the messages.
+    private static readonly HashSet<string> s_doubtful = Words.Set("id name");
+    private static readonly HashSet<string> s_classes = Words.Set("state status label class mode");
+
+    /// <summary>The value of <c>deviceField</c>; empty if the topic has one device.</summary>
+    public static List<string> Of(string form, string[] levels, List<List<SeenValue>> readings)
+    {
+        // Only what every reading has can name its device.
+        var keys = readings[0].Where(value => MayName(form, value)).Select(static value => value.Name).Distinct(StringComparer.Ordinal)
+            .Select(name => (Name: name, Texts: readings.ConvertAll(reading => TextIn(reading, name))))
+            .Where(static key => !key.Texts.Contains(string.Empty))
+            .Select(static key => (key.Name, First: key.Texts[0], Count: key.Texts.Distinct(StringComparer.Ordinal).Count()))
+            .ToList();
+        if (form == "influx" && keys.FindAll(static key => key.Count > 1 && !s_classes.Contains(key.Name)) is [_, ..] tags)
+        {
+            return [.. tags.Take(MostKeys).Select(static tag => tag.Name)];
+        }
+
+        // Receivers of radio sensors send these two, and an id is unique only within its model.
+        if (keys.Count(static key => key.Name is "model" or "id") == 2 && !keys.Exists(key => key.Name == "id" && levels.Contains(key.First)))
+        {
+            return ["model", "id"];
+        }
+
+        var plain = keys.Where(key => s_plain.Contains(WordOf(key.Name))).OrderByDescending(static key => key.Count).ToList();
+        var isInTopic = plain.Exists(key => key.Count == 1 && (levels.Contains(key.First) || key.Name == JsonValues.BaseName));
+        var recurring = keys.Where(key => s_doubtful.Contains(key.Name) && key.Count > 1 && key.Count < readings.Count);
+        var found = plain.Where(static key => key.Count > 1).Concat(recurring).Concat(isInTopic ? [] : plain);
+        return [.. found.Take(1).Select(static key => key.Name)];
+    }
+
+    /// <summary>The text of a field; empty if the reading lacks it.</summary>
+    public static string TextIn(List<SeenValue> reading, string name) => reading.Find(value => value.Name == name).Text ?? string.Empty;
+
+    private static bool MayName(string form, SeenValue value) => TelemetryChecks.IsName(value.Name) && (form == "influx"
+        ? value.Number is null
+        : form != "sparkplug" && (value.Number is not { } number || double.IsInteger(number))
+            && (value.Name == "model" || s_doubtful.Contains(value.Name) || s_plain.Contains(WordOf(value.Name))));
+
+    private static string WordOf(string path) => string.Concat(Words.Of(path[(path.LastIndexOf('.') + 1)..]));
+}

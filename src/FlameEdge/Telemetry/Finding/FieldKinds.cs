@@ -1,0 +1,86 @@
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Decides by its name and its values whether a field is a measurement.</summary>
+internal static class FieldKinds
+{
+    /// <summary>The reason for a field that only rises.</summary>
+    public const string Counters = "counters";
+
+    /// <summary>The reason for a field that names something.</summary>
+    public const string Ids = "ids";
+
+    /// <summary>The reason for a field that holds no number.</summary>
+    public const string Text = "text";
+
+    // Five values of a noisy quantity rise in a row once in 120 tries.
+    private const int LeastRises = 4;
+
+    // A slow count of parts rises once or twice while the survey lasts.
+    private const int LeastWholeValues = 10;
+
+    private static readonly HashSet<string> s_quantities = Words.Set(
+        "temp temperature heat humidity hum pressure bar power apower watts voltage volts current amps frequency freq load speed rpm "
+        + "flow level vibration vib rms torque force weight co pm voc illuminance lux moisture position factor rate");
+
+    private static readonly HashSet<string> s_counters = Words.Set(
+        "energy aenergy total count counter parts pieces cycles kwh wh odometer today yesterday");
+
+    private static readonly HashSet<string> s_meters = Words.Set("energy aenergy kwh wh");
+    private static readonly HashSet<string> s_radio = Words.Set("linkquality lqi rssi snr wifi rsrp rsrq rx tx dr airtime lora cnt");
+    private static readonly HashSet<string> s_battery = Words.Set("battery batt bat vbat");
+    private static readonly HashSet<string> s_uptime = Words.Set("uptime heap millis boot boots");
+    private static readonly HashSet<string> s_times = Words.Set("t ts time timestamp stamp date datetime epoch at seen updated utc");
+    private static readonly HashSet<string> s_clocks = Words.Set("ts time timestamp date datetime epoch");
+    private static readonly HashSet<string> s_ids = Words.Set(
+        "id uuid eui mac serial version firmware model channel port address addr seq sequence unit quality");
+
+    private static readonly HashSet<string> s_settings = Words.Set(
+        "brightness dimmer color colour setpoint target preset calibration sensitivity timeout threshold countdown update config led");
+
+    private static readonly HashSet<string> s_switches = Words.Set(
+        "state status online connected available availability lwt power relay switch output light on enabled lock confirmed adr");
+
+    /// <summary>True if the name has a word such as <c>temperature</c>.</summary>
+    public static bool IsQuantity(string name) => Words.Of(name).Exists(s_quantities.Contains);
+
+    /// <summary>True if a field holds dates, or numbers that are times since 1970.</summary>
+    public static bool IsTime(FieldTrace field) => field.IsDate || (field.IsSince1970 && Words.Of(field.Name).Exists(s_times.Contains));
+
+    /// <summary>Why a field is no measurement; null if it is one, or a counter.</summary>
+    /// <param name="field">The field.</param>
+    /// <param name="hasBattery">True if the device has a field <c>battery</c>. Its <c>voltage</c> is then that of the battery.</param>
+    public static string? WhyNot(FieldTrace field, bool hasBattery)
+    {
+        var words = Words.Of(field.Name);
+        var last = Words.Of(field.Name[(field.Name.LastIndexOf('.') + 1)..]);
+        return field switch
+        {
+            _ when IsTime(field) || (last is [var only] && s_clocks.Contains(only)) => "times",
+            { HasNumbers: false } => Text,
+            _ when !TelemetryChecks.IsName(field.Name) => "no usable name",
+            _ when words.Exists(s_radio.Contains) && !last.Exists(s_quantities.Contains) => "radio",
+            _ when last.Exists(s_battery.Contains) || (hasBattery && field.Name == "voltage") => "battery",
+            _ when words.Exists(s_uptime.Contains) => "uptime",
+            _ when last is [.., var end] && s_ids.Contains(end) && !words.Contains("air", StringComparer.OrdinalIgnoreCase) => Ids,
+            _ when words.Exists(s_settings.Contains) || (field.IsYesNo && last.Exists(s_switches.Contains)) => "settings",
+            _ => null,
+        };
+    }
+
+    /// <summary>True if a field only rises, judged by all devices that send it.</summary>
+    /// <remarks>A quantity may rise for as long as the survey lasts, as the temperature of a machine does after its start.</remarks>
+    public static bool IsCounter(string name, IReadOnlyList<FieldTrace> devices)
+    {
+        if (IsQuantity(name[(name.LastIndexOf('.') + 1)..]) || devices.Any(static field => field.Falls > 0 || field.IsYesNo))
+        {
+            return false;
+        }
+
+        return Words.Of(name).Exists(s_counters.Contains) || (!IsQuantity(name) && devices.Any(static field =>
+            field.Rises >= LeastRises || field is { IsWhole: true, Rises: > 0, Count: >= LeastWholeValues }));
+    }
+
+    /// <summary>True for a counter that measures, such as that of an energy meter. Others count messages or parts.</summary>
+    public static bool IsMeter(string name, IReadOnlyList<FieldTrace> devices) =>
+        Words.Of(name).Exists(s_meters.Contains) || devices.Any(static field => !field.IsWhole);
+}

@@ -1,0 +1,86 @@
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>How the values of one field have behaved on one topic.</summary>
+/// <param name="name">The field.</param>
+internal sealed class FieldTrace(string name)
+{
+    // The sizes that the agent reads as seconds since 1970, and from which on it reads smaller units.
+    private const double LeastSeconds = 9e8;
+    private const double MostSeconds = 2.6e9;
+    private const double LeastMilliseconds = 9e11;
+
+    private readonly Dictionary<string, double> _last = new(StringComparer.Ordinal);
+    private int _texts;
+    private int _dates;
+    private int _since1970;
+    private int _words;
+
+    /// <summary>The field.</summary>
+    public string Name => name;
+
+    /// <summary>Its numbers and dates, without missing values.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>How often a device's value was above its previous one.</summary>
+    public int Rises { get; private set; }
+
+    /// <summary>How often it was below.</summary>
+    public int Falls { get; private set; }
+
+    /// <summary>How often it was the same.</summary>
+    public int Stays { get; private set; }
+
+    /// <summary>The length of its last array of samples; 0 for single values.</summary>
+    public int Samples { get; private set; }
+
+    /// <summary>True if no value had a fraction.</summary>
+    public bool IsWhole { get; private set; } = true;
+
+    /// <summary>True if most values were numbers.</summary>
+    public bool HasNumbers => Count > _texts;
+
+    /// <summary>True if all values were words such as <c>on</c> and <c>no</c>.</summary>
+    public bool IsYesNo => Count > 0 && _words == Count;
+
+    /// <summary>True if all values were dates.</summary>
+    public bool IsDate => Count > 0 && _dates == Count;
+
+    /// <summary>True if most values had the size of a time since 1970.</summary>
+    public bool IsSince1970 => 2 * _since1970 > Count;
+
+    /// <summary>True for a date, and for a number that has the size of a time since 1970.</summary>
+    public static bool MayBeTime(string text) =>
+        ReadingValue.TimeOf(text) is { } time && (time.Kind == ReadingTime.Kinds.Seconds || HasSizeOfTime(time.Value));
+
+    /// <summary>Takes the next value of a device.</summary>
+    public void Add(string device, SeenValue seen)
+    {
+        if ((seen.Number ?? ReadingValue.TimeOf(seen.Text)?.Value) is not { } value)
+        {
+            _texts++;
+            return;
+        }
+
+        if (double.IsNaN(value))
+        {
+            return;
+        }
+
+        Count++;
+        Samples = seen.Samples;
+        IsWhole &= double.IsInteger(value);
+        _dates += seen.Number is null ? 1 : 0;
+        _since1970 += HasSizeOfTime(value) ? 1 : 0;
+        _words += seen.Text is [var first, ..] && char.IsLetter(first) ? 1 : 0;
+        if (_last.TryGetValue(device, out var last))
+        {
+            Rises += value > last ? 1 : 0;
+            Falls += value < last ? 1 : 0;
+            Stays += value == last ? 1 : 0;
+        }
+
+        _last[device] = value;
+    }
+
+    private static bool HasSizeOfTime(double value) => value is (>= LeastSeconds and < MostSeconds) or >= LeastMilliseconds;
+}

@@ -1,0 +1,53 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Narrows the filters of a dataset until they read only what they should. That may take several datasets.</summary>
+/// <param name="allowed">The filters that the user has named.</param>
+/// <param name="mostDevices">Devices of one dataset.</param>
+internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevices)
+{
+    /// <summary>The datasets, each with its topics. Topics that no filter can separate are in none.</summary>
+    /// <param name="draft">The dataset with its widest filters.</param>
+    /// <param name="own">The topics that it should read.</param>
+    /// <param name="blocked">The topics that it must not read.</param>
+    public List<(DatasetDraft Draft, List<TopicTrial> Topics)> Parts(DatasetDraft draft, List<TopicTrial> own, List<TopicTrial> blocked)
+    {
+        blocked = blocked.FindAll(topic => draft.Matches(topic.Topic.Name));
+        if (blocked.Count == 0 && !HasTooMany(own) && draft.Filters.TrueForAll(IsUsable))
+        {
+            return [(Completed(draft), own)];
+        }
+
+        var fewest = draft.OpenLevels
+            .Select(level => (Level: level, Parts: own.ToLookup(topic => topic.Topic.Name.Split('/')[level], StringComparer.Ordinal)))
+            .OrderBy(static choice => choice.Parts.Count)
+            .Take(1)
+            .Where(static choice => choice.Parts.Count <= TelemetryReading.MaximumCount);
+        return [.. fewest.SelectMany(choice =>
+            choice.Parts.SelectMany(part => Parts(draft.Narrowed(choice.Level, part.Key), [.. part], blocked)))];
+    }
+
+    /// <summary>True if one dataset cannot hold the devices of these topics.</summary>
+    public bool HasTooMany(IEnumerable<TopicTrial> topics) =>
+        topics.SelectMany(static topic => topic.Devices).Distinct(StringComparer.Ordinal).Skip(mostDevices).Any();
+
+    private bool IsUsable(string filter) =>
+        TopicFilter.Problem(DatasetDraft.Accepted(filter)) is null && allowed.Any(wide => TopicFilter.Covers(wide, filter));
+
+    private DatasetDraft Completed(DatasetDraft draft)
+    {
+        // The broker may refuse topics that the user has not named.
+        if (draft.Settings.OfflineTopic is { } offline && !IsUsable(offline))
+        {
+            return draft.With(("offlineTopic", null));
+        }
+
+        // The birth and the death of a Sparkplug node count for its devices too.
+        return draft.Settings.Format == "sparkplug" && draft.Filters[0].Split('/') is [_, _, _, _, "+"]
+            && $"{draft.Filters[0][..^1]}#" is var whole && IsUsable(whole)
+            ? draft.With(("filter", whole))
+            : draft;
+    }
+}

@@ -1,0 +1,11 @@
+using System.Text.Json.Nodes;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>A dataset that the agent accepts, and that gets values from the surveyed messages.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Telemetry">The item of <c>telemetry</c>.</param>
+/// <param name="Monitor">The item of <c>monitors</c>.</param>
+/// <param name="Devices">The devices that were heard.</param>
+/// <param name="Pause">The usual seconds between two readings of a device; null if too few have come.</param>
+internal sealed record FoundDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause);

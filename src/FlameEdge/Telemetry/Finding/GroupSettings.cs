@@ -1,0 +1,76 @@
+using System.Text.Json.Nodes;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Writes the settings that read a group of sources.</summary>
+internal static class GroupSettings
+{
+    /// <summary>The settings without name and window; null if the group measures nothing.</summary>
+    /// <param name="group">The sources.</param>
+    /// <param name="leftOut">Takes the fields that are not read.</param>
+    public static DatasetDraft? Of(SourceGroup group, List<LeftOut> leftOut)
+    {
+        var (fields, areCounters) = FieldsOf(group.Sources, leftOut);
+        if (fields.Count == 0)
+        {
+            return null;
+        }
+
+        var (first, filter) = (group.Sources[0], string.Join('/', group.Pattern()));
+        JsonObject json = [];
+        if (first.Form == SeenMessage.Plain)
+        {
+            json["topics"] = new JsonObject(fields.Select(name =>
+                KeyValuePair.Create(name, (JsonNode?)filter.Replace(SensorSource.FieldPlace, name, StringComparison.Ordinal))));
+        }
+        else
+        {
+            json["filter"] = filter;
+        }
+
+        Put(json, "format", first.Form is "json" or SeenMessage.Plain ? [] : [first.Form], isList: false);
+        Put(json, "columns", [.. first.Columns], isList: true);
+        Put(json, "deviceLevel", [.. group.DeviceLevels()], isList: false);
+        Put(json, "deviceField", [.. first.DeviceFields], isList: false);
+        Put(json, "timeField", [.. TimesOf(group.Sources).Take(1)], isList: false);
+        Put(json, "fields", [.. fields], isList: true);
+        Put(json, "counters", areCounters ? [.. fields] : [], isList: true);
+        return new(json);
+    }
+
+    private static void Put(JsonObject json, string key, JsonNode?[] items, bool isList)
+    {
+        if (items.Length > 0)
+        {
+            json[key] = items is [var only] && !isList ? only : new JsonArray(items);
+        }
+    }
+
+    private static IEnumerable<string> TimesOf(List<SensorSource> sources) => sources
+        .SelectMany(static source => source.Times)
+        .GroupBy(static time => time.Name, StringComparer.Ordinal)
+        .Where(time => time.Count() == sources.Count && time.Any(static trace => trace.Rises > 0))
+        .Select(static time => time.Key);
+
+    // A meter has nothing but counters. The agent then watches their increase.
+    private static (List<string> Names, bool AreCounters) FieldsOf(List<SensorSource> sources, List<LeftOut> leftOut)
+    {
+        var all = sources.SelectMany(static source => source.Fields)
+            .GroupBy(static trace => trace.Name, static (name, traces) => (Name: name, Traces: traces.ToList()), StringComparer.Ordinal)
+            .ToList();
+        var counters = all.FindAll(static one => FieldKinds.IsCounter(one.Name, one.Traces));
+        var areCounters = counters.Count == all.Count;
+        var wanted = areCounters ? all.FindAll(static one => FieldKinds.IsMeter(one.Name, one.Traces)) : [.. all.Except(counters)];
+        leftOut.AddRange(counters.Except(wanted).Select(static one => new LeftOut(one.Name, FieldKinds.Counters)));
+
+        // The arrays of one message must have the same length.
+        var samples = wanted.Select(static one => one.Traces[0].Samples).DefaultIfEmpty().Max();
+        var uneven = wanted.FindAll(one => one.Traces[0].Samples > 1 && one.Traces[0].Samples != samples);
+        leftOut.AddRange(uneven.Select(static one => new LeftOut(one.Name, "an array of another length")));
+
+        var names = wanted.Except(uneven).OrderByDescending(static one => one.Traces.Count).Select(static one => one.Name).ToList();
+        var most = TelemetryChecks.MaximumFields;
+        leftOut.AddRange(names.Skip(most).Select(name => new LeftOut(name, $"a dataset has at most {most} fields")));
+        return ([.. names.Take(most)], areCounters);
+    }
+}

@@ -1,0 +1,103 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlameEdge.Channels;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>What other agents watch, by their retained messages. Thread-safe.</summary>
+/// <param name="self">The own agent, whose messages do not count.</param>
+internal sealed class OtherAgents(string self)
+{
+    // Far more than a fleet has. They bound the memory if a broker holds nonsense.
+    private const int MostDevices = 65_536;
+    private const int MostModels = 1024;
+    private const int LargestModelBytes = 16 << 10;
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, HashSet<(string Agent, string Dataset)>> _watchers = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Agent, string Dataset), DatasetForm> _forms = [];
+    private int _count;
+
+    /// <summary>Takes a device's state, a list of devices or a dataset's <c>model</c> message. An empty one takes the last back.</summary>
+    public void Add(LiveTopic topic, ReadOnlyMemory<byte> payload)
+    {
+        var agent = topic.Agent.Value;
+        if (agent == self || !SafeName.IsSafe(agent))
+        {
+            return;
+        }
+
+        lock (_gate)
+        {
+            try
+            {
+                Take(topic, payload);
+            }
+            catch (Exception error) when (error is JsonException or InvalidOperationException or ArgumentException)
+            {
+                // It is no message of an agent.
+            }
+        }
+    }
+
+    /// <summary>The agent that watches a device of this name with one of these fields; null for none.</summary>
+    public string? WatcherOf(string device, IEnumerable<string> fields)
+    {
+        lock (_gate)
+        {
+            return (_watchers.GetValueOrDefault(DeviceName.LevelOf(device)) ?? [])
+                .Where(watcher => _forms.TryGetValue(watcher, out var form) ? form.Fields.Intersect(fields).Any() : device.Length > 0)
+                .Select(static watcher => watcher.Agent)
+                .Min(StringComparer.Ordinal);
+        }
+    }
+
+    /// <summary>The forms that other agents have given a dataset of this name, in the order of the agents' names.</summary>
+    public List<DatasetForm> FormsOf(string dataset)
+    {
+        lock (_gate)
+        {
+            return [.. _forms.Where(form => form.Key.Dataset == dataset)
+                .OrderBy(static form => form.Key.Agent, StringComparer.Ordinal)
+                .Select(static form => form.Value)];
+        }
+    }
+
+    private void Take(LiveTopic topic, ReadOnlyMemory<byte> payload)
+    {
+        var key = (Agent: topic.Agent.Value, topic.Dataset);
+        if (topic.Kind == LiveKind.Model)
+        {
+            _forms.Remove(key);
+            if (_forms.Count < MostModels && payload.Length is > 0 and <= LargestModelBytes && SafeName.IsSafe(key.Dataset)
+                && DatasetForm.Of(key.Agent, JsonNode.Parse(payload.Span)) is { } form)
+            {
+                _forms[key] = form;
+            }
+        }
+        else if (topic.Kind == LiveKind.State && payload.IsEmpty)
+        {
+            _watchers.GetValueOrDefault(topic.Device)?.Remove(key);
+        }
+        else if (topic.Kind == LiveKind.State)
+        {
+            Note(key, topic.Device);
+        }
+        else if (topic.Kind == LiveKind.Devices && payload.Length is > 0 and <= LiveTopic.LongestListBytes)
+        {
+            foreach (var (dataset, devices) in JsonNode.Parse(payload.Span)?["datasets"]?.AsObject() ?? [])
+            {
+                devices?.AsArray().ToList().ForEach(device => Note((key.Agent, dataset), $"{device}"));
+            }
+        }
+    }
+
+    private void Note((string Agent, string Dataset) watcher, string device)
+    {
+        if (_count < MostDevices && SafeName.IsSafe(device) && SafeName.IsSafe(watcher.Dataset))
+        {
+            _count += (_watchers.GetValueOrDefault(device) ?? (_watchers[device] = [])).Add(watcher) ? 1 : 0;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using System.Text;
+using System.Text.Unicode;
+using FlameEdge.Telemetry.Payloads;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>The form of a message and its values, found without any settings.</summary>
+/// <param name="Form">A dataset's <c>format</c>, or <see cref="Plain"/>. Without readings, the reason why it cannot be read.</param>
+/// <param name="Readings">The values of each object or line.</param>
+internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
+{
+    /// <summary>The form of a value that is alone in its message.</summary>
+    public const string Plain = "value";
+
+    /// <summary>The tag that holds the measurement of a line of Influx line protocol.</summary>
+    public const string Measurement = "_measurement";
+
+    /// <summary>Reads any bytes but those of Sparkplug B.</summary>
+    /// <param name="levels">The levels of its topic.</param>
+    /// <param name="payload">The message.</param>
+    public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload)
+    {
+        if (!PayloadReader.TryFit(ref payload, new()))
+        {
+            return new(FieldKinds.Text, []);
+        }
+
+        if (!Utf8.IsValid(payload) || payload.ContainsAnyInRange((byte)0, (byte)'\b'))
+        {
+            return new("binary", []);
+        }
+
+        if (payload[0] is (byte)'{' or (byte)'[')
+        {
+            return JsonValues.Of(levels, payload);
+        }
+
+        var text = Encoding.UTF8.GetString(payload);
+        var alone = SeenValue.Of(Plain, text.Trim('"'));
+        return alone.Number is null ? OfInflux(text) ?? CsvValues.Of(text) ?? new(FieldKinds.Text, []) : new(Plain, [[alone]]);
+    }
+
+    // Tags are texts, even if they look like numbers.
+    private static SeenMessage? OfInflux(string text)
+    {
+        List<List<SeenValue>> readings = [];
+        var at = 0;
+        while (readings.Count < SeenValue.Most && InfluxLine.SkipToLine(text, ref at) && InfluxLine.Read(text, ref at) is { } line)
+        {
+            var tags = line.Tags.Prepend((Key: Measurement, Text: line.Measurement))
+                .Select(static tag => new SeenValue(tag.Key, tag.Text, null));
+            var fields = line.Fields.Select(static field => new SeenValue(field.Key, field.Number is null ? "" : field.Text, field.Number));
+            readings.Add([.. tags.Concat(fields).Take(SeenValue.Most)]);
+        }
+
+        return readings.Count == 0 ? null : new("influx", readings);
+    }
+}

@@ -1,0 +1,90 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>How often the devices of a dataset send, and the window and the limit for silence that follow from it.</summary>
+/// <param name="Pause">The usual seconds between two readings of a device; null if too few have come.</param>
+/// <param name="SteadyPause">The pause of the slowest device if all send steadily; else null.</param>
+/// <param name="Samples">Samples in a reading.</param>
+internal sealed record SendingPace(double? Pause, double? SteadyPause, int Samples)
+{
+    // One message a second, with room for a sender that is a little late.
+    private const double FastSeconds = 1.1;
+    private const double WindowSeconds = 2;
+    private const int LeastSamples = 4;
+    private const int SilentPauses = 10;
+    private const int MinuteSeconds = 60;
+
+    // A steady sender's pauses are at most so many times the usual one. The network adds its own delay.
+    private const double Spread = 2;
+    private const double DelaySeconds = 0.5;
+
+    /// <summary>The value of <c>silentAfter</c>; null for the default.</summary>
+    public string? SilentAfter => SteadyPause * SilentPauses is { } seconds && seconds < TimeSpan.FromDays(SilentPauses).TotalSeconds
+        ? Durations.Text(TimeSpan.FromSeconds(Math.Max(MinuteSeconds, Math.Round(seconds))))
+        : null;
+
+    /// <summary>Measures the pace.</summary>
+    /// <param name="topics">What was read; at least one.</param>
+    /// <param name="now">Seconds since the survey's start.</param>
+    public static SendingPace Of(IReadOnlyList<TopicTrial> topics, double now)
+    {
+        // A device with a topic for each field has a sample as often as its fastest topic sends.
+        var devices = topics
+            .SelectMany(static topic => topic.Readings.Where(static reading => !reading.Message.IsRetained)
+                .GroupBy(static reading => reading.Device, StringComparer.Ordinal))
+            .GroupBy(static readings => readings.Key, readings => OfSeries([.. readings], now), StringComparer.Ordinal)
+            .Select(static series => series.MinBy(static one => one.Pause ?? double.MaxValue))
+            .ToList();
+        var pauses = devices.Select(static device => device.Pause).OfType<double>().ToList();
+        var isSteady = devices.Count > 0 && devices.TrueForAll(static device => device.IsSteady);
+        var samples = Median([.. topics.Select(static topic => (double)topic.Readings[^1].Samples)]);
+        return new(pauses.Count == 0 ? null : Rounded(Median(pauses), 2), isSteady ? Rounded(pauses.Max(), 2) : null, (int)samples);
+    }
+
+    /// <summary>The keys <c>window</c> and <c>features</c>. Gateways that measure a little differently get the same length.</summary>
+    public (string Key, JsonNode? Value)[] Window()
+    {
+        var inWindow = Pause is { } pause and <= FastSeconds ? Math.Max(LeastSamples, Rounded(WindowSeconds / pause, 1) * Samples) : 1;
+        var samples = (int)Math.Clamp(inWindow, Samples, WindowChecks.MaximumSamples);
+        JsonArray features = samples > 1 ? new("mean", "std") : new("mean");
+        return [("window", new JsonObject { ["samples"] = samples }), ("features", features)];
+    }
+
+    private static (double? Pause, bool IsSteady) OfSeries(
+        List<(string Device, HeardMessage Message, double? Time, int Samples)> readings, double now)
+    {
+        // The sensor's own times are right also in a backlog.
+        var steps = Steps(readings.Select(static reading => reading.Time).OfType<double>()).FindAll(static step => step > 0);
+        if (steps.Count > 0)
+        {
+            var usual = Median(steps);
+            return (usual, steps.Count > 1 && steps.Count(step => step > Spread * usual) * SilentPauses <= steps.Count);
+        }
+
+        // A few messages at once show no rate.
+        var arrivals = readings.ConvertAll(static reading => reading.Message.Seconds);
+        var span = arrivals[^1] - arrivals[0];
+        if (span <= 0 || (span < WindowSeconds && arrivals.Count < TopicSurvey.MostMessages))
+        {
+            return (null, false);
+        }
+
+        var mean = span / (arrivals.Count - 1);
+        var isSteady = Steps(arrivals.Append(now)).Max() <= (Spread * mean) + DelaySeconds;
+        return isSteady ? (mean, arrivals.Count > 2) : ((now - arrivals[0]) / arrivals.Count, false);
+    }
+
+    private static List<double> Steps(IEnumerable<double> times)
+    {
+        var all = times.ToList();
+        return [.. all.Zip(all.Skip(1), static (before, after) => after - before)];
+    }
+
+    private static double Median(List<double> values) => values.Order().ElementAt(values.Count / 2);
+
+    private static double Rounded(double value, int digits) =>
+        double.Parse(value.ToString($"G{digits}", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+}

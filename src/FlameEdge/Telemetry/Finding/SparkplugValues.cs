@@ -1,0 +1,58 @@
+using FlameEdge.Telemetry.Payloads.Sparkplug;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Lists the metrics of one Sparkplug node or device.</summary>
+internal static class SparkplugValues
+{
+    /// <summary>The level of a topic that holds the kind of message, such as <c>DDATA</c>.</summary>
+    public const int KindLevel = 2;
+
+    /// <summary>What the births and the data of a sender hold, as one message.</summary>
+    public static SeenMessage Of(SparkplugTopic sender, IEnumerable<HeardTopic> topics)
+    {
+        var messages = topics
+            .SelectMany(static topic => topic.Messages, static (topic, message) => (SparkplugTopic.Of(topic.Name)?.Kind, Heard: message))
+            .Where(static message => message.Kind is "NBIRTH" or "DBIRTH" or "NDATA" or "DDATA")
+            .OrderBy(static message => message.Heard.Number);
+        HashSet<string> names = new(StringComparer.Ordinal);
+        var known = new SparkplugSender(sender, names);
+        List<List<SeenValue>> readings = [];
+        var why = "measures nothing";
+        foreach (var (kind, heard) in messages)
+        {
+            if (SparkplugMessage.Read(heard.Payload.Span) is not { IsCompressed: false } message)
+            {
+                why = "broken or compressed Sparkplug";
+                continue;
+            }
+
+            if (kind is "NBIRTH" or "DBIRTH")
+            {
+                names.UnionWith(known.Named(message.Metrics).Select(static named => named.Name).OfType<string>());
+                known.Learn(message);
+            }
+
+            why = message.Metrics.Exists(known.IsUnknown) ? "Sparkplug aliases without a birth; request a rebirth of the node" : why;
+            if (ValuesOf(known, message).Take(SeenValue.Most).ToList() is [_, ..] values)
+            {
+                readings.Add(values);
+            }
+        }
+
+        return new(readings.Count == 0 ? why : "sparkplug", readings);
+    }
+
+    private static IEnumerable<SeenValue> ValuesOf(SparkplugSender sender, SparkplugMessage message)
+    {
+        foreach (var (name, metric) in sender.Named(message.Metrics))
+        {
+            if (name is not null && name.Split('/')[0] is not ("bdSeq" or "Node Control" or "Device Control" or "Properties")
+                && metric.ValuesOf(sender.TypeOf(name, metric)) is { } values)
+            {
+                var text = metric.Holder == SparkplugMetric.Holders.Boolean ? "yes or no" : string.Empty;
+                yield return new(name, text, values[^1]) { Samples = values.Length > 1 ? values.Length : 0 };
+            }
+        }
+    }
+}

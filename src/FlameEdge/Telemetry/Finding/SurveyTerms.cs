@@ -1,0 +1,21 @@
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>What a proposal depends on, beside the messages.</summary>
+/// <param name="Filters">What the user wants to be read.</param>
+/// <param name="Seconds">The time since the survey's start.</param>
+internal sealed record SurveyTerms(IReadOnlyList<string> Filters, double Seconds)
+{
+    /// <summary>The sensor profiles.</summary>
+    public IReadOnlyList<KnownSender> Profiles { get; init; } = [];
+
+    /// <summary>The datasets that the agent has already.</summary>
+    public IReadOnlyList<TelemetrySettings> Existing { get; init; } = [];
+
+    /// <summary>The names of all items in the agent's list <c>telemetry</c>, also of those that it refuses.</summary>
+    public IReadOnlyList<string> Names { get; init; } = [];
+
+    /// <summary>What other agents watch.</summary>
+    public OtherAgents Others { get; init; } = new(string.Empty);
+}

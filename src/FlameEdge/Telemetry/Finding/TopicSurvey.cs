@@ -1,0 +1,138 @@
+using FlameEdge.Channels;
+using FlameEdge.Telemetry.Payloads;
+using FlameEdge.Telemetry.Payloads.Sparkplug;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Keeps the latest messages of each topic of a broker, in bounded memory. Thread-safe.</summary>
+/// <param name="prefix">The first level of FlameEdge's own topics.</param>
+internal sealed class TopicSurvey(string prefix)
+{
+    /// <summary>Topics whose messages are kept.</summary>
+    public const int MostTopics = 2000;
+
+    /// <summary>Messages that are kept of each.</summary>
+    public const int MostMessages = 50;
+
+    /// <summary>Bytes of all kept messages.</summary>
+    public const int MostBytes = 64 << 20;
+
+    // A few topics with large messages must not take the room of all others. Three messages show a rate.
+    private const int TopicBytes = 128 << 10;
+    private const int LeastMessages = 3;
+    private const string UsualPrefix = "flameedge";
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, Kept> _topics = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _skipped = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _limits = new(StringComparer.Ordinal);
+    private long _bytes;
+    private long _count;
+
+    /// <summary>Takes a message, whose bytes must not change afterwards.</summary>
+    /// <param name="message">The message.</param>
+    /// <param name="seconds">Its arrival, counted from the survey's start.</param>
+    public void Add(TopicMessage message, double seconds)
+    {
+        var first = message.Topic.Split('/', 2)[0];
+        lock (_gate)
+        {
+            if (message.LostBefore > 0)
+            {
+                _limits.Add("Messages came faster than they could be read, so a sensor may be missing. Name fewer topics with a filter.");
+            }
+
+            // An empty message only clears a retained one.
+            if (first == prefix || first == UsualPrefix || message.Payload.IsEmpty)
+            {
+                return;
+            }
+
+            if (WhySkipped(message) is { } why)
+            {
+                Skip(message.Topic, why);
+            }
+            else if (PlaceOf(message.Topic, seconds) is { } kept && !(message.IsRetained && kept.Messages.Count > 0))
+            {
+                Keep(kept, new(message.Payload, _count++, seconds, message.IsRetained));
+            }
+        }
+    }
+
+    /// <summary>What was heard so far, in the order of the topics' names. The limits are those that were reached, as sentences.</summary>
+    public (List<HeardTopic> Topics, List<LeftOut> Skipped, List<string> Limits) Read()
+    {
+        lock (_gate)
+        {
+            var topics = _topics.Where(static topic => topic.Value.Messages.Count > 0)
+                .Select(static topic => new HeardTopic(topic.Key, topic.Value.FirstSeconds, [.. topic.Value.Messages]))
+                .OrderBy(static topic => topic.Name, StringComparer.Ordinal);
+            var skipped = _skipped.Where(topic => !_topics.ContainsKey(topic.Key))
+                .Select(static topic => new LeftOut(topic.Key, topic.Value))
+                .OrderBy(static topic => topic.What, StringComparer.Ordinal);
+            return ([.. topics], [.. skipped], [.. _limits]);
+        }
+    }
+
+    private static string? WhySkipped(TopicMessage message)
+    {
+        if (message.Topic.Length > TopicFilter.MaxLength || !TopicFilter.IsTopic(message.Topic) || message.Topic.Any(char.IsControl))
+        {
+            return "no filter can name this topic";
+        }
+
+        var largest = SparkplugTopic.Of(message.Topic) is null ? PayloadReader.LargestBytes : SparkplugMessage.LargestBytes;
+        return TopicWords.WhyNoSensor(message.Topic) ?? (message.Payload.Length > largest ? $"larger than {largest >> 10} KiB" : null);
+    }
+
+    private void Skip(string topic, string why)
+    {
+        if (_skipped.Count < MostTopics)
+        {
+            _skipped[ReceivedText.Key(topic)] = why;
+        }
+    }
+
+    private Kept? PlaceOf(string topic, double seconds)
+    {
+        if (!_topics.TryGetValue(topic, out var kept) && _topics.Count == MostTopics)
+        {
+            _limits.Add($"The broker has more than {MostTopics} topics, and the others were not read. Name fewer topics with a filter.");
+            return null;
+        }
+
+        return kept ?? (_topics[topic] = new(seconds));
+    }
+
+    private void Keep(Kept kept, HeardMessage message)
+    {
+        kept.Messages.Enqueue(message);
+        kept.Bytes += message.Payload.Length;
+        _bytes += message.Payload.Length;
+        while (kept.Messages.Count > MostMessages || (kept.Bytes > TopicBytes && kept.Messages.Count > LeastMessages))
+        {
+            DropOldest(kept);
+        }
+
+        while (_bytes > MostBytes)
+        {
+            _limits.Add($"The messages have more than {MostBytes >> 20} MB, and some were not read. Name fewer topics with a filter.");
+            DropOldest(kept);
+        }
+    }
+
+    private void DropOldest(Kept kept)
+    {
+        var bytes = kept.Messages.Dequeue().Payload.Length;
+        kept.Bytes -= bytes;
+        _bytes -= bytes;
+    }
+
+    private sealed record Kept(double FirstSeconds)
+    {
+        public Queue<HeardMessage> Messages { get; } = new();
+
+        public long Bytes { get; set; }
+    }
+}
