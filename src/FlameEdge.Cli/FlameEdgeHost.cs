@@ -71,7 +71,7 @@ public static class FlameEdgeHost
             ModelCheckVerb.Create(),
             ModelExportVerb.Create(jobs),
         },
-        WatchVerb.Create(),
+        WatchVerb.Create(parts),
         LearnVerb.Create(),
         LiveVerb.Create(),
         ViewVerb.Create(),

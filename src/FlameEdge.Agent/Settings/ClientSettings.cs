@@ -41,9 +41,13 @@ internal static class ClientSettings
             ? $"{SettingsFile.DefaultName} or FLAMEEDGE_BROKER can name it for every command; "
             : string.Empty;
 
-    /// <summary>A controller's own name is the one by which operators ask it.</summary>
-    private static ClientSetting? SettingOf(Command command, string option) =>
-        ClientSetting.All.FirstOrDefault(setting => setting.Option == (command.Name == "controller" && option == "--name" ? "--controller" : option));
+    /// <summary>A controller's own name is the one by which operators ask it. The agent of <c>watch</c> takes no person's name.</summary>
+    private static ClientSetting? SettingOf(Command command, string option) => (command.Name, option) switch
+    {
+        ("watch", "--name") => null,
+        ("controller", "--name") => SettingOf(command, "--controller"),
+        _ => ClientSetting.All.FirstOrDefault(setting => setting.Option == option),
+    };
 
     private static SettingValue? ValueOf(ClientSetting setting, IReadOnlyDictionary<ClientSetting, SettingValue> file) =>
         Variable(setting.Variable) is { } text ? new SettingValue(text, setting.Variable)

@@ -41,10 +41,6 @@ internal sealed class SearchArguments
     /// <summary>True with <c>--list</c>.</summary>
     public bool IsList(ParseResult parsed) => parsed.GetValue(_list);
 
-    /// <summary>True if a filter, <c>--listen</c> or <c>--list</c> is written.</summary>
-    public bool IsGiven(ParseResult parsed) =>
-        IsList(parsed) || parsed.GetValue(_filters) is [_, ..] || parsed.GetResult(_listen) is { Implicit: false };
-
     /// <summary>The filters; empty for all topics.</summary>
     /// <exception cref="TopologyException">One is no filter.</exception>
     public IReadOnlyList<string> Filters(ParseResult parsed)

@@ -2,6 +2,7 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Learning;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Cli.Watching;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -26,7 +27,7 @@ internal static class LearnVerb
             await using var session = await asking.ConnectAsync(parsed, cancellationToken);
             var command = new LearnCommand(session, parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error)
             {
-                Folder = parsed.GetValue(folder) ?? (File.Exists("flame-edge") ? "flame-edge-files" : "flame-edge"),
+                Folder = parsed.GetValue(folder) ?? WatchFolder.Here.Root,
                 Prefix = asking.Broker.Prefix(parsed),
                 Timeout = asking.Timeout(parsed),
             };

@@ -2,39 +2,80 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Finding;
 using FlameEdge.Cli.Replaying;
+using FlameEdge.Cli.Watching;
+using FlameEdge.Cli.Watching.Demo;
 using FlameEdge.Diagnostics;
+using FlameEdge.Running;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>watch</c>: finds the sensors at a broker, or shows the alarms that an agent would have raised on recorded data.</summary>
-internal static class WatchVerb
+/// <summary><c>watch</c>: finds the sensors at a broker and watches them, plays recordings, or shows the demo.</summary>
+internal sealed class WatchVerb
 {
-    public static Command Create()
+    private readonly HostParts _parts;
+    private readonly SearchArguments _search;
+    private readonly WatchArguments _running;
+    private readonly ReplayArguments _replay;
+    private readonly WatchModes _modes;
+
+    private WatchVerb(HostParts parts, Command verb)
     {
-        var verb = new Command("watch", "Find the sensors at a broker, or play recordings and show the alarms that they would raise.");
-        var search = new SearchArguments(verb);
-        var arguments = new ReplayArguments(verb);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            var request = arguments.Read(parsed);
-            if (request is null && search.IsList(parsed))
-            {
-                await ListCommand.RunAsync(search, parsed, agent: string.Empty, TimeProvider.System, cancellationToken);
-                return ExitCode.Ok;
-            }
+        _parts = parts;
+        _search = new(verb);
+        _running = new(verb);
+        var others = verb.Options.Count;
+        _replay = new(verb);
+        _modes = new(ofReplay: [.. verb.Options.Skip(others).Select(static option => option.Name)]);
+    }
 
-            _ = search.Filters(parsed);
-            if (request is null || search.IsGiven(parsed))
-            {
-                throw new TopologyException(request is null
-                    ? "watch needs --list to find sensors, or a recording: name CSV files with --file, such as --file last-year.csv"
-                    : "--file plays recordings without a broker; remove the filters, --listen and --list");
-            }
-
-            var streams = parsed.InvocationConfiguration;
-            await new ReplayCommand(request, streams.Output, streams.Error, TimeProvider.System).RunAsync(cancellationToken);
-            return ExitCode.Ok;
-        });
+    public static Command Create(HostParts parts)
+    {
+        var verb = new Command("watch", "Find the sensors at a broker and watch them, with a page and alarms. Or play recordings.");
+        verb.SetAction(new WatchVerb(parts, verb).RunAsync);
         return verb;
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var (streams, time, filters) = (parsed.InvocationConfiguration, TimeProvider.System, _search.Filters(parsed));
+        _modes.Check(parsed, filters);
+        if (_replay.Read(parsed) is { } request)
+        {
+            await new ReplayCommand(request, streams.Output, streams.Error, time).RunAsync(cancellationToken);
+        }
+        else if (_search.IsList(parsed))
+        {
+            await ListCommand.RunAsync(_search, parsed, _running.Name(parsed) ?? string.Empty, time, cancellationToken);
+        }
+        else if (_running.IsDemo(parsed))
+        {
+            await new DemoCommand(_parts, new(streams, time), time) { Page = _running.DemoPage(parsed) }.RunAsync(cancellationToken);
+        }
+        else
+        {
+            await WatchAsync(parsed, filters, cancellationToken);
+        }
+
+        return ExitCode.Ok;
+    }
+
+    private async Task WatchAsync(ParseResult parsed, IReadOnlyList<string> filters, CancellationToken cancellationToken)
+    {
+        var request = _running.Read(parsed, _search.Broker.Read(parsed), filters, _search.Listening(parsed));
+        if (!_search.Broker.IsGiven(parsed))
+        {
+            throw new TopologyException(
+                "watch needs your sensors' broker, such as --broker mqtt://localhost; or play a recording with --file, or try --demo");
+        }
+
+        var screen = new WatchScreen(parsed.InvocationConfiguration, TimeProvider.System);
+        try
+        {
+            await new WatchCommand(_parts, request, screen, TimeProvider.System).RunAsync(cancellationToken);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // Ctrl+C is its usual end.
+        }
     }
 }

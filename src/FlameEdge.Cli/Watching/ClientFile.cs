@@ -1,0 +1,28 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlameEdge.Agent.Settings;
+using FlameEdge.Mqtt;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>Writes <c>flame-edge.json</c>, so that later commands need no address of the broker.</summary>
+internal static class ClientFile
+{
+    private static readonly JsonSerializerOptions s_indented = new() { WriteIndented = true };
+
+    /// <summary>Writes the file if there is none. Returns a warning if there is one for another broker.</summary>
+    public static string? Keep(string path, MqttOptions mqtt)
+    {
+        if (!File.Exists(path))
+        {
+            JsonObject settings = [.. BrokerValue.Of(mqtt).Select(static value => KeyValuePair.Create(value.ClientKey, (JsonNode?)value.Text))];
+            File.WriteAllText(path, $"{settings.ToJsonString(s_indented)}\n");
+            return null;
+        }
+
+        var named = SettingsFile.Read(path).FirstOrDefault(static setting => setting.Key.Option == "--broker").Value.Text;
+        return named is not null && BrokerAddress.TryParse(named, out var address) && address == mqtt.Broker
+            ? null
+            : $"{path} does not name this broker, so other commands and the next start need --broker {mqtt.Broker.OriginalString}";
+    }
+}

@@ -1,0 +1,43 @@
+using FlameEdge.Channels;
+using FlameEdge.Channels.Presence;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>Decides whether a gateway may start a controller. A new one replaces the present one, and does not know its jobs.</summary>
+/// <param name="notices">The retained births and job states, and the life sign of <paramref name="usual"/>.</param>
+/// <param name="usual">The name under which gateways run the controller.</param>
+internal sealed class ControllerChoice(IReadOnlyList<Bulletin> notices, AgentId usual)
+{
+    public const string Elsewhere = "The controller runs in another process.";
+
+    /// <summary>True if the broker shows the controller as connected. That can be out of date after a restart of the broker.</summary>
+    public bool MayBeAlive =>
+        OfKind(BulletinKind.Alive).Any(static notice => PresenceJson.ReadAlive(notice.Json.Span) is { State: AliveNote.Online });
+
+    /// <summary>Why this gateway starts no controller; null if it does.</summary>
+    /// <param name="isAnswering">True if a controller has just answered.</param>
+    /// <param name="hasJobs">True if this gateway has run the controller before, and keeps jobs.</param>
+    public string? Obstacle(bool isAnswering, bool hasJobs)
+    {
+        var other = OfKind(BulletinKind.Birth)
+            .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth)?.Controller)
+            .FirstOrDefault(name => name is not null && name != usual.Value);
+        if (other is not null)
+        {
+            return $"The fleet has the controller '{other}', so none starts here. Other commands reach it with --controller {other}.";
+        }
+
+        if (isAnswering)
+        {
+            return hasJobs ? $"{Elsewhere} It does not know the jobs of this gateway. Stop it, or submit them again." : Elsewhere;
+        }
+
+        var job = OfKind(BulletinKind.State).FirstOrDefault(notice => notice.Topic.Agent == usual)?.Topic.Job;
+        return hasJobs || job is null ? null
+            : $"The controller that has the job '{job}' does not run. Start its gateway; if that is gone, run 'flame-edge controller'.";
+    }
+
+    private IEnumerable<Bulletin> OfKind(BulletinKind kind) => notices.Where(notice => notice.Topic.Kind == kind && !notice.Json.IsEmpty);
+}

@@ -1,0 +1,122 @@
+using System.Security.Cryptography;
+using FlameEdge.Agent.Files;
+using FlameEdge.Agent.Output;
+using FlameEdge.Channels;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Diagnostics;
+using FlameEdge.Hosting;
+using FlameEdge.LiteDb;
+using FlameEdge.Mqtt;
+using FlameEdge.Operating;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>Runs the fleet's controller on this gateway, unless another one runs or has the jobs.</summary>
+/// <param name="folder">Has the controller's state.</param>
+/// <param name="mqtt">The broker and the login.</param>
+/// <param name="screen">Gets a line when the answer changes.</param>
+/// <param name="time">The clock.</param>
+internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
+{
+    // Gateways that start together, as after a power cut, do not look at the same moment.
+    private const int MostSpreadMilliseconds = 3000;
+    private static readonly TimeSpan s_look = TimeSpan.FromMinutes(1);
+    private string? _reported;
+
+    /// <summary>Looks once a minute, until cancelled.</summary>
+    public async Task RunAsync(OperatorSession session, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(RandomNumberGenerator.GetInt32(MostSpreadMilliseconds)), time, cancellationToken);
+            try
+            {
+                if (await ObstacleAsync(session, cancellationToken) is { } obstacle)
+                {
+                    Report(obstacle);
+                }
+                else
+                {
+                    await ControlAsync(cancellationToken);
+                }
+            }
+            catch (ChannelException error)
+            {
+                Report(error.Fault == ChannelFault.Fenced ? ControllerChoice.Elsewhere : $"No controller runs here: {error.Message}");
+            }
+
+            await Task.Delay(s_look, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Runs the controller until cancelled, or until another one takes over.</summary>
+    public async Task ControlAsync(CancellationToken cancellationToken)
+    {
+        PrivateFiles.Keep(folder.Controller);
+        using var loggers = Loggers.ToError(screen.Error);
+        var options = new ControllerOptions
+        {
+            State = folder.Controller,
+            NotifyFile = File.Exists(folder.NotifyFile) ? folder.NotifyFile : null,
+            Version = $"flame-edge {typeof(ControllerKeeper).Assembly.GetName().Version?.ToString(3)}",
+        };
+        await new ControllerService(mqtt.Copy(), options, loggers, time).RunAsync(StartedAsync, WaitAsync, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+
+        Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
+        {
+            Report("The controller runs here.");
+            return Task.FromResult<IAsyncDisposable?>(null);
+        }
+
+        Task WaitAsync(string why)
+        {
+            Report(why);
+            return Task.CompletedTask;
+        }
+    }
+
+    private async Task<string?> ObstacleAsync(OperatorSession session, CancellationToken cancellationToken)
+    {
+        if (!session.Session.IsConnected)
+        {
+            return _reported ?? "The controller waits for the broker.";
+        }
+
+        if (_reported == ControllerChoice.Elsewhere && await session.IsControllerAnsweringAsync(cancellationToken))
+        {
+            return _reported;
+        }
+
+        BulletinTopic[] topics =
+        [
+            BulletinTopic.AnyOfFleet(BulletinKind.Birth),
+            BulletinTopic.OfFleet(session.Controller, BulletinKind.Alive),
+            BulletinTopic.AnyJob(BulletinKind.State),
+        ];
+        var choice = new ControllerChoice([.. (await session.ReadAsync(topics, cancellationToken)).Values], session.Controller);
+        var isAnswering = choice.MayBeAlive && await session.IsControllerAnsweringAsync(cancellationToken);
+        return choice.Obstacle(isAnswering, await HasJobsAsync(cancellationToken));
+    }
+
+    private async Task<bool> HasJobsAsync(CancellationToken cancellationToken)
+    {
+        if (!Directory.Exists(folder.Controller))
+        {
+            return false;
+        }
+
+        await using var state = LiteDbStateStore.Open(folder.Controller, NullLogger.Instance);
+        return (await state.ListAsync(ControllerCore.Jobs, cancellationToken)).Count > 0;
+    }
+
+    private void Report(string line)
+    {
+        if (line != _reported)
+        {
+            _reported = line;
+            screen.News(line);
+        }
+    }
+}

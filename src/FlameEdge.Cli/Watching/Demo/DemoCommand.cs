@@ -1,0 +1,74 @@
+using FlameEdge.Cli.Verbs;
+using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt;
+using FlameEdge.Running;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Cli.Watching.Demo;
+
+/// <summary><c>watch --demo</c>: a broker, a plant and its story in one process. It leaves no file behind.</summary>
+/// <param name="parts">What the program is made of.</param>
+/// <param name="screen">Gets the lines.</param>
+/// <param name="time">The clock.</param>
+internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvider time)
+{
+    private bool _hasComeTrue;
+
+    /// <summary>The story takes about a minute. With the time to stop, the demo ends within 90 s.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(85);
+
+    /// <summary>With these settings the plant goes on after the story, with a page.</summary>
+    public PageSettings? Page { get; init; }
+
+    /// <summary>Plays the story.</summary>
+    /// <exception cref="JobFailedException">It did not come true.</exception>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var folder = Directory.CreateTempSubdirectory("flame-edge-demo-");
+        try
+        {
+            await using var broker = await EmbeddedBroker.StartAsync(new());
+            var mqtt = new MqttOptions { Broker = broker.Uri };
+            await using var session = await Gateway.VisitAsync(mqtt, time, cancellationToken);
+            var plant = new DemoPlant(parts, folder.FullName, mqtt, screen, time);
+            var watcher = new DemoWatcher(session, screen, time);
+            var story = new DemoStory(plant.Machines, session, watcher, screen, time);
+            await TaskGroup.RunAsync(
+                cancellationToken,
+                token => watcher.RunAsync(plant.Machines[1], token),
+                plant.RunAsync,
+                token => PlayAsync(story, mqtt, token));
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+        catch (OperationCanceledException) when (_hasComeTrue)
+        {
+            // Ctrl+C is the usual end of a demo that stays.
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private async Task PlayAsync(DemoStory story, MqttOptions mqtt, CancellationToken cancellationToken)
+    {
+        if (!await Deadline.TryAsync(Patience, time, story.PlayAsync, cancellationToken))
+        {
+            throw new JobFailedException(
+                $"the demo has waited in vain for {story.Awaited}, and ends after {Patience.TotalSeconds:0} s; is this computer very busy?")
+            {
+                IsTimeout = true,
+            };
+        }
+
+        _hasComeTrue = true;
+        if (Page is null)
+        {
+            screen.Line("--stay keeps the demo running, with its page. For your own sensors: flame-edge watch --broker mqtt://HOST");
+            return;
+        }
+
+        screen.Line($"The plant goes on until Ctrl+C. Broker: {mqtt.Broker.OriginalString}");
+        await WatchPage.RunAsync(Page, mqtt, screen, cancellationToken);
+    }
+}

@@ -1,0 +1,48 @@
+using System.Text;
+using FlameEdge.Mqtt;
+using FlameEdge.Running;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Cli.Watching.Demo;
+
+/// <summary>Three machines, their gateways and a controller. They meet only at the broker, as on computers of their own.</summary>
+/// <param name="parts">What the program is made of.</param>
+/// <param name="root">A folder for their state.</param>
+/// <param name="mqtt">The broker.</param>
+/// <param name="screen">Gets their warnings.</param>
+/// <param name="time">The clock.</param>
+internal sealed class DemoPlant(HostParts parts, string root, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
+{
+    public IReadOnlyList<DemoMachine> Machines { get; } = [new(1, size: 1), new(2, size: 0.5), new(3, size: 2.5)];
+
+    /// <summary>Runs until cancelled.</summary>
+    public Task RunAsync(CancellationToken cancellationToken)
+    {
+        var quiet = new WatchScreen(new() { Output = TextWriter.Null, Error = screen.Error }, time);
+        return TaskGroup.RunAsync(
+            cancellationToken,
+            [SendAsync, new ControllerKeeper(new(root), mqtt, quiet, time).ControlAsync, .. Machines.Select(AgentOf)]);
+    }
+
+    private Func<CancellationToken, Task> AgentOf(DemoMachine machine) => async cancellationToken =>
+    {
+        var file = new GatewayFile(new(Path.Combine(root, machine.Gateway)), mqtt, parts.Roles.Kinds);
+        file.Create(machine.Gateway);
+        file.Add(machine.Settings);
+        using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time);
+        await agent.RunAsync(cancellationToken);
+    };
+
+    private async Task SendAsync(CancellationToken cancellationToken)
+    {
+        await using var sensors = await Gateway.VisitAsync(mqtt, time, cancellationToken);
+        using var timer = new PeriodicTimer(DemoMachine.Period, time);
+        while (await timer.WaitForNextTickAsync(cancellationToken))
+        {
+            foreach (var machine in Machines)
+            {
+                await sensors.Session.PublishAsync(machine.Topic, Encoding.UTF8.GetBytes(machine.Read()), retain: false, cancellationToken);
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+using FlameEdge.Live;
+using FlameEdge.Watching;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>Turns the changes of devices into lines: alarms, their ends, questions and confirmed answers.</summary>
+internal sealed class DeviceNews
+{
+    private readonly Dictionary<DeviceId, DeviceReading> _last = [];
+
+    /// <summary>What is new about a device. A text that only counts up its minutes is not.</summary>
+    public IEnumerable<string> Of(DeviceReading device)
+    {
+        var isKnown = _last.Remove(device.Id, out var before);
+        if (device.Condition != DeviceCondition.Gone)
+        {
+            _last[device.Id] = device;
+        }
+
+        var name = device.Name == "all" ? device.Id.Dataset : device.Name;
+        List<string> lines = [];
+        if (MarkOf(device.Alarm?.Value) != MarkOf(before?.Alarm?.Value))
+        {
+            lines.Add(device.Alarm is { Value: var alarm } ? $"ALARM  {alarm.Text}" : $"{name}: the alarm is over");
+        }
+
+        if (device.Question is { Value: var question } && question.Id != before?.Question?.Value.Id)
+        {
+            lines.Add($"{name}: {question.Text ?? $"it may have shown {question.Guess}"}. What is it? Answer on the page.");
+        }
+
+        if (isKnown && device.State?.Value.Answer is { } answer && answer != before?.State?.Value.Answer)
+        {
+            lines.Add($"{name}: {device.Id.Agent} has kept {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {answer.Class}");
+        }
+
+        return lines;
+    }
+
+    private static (DateTimeOffset?, DateTimeOffset?, string?, string?) MarkOf(LiveAlarm? alarm) =>
+        (alarm?.Time, alarm?.Renewed, alarm?.Kind, alarm?.Severity);
+}

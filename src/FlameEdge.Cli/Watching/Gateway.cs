@@ -1,0 +1,63 @@
+using FlameEdge.Cli.Verbs;
+using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt;
+using FlameEdge.Operating;
+using FlameEdge.Topology;
+using FlameEdge.Waiting;
+using FlameEdge.Watching;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>What runs beside the agent of <c>watch</c>: the page, the controller, and the lines about the agent's devices.</summary>
+/// <param name="folder">Has the controller's state.</param>
+/// <param name="mqtt">The broker and the login.</param>
+/// <param name="screen">Gets the lines.</param>
+/// <param name="time">The clock.</param>
+internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
+{
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
+
+    /// <summary>Connects as an operator who asks the controller of the usual name.</summary>
+    /// <exception cref="ChannelException">The broker cannot be reached.</exception>
+    public static async Task<OperatorSession> VisitAsync(MqttOptions mqtt, TimeProvider time, CancellationToken cancellationToken) => new(
+        await OperatorSession.VisitAsync(mqtt.Copy(), name: null, s_timeout, time, loggers: null, cancellationToken),
+        new("controller"),
+        s_timeout);
+
+    /// <summary>Runs until cancelled.</summary>
+    public Task RunAsync(AgentId agent, PageSettings page, CancellationToken cancellationToken) =>
+        TaskGroup.RunAsync(cancellationToken, token => WatchPage.RunAsync(page, mqtt, screen, token), token => FollowAsync(agent, token));
+
+    private async Task FollowAsync(AgentId agent, CancellationToken cancellationToken)
+    {
+        // The agent logs why the broker is not there.
+        var connecting = Retry.While<ChannelException>(static _ => true, s_pause, time);
+        await using var session = await connecting.ExecuteAsync(async token => await VisitAsync(mqtt, time, token), cancellationToken);
+        await TaskGroup.RunAsync(
+            cancellationToken,
+            token => new ControllerKeeper(folder, mqtt, screen, time).RunAsync(session, token),
+            token => ReportAsync(session, agent, token));
+    }
+
+    private async Task ReportAsync(OperatorSession session, AgentId agent, CancellationToken cancellationToken)
+    {
+        var feed = new LiveFeed(session.Session.Live, session.Bulletin, session.Self, other => other == agent, time)
+        {
+            Finder = new(session.Session, session.Controller) { Only = agent },
+        };
+        var news = new DeviceNews();
+        try
+        {
+            await foreach (var devices in feed.WatchAsync(cancellationToken))
+            {
+                devices.SelectMany(news.Of).ToList().ForEach(screen.News);
+            }
+        }
+        catch (ChannelException error)
+        {
+            screen.Warn($"alarms are not shown here, and the agent goes on: {error.Message}");
+            await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+using FlameEdge.Agent.Configuration;
+using FlameEdge.Agent.Files;
+using FlameEdge.Agent.Output;
+using FlameEdge.Agent.Serving;
+using FlameEdge.Agent.Systemd;
+using FlameEdge.Running;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>The agent inside <c>watch</c>. It is the one of <c>flame-edge-agent serve</c>, and keeps the same state.</summary>
+internal sealed class GatewayAgent : IDisposable
+{
+    private readonly Loggers _loggers;
+    private readonly SystemdNotifier _notifier = SystemdNotifier.OfEnvironment();
+    private readonly AgentService _service;
+
+    /// <param name="parts">What the program is made of.</param>
+    /// <param name="configuration">A configuration without faults.</param>
+    /// <param name="error">Gets the agent's log.</param>
+    /// <param name="time">The clock.</param>
+    public GatewayAgent(HostParts parts, AgentConfiguration configuration, TextWriter error, TimeProvider time)
+    {
+        var settings = configuration.Settings;
+        PrivateFiles.Keep(settings.State, settings.DataFolder);
+        if (StateOwner.Claim(settings.State, settings.Name, StateOwner.Machine()) is { } copied)
+        {
+            error.WriteLine($"warning: {copied}");
+        }
+
+        _loggers = new(error) { Least = settings.LogLevel };
+        _service = new(parts, configuration, _loggers, level => _loggers.Least = level, _notifier, time);
+    }
+
+    /// <summary>Runs until cancelled.</summary>
+    public Task RunAsync(CancellationToken cancellationToken) => Task.Run(() => _service.RunAsync(cancellationToken), cancellationToken);
+
+    /// <summary>Gives the running agent further datasets. It keeps the windows of those that it has.</summary>
+    public void Change(AgentConfiguration configuration) => _service.Change(configuration);
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        _service.Dispose();
+        _notifier.Dispose();
+        _loggers.Dispose();
+    }
+}

@@ -1,0 +1,101 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlameEdge.Agent.Configuration;
+using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt;
+using FlameEdge.State;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>The <c>agent.json</c> that <c>watch</c> writes. People may edit it, so each change starts from the file and only adds.</summary>
+/// <param name="folder">Where it lies.</param>
+/// <param name="mqtt">The broker and the login. They are not in the file, because all commands share them.</param>
+/// <param name="kinds">Kinds of the program's own.</param>
+internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCatalog kinds)
+{
+    private static readonly JsonDocumentOptions s_lenient =
+        new() { AllowTrailingCommas = true, AllowDuplicateProperties = false, CommentHandling = JsonCommentHandling.Skip };
+    private static readonly JsonSerializerOptions s_plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    public string Path => folder.AgentFile;
+
+    public bool Exists => File.Exists(Path);
+
+    /// <summary>Writes the file for a new agent without datasets.</summary>
+    public void Create(string name) => Write(new() { ["name"] = name, ["state"] = folder.State, ["logLevel"] = "warning" });
+
+    /// <summary>The configuration of the agent: the file, its drop-ins and the broker.</summary>
+    /// <exception cref="TopologyException">It has mistakes.</exception>
+    public AgentConfiguration Read()
+    {
+        var configuration = new ConfigSources { File = Path, Kinds = kinds, Environment = [], CommandLine = [.. BrokerKeys()] }.Read();
+        return configuration.Faults is { Count: > 0 } faults ? throw new TopologyException(string.Join("; ", faults)) : configuration;
+    }
+
+    /// <summary>The file as it is written.</summary>
+    /// <exception cref="TopologyException">It is no JSON object.</exception>
+    public JsonObject ReadJson()
+    {
+        try
+        {
+            return JsonNode.Parse(File.ReadAllText(Path), documentOptions: s_lenient) as JsonObject
+                ?? throw new TopologyException($"{Path} must be a JSON object; correct it, or remove it to start anew");
+        }
+        catch (JsonException error)
+        {
+            throw new TopologyException($"{Path} cannot be read: {error.Message.TrimEnd('.')}; correct it, or remove it to start anew");
+        }
+    }
+
+    /// <summary>Adds items to the ends of lists, such as <c>telemetry</c>.</summary>
+    public void Add(IEnumerable<(string List, JsonObject Item)> items)
+    {
+        var settings = ReadJson();
+        if (File.ReadAllText(Path) != TextOf(settings))
+        {
+            // Its comments and its layout do not survive.
+            File.Copy(Path, $"{Path}.before", overwrite: true);
+        }
+
+        foreach (var (name, item) in items)
+        {
+            if (settings[name] is not JsonArray)
+            {
+                settings[name] = settings[name] is { } lone ? new JsonArray(lone.DeepClone()) : [];
+            }
+
+            settings[name]!.AsArray().Add(item.DeepClone()); // Not null: it was just set.
+        }
+
+        Write(settings);
+    }
+
+    // One line for each key, and for each item of a list.
+    private static string TextOf(JsonObject settings) =>
+        $"{{\n{string.Join(",\n", settings.Select(static key => $"  {LineOf(key.Key)}: {LinesOf(key.Value)}"))}\n}}\n";
+
+    private static string LinesOf(JsonNode? value) => value is JsonArray { Count: > 0 } list
+        ? $"[\n{string.Join(",\n", list.Select(static item => $"    {LineOf(item)}"))}\n  ]"
+        : LineOf(value);
+
+    private static string LineOf(JsonNode? value) => value switch
+    {
+        JsonObject keys => $"{{ {string.Join(", ", keys.Select(static key => $"{LineOf(key.Key)}: {LineOf(key.Value)}"))} }}",
+        JsonArray list => $"[{string.Join(", ", list.Select(LineOf))}]",
+        _ => value?.ToJsonString(s_plain) ?? "null",
+    };
+
+    private void Write(JsonObject settings)
+    {
+        Directory.CreateDirectory(folder.Root);
+        DurableFile.Write(Path, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(TextOf(settings))));
+    }
+
+    private IEnumerable<(string Key, string Text, string Place)> BrokerKeys() =>
+        from setting in BrokerValue.Of(mqtt)
+        select (setting.AgentKey, setting.Text, setting.Option);
+}

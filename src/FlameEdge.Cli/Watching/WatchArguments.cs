@@ -1,0 +1,54 @@
+using System.CommandLine;
+using FlameEdge.Cli.Verbs;
+using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>The options with which <c>watch</c> runs an agent or the demo.</summary>
+internal sealed class WatchArguments
+{
+    private readonly Option<string?> _name =
+        new("--name") { Description = "the agent's name at the first start; by default the machine's", HelpName = "NAME" };
+    private readonly Option<string?> _notify =
+        new("--notify") { Description = "send alarms to this webhook, such as a topic of ntfy", HelpName = "URL" };
+    private readonly Option<bool> _again = new("--again") { Description = "listen again, and add new devices to the settings" };
+    private readonly Option<bool> _demo =
+        new("--demo") { Description = "show three simulated machines, one of which borrows a fault; needs no broker" };
+    private readonly Option<bool> _stay = new("--stay") { Description = "keep the demo running, with its page" };
+    private readonly PageArguments _page;
+
+    /// <summary>Adds the options to a verb.</summary>
+    public WatchArguments(Command verb)
+    {
+        _name.Validators.Add(static result =>
+        {
+            if (result.Tokens is [var token] && !SafeName.IsSafe(token.Value))
+            {
+                result.AddError($"--name '{token.Value}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
+            }
+        });
+        Option[] all = [_name, _notify, _again, _demo, _stay];
+        Array.ForEach(all, verb.Add);
+        _page = new(verb, defaultPort: $"{WatchPage.UsualPort}, or a free one if that is taken");
+    }
+
+    /// <summary>The agent's name, if it is written.</summary>
+    public string? Name(ParseResult parsed) => parsed.GetValue(_name);
+
+    public bool IsDemo(ParseResult parsed) => parsed.GetValue(_demo);
+
+    /// <summary>The page of the demo, if it stays.</summary>
+    public PageSettings? DemoPage(ParseResult parsed) => parsed.GetValue(_stay) ? _page.Read(parsed) : null;
+
+    /// <summary>What is asked of the agent.</summary>
+    /// <exception cref="TopologyException">The webhook's address is wrong.</exception>
+    public WatchRequest Read(ParseResult parsed, MqttOptions mqtt, IReadOnlyList<string> filters, TimeSpan listen) =>
+        new(mqtt, filters, listen, _page.Read(parsed))
+        {
+            Name = Name(parsed),
+            Notify = parsed.GetValue(_notify) is { } address ? WatchNotify.AddressOf(address) : null,
+            SearchesAgain = parsed.GetValue(_again),
+        };
+}

@@ -1,0 +1,26 @@
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>The folder in which <c>watch</c> and <c>learn</c> keep their files.</summary>
+/// <param name="Root">Its path.</param>
+internal sealed record WatchFolder(string Root)
+{
+    private const string Name = "flame-edge";
+
+    /// <summary>The one in the current folder. Beside the program or the script <c>flame-edge</c> it needs another name.</summary>
+    public static WatchFolder Here => new(File.Exists(Name) ? $"{Name}-files" : Name);
+
+    /// <summary>The agent's configuration.</summary>
+    public string AgentFile => Path.Combine(Root, "agent.json");
+
+    /// <summary>The agent's state.</summary>
+    public string State => Path.Combine(Root, "state");
+
+    /// <summary>The controller's state.</summary>
+    public string Controller => Path.Combine(Root, "controller");
+
+    /// <summary>The address of the webhook.</summary>
+    public string NotifyFile => Path.Combine(Root, "notify-url");
+
+    /// <summary>The settings of the tool's other commands. They lie beside the folder, where these commands look for them.</summary>
+    public string ClientFile => Path.Combine(Path.GetDirectoryName(Root) ?? string.Empty, "flame-edge.json");
+}

@@ -1,0 +1,34 @@
+using System.CommandLine;
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>Refuses options of <c>watch</c> that would have no effect. Those of the broker pass: a settings file adds them.</summary>
+/// <param name="ofReplay">The options for recordings.</param>
+internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
+{
+    private const string Filter = "a filter";
+
+    private static readonly string[] s_search = [Filter, "--listen", "--name"];
+    private static readonly string[] s_page = ["--port", "--address", "--page-password-file", "--page-cert-file", "--page-key-file"];
+    private static readonly string[] s_running = [.. s_search, .. s_page, "--notify", "--again"];
+
+    /// <exception cref="TopologyException">An option does not belong to the others.</exception>
+    public void Check(ParseResult parsed, IReadOnlyList<string> filters)
+    {
+        (string Flag, IReadOnlyList<string> Options)[] modes =
+        [
+            ("--file", ofReplay), ("--list", ["--list", .. s_search]), ("--demo", ["--demo", "--stay", .. s_page]),
+        ];
+        var given = parsed.CommandResult.Command.Options.Where(option => parsed.GetResult(option) is { Implicit: false })
+            .Select(static option => option.Name).Concat(filters.Take(1).Select(static _ => Filter))
+            .Where(name => s_running.Contains(name) || modes.Any(mode => mode.Options.Contains(name))).ToList();
+        var (flag, options) = modes.FirstOrDefault(mode => given.Contains(mode.Flag), (Flag: string.Empty, Options: s_running));
+        if (given.Except(options).FirstOrDefault() is { } other)
+        {
+            throw new TopologyException(flag.Length > 0
+                ? $"{other} has no effect with {flag}; remove one of them"
+                : $"{other} needs {modes.First(mode => mode.Options.Contains(other)).Flag}");
+        }
+    }
+}

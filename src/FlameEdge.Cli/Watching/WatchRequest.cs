@@ -1,0 +1,23 @@
+using FlameEdge.Cli.Verbs;
+using FlameEdge.Mqtt;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>What a user asks of <c>watch</c>.</summary>
+/// <param name="Mqtt">The broker and the login.</param>
+/// <param name="Filters">The topics to search; empty for all.</param>
+/// <param name="Listen">How long the search takes before the agent starts.</param>
+/// <param name="Page">Where the page is served.</param>
+internal sealed record WatchRequest(MqttOptions Mqtt, IReadOnlyList<string> Filters, TimeSpan Listen, PageSettings Page)
+{
+    public WatchFolder Folder { get; init; } = WatchFolder.Here;
+
+    /// <summary>The agent's name, if the user has chosen one.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The address of a webhook for alarms, if the user has given one.</summary>
+    public Uri? Notify { get; init; }
+
+    /// <summary>True to search although the settings have datasets.</summary>
+    public bool SearchesAgain { get; init; }
+}

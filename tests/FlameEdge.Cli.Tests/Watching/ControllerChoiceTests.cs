@@ -1,0 +1,38 @@
+using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Cli.Watching;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.Tests.Watching;
+
+/// <summary>A gateway starts a controller only if that takes nothing from the fleet.</summary>
+public sealed class ControllerChoiceTests
+{
+    private static readonly AgentId s_usual = new("controller");
+
+    [Theory]
+    [InlineData(false, false, false, null)]
+    [InlineData(false, true, true, null)]
+    [InlineData(false, true, false, "The controller that has the job 'cnc' does not run")]
+    [InlineData(true, true, false, ControllerChoice.Elsewhere)]
+    [InlineData(true, true, true, ControllerChoice.Elsewhere + " It does not know the jobs of this gateway")]
+    public void Jobs_stay_with_the_gateway_that_has_them(bool isAnswering, bool isJobRetained, bool hasJobs, string? obstacle)
+    {
+        var job = new Bulletin(BulletinTopic.OfJob(new("cnc"), s_usual, BulletinKind.State), isJobRetained ? "{}"u8.ToArray() : []);
+
+        var found = new ControllerChoice([BirthOf("controller"), job], s_usual).Obstacle(isAnswering, hasJobs);
+
+        Assert.Equal(obstacle is null, found is null);
+        Assert.StartsWith(obstacle ?? string.Empty, found ?? string.Empty, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_controller_of_another_name_is_never_replaced() => Assert.StartsWith(
+        "The fleet has the controller 'boss'",
+        new ControllerChoice([BirthOf("boss")], s_usual).Obstacle(isAnswering: false, hasJobs: true),
+        StringComparison.Ordinal);
+
+    private static Bulletin BirthOf(string name) => new(
+        BulletinTopic.OfFleet(new(name), BulletinKind.Birth),
+        Encoding.UTF8.GetBytes($$"""{"controller":"{{name}}","epoch":3,"session":"a1"}"""));
+}

@@ -1,0 +1,87 @@
+using System.Text;
+using FlameEdge.Cli.Watching;
+using FlameEdge.Mqtt;
+using FlameEdge.Operating;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Cli.Tests.Watching;
+
+/// <summary><c>watch</c> as a process, at a broker whose sensors it does not know.</summary>
+[Trait("group", "all")]
+public sealed class WatchCommandTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+    private volatile string[] _kinds = ["oven"];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task It_adds_a_later_sender_without_a_restart_and_goes_on_at_the_next_start()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        await using var session = await Gateway.VisitAsync(new() { Broker = broker.Uri }, TimeProvider.System, CancellationToken.None);
+        await using var sensors = new BackgroundLoop(token => SendAsync(session, token));
+
+        await using var first = Start("watch --name gw-1 --listen 2s --port 0 --broker " + broker.Uri.OriginalString);
+        await first.SaidAsync("Page: http://127.0.0.1:");
+        await first.SaidAsync("The controller runs here.");
+        await UntilListedAsync("oven-1");
+        _kinds = ["oven", "fan"];
+        await first.SaidAsync("Added fan: fan-1 and 1 more");
+        await UntilListedAsync("fan-2");
+        var run = Assert.Single(await FleetReading.ReadAsync(session, CancellationToken.None)).Birth.Incarnation;
+        var written = await File.ReadAllTextAsync(_folder["flame-edge/agent.json"]);
+        first.Signal("TERM");
+        var ended = await Outcome.OfAsync(first);
+
+        await using var second = Start("watch --port 0");
+        await second.SaidAsync("gw-1 goes on with oven, fan.");
+        await second.SaidAsync("The controller runs here.");
+        await using var beside = Start("watch --port 0");
+        var refused = await Outcome.OfAsync(beside);
+
+        Assert.Equal(1, run);
+        Assert.Equal((ExitCode.Ok, string.Empty), (ended.Code, ended.Error));
+        Assert.Equal(written, await File.ReadAllTextAsync(_folder["flame-edge/agent.json"]));
+        Assert.Equal(ExitCode.BadState, refused.Code);
+        Assert.False(second.HasEnded);
+    }
+
+    [Theory]
+    [InlineData("--stay", "--stay needs --demo")]
+    [InlineData("--demo --file a.csv", "--demo")]
+    [InlineData("--list --notify http://127.0.0.1:1/a", "--notify")]
+    [InlineData("--notify ntfy.example/secret", "--notify")]
+    [InlineData("--label state", "--label needs --file")]
+    [InlineData("--name Line_1", "--name")]
+    public async Task Options_that_would_have_no_effect_are_refused(string options, string named)
+    {
+        var outcome = await Outcome.OfAsync(["watch", .. options.Split(' ')]);
+
+        outcome.IsRefusal(ExitCode.BadJob, named);
+        Assert.DoesNotContain("secret", outcome.Error, StringComparison.Ordinal);
+    }
+
+    private RunningProgram Start(string arguments) => RunningProgram.Start(
+        "/bin/sh",
+        ["-c", $"cd '{_folder.Path}' && exec dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' {arguments}"],
+        RunningProgram.CompileQuickly);
+
+    // Through the settings that watch has written for later commands.
+    private Task UntilListedAsync(string device) => Eventually.HoldsAsync(async () =>
+        (await Outcome.OfAsync("live", "--list", "--config", _folder["flame-edge.json"])).Output.Contains(device, StringComparison.Ordinal));
+
+    private async Task SendAsync(OperatorSession session, CancellationToken cancellationToken)
+    {
+        var random = new Random(1);
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(200), TimeProvider.System);
+        while (await timer.WaitForNextTickAsync(cancellationToken))
+        {
+            foreach (var (kind, number) in _kinds.SelectMany(static kind => new[] { (kind, 1), (kind, 2) }))
+            {
+                var message = Encoding.UTF8.GetBytes($$"""{"{{kind}}_amps":{{random.Next(20, 30)}}}""");
+                await session.Session.PublishAsync($"hall/{kind}-{number}/{kind}", message, retain: false, cancellationToken);
+            }
+        }
+    }
+}
