@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Output;
 using FlameEdge.Channels;
@@ -19,8 +18,6 @@ namespace FlameEdge.Cli.Watching;
 /// <param name="time">The clock.</param>
 internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
 {
-    // Gateways that start together, as after a power cut, do not look at the same moment.
-    private const int MostSpreadMilliseconds = 3000;
     private static readonly TimeSpan s_look = TimeSpan.FromMinutes(1);
     private string? _reported;
 
@@ -29,10 +26,9 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
     {
         while (true)
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(RandomNumberGenerator.GetInt32(MostSpreadMilliseconds)), time, cancellationToken);
             try
             {
-                if (await ObstacleAsync(session, cancellationToken) is { } obstacle)
+                if ((await ObstacleAsync(session, cancellationToken) ?? await VoteAsync(session, cancellationToken)) is { } obstacle)
                 {
                     Report(obstacle);
                 }
@@ -75,6 +71,19 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             Report(why);
             return Task.CompletedTask;
         }
+    }
+
+    // A gateway with jobs has no rival: the others leave the controller to it.
+    private async Task<string?> VoteAsync(OperatorSession session, CancellationToken cancellationToken)
+    {
+        if (await HasJobsAsync(cancellationToken))
+        {
+            return null;
+        }
+
+        return await new ControllerVote(session.Bulletin, session.Self, time).WinsAsync(cancellationToken)
+            ? await ObstacleAsync(session, cancellationToken)
+            : ControllerChoice.Elsewhere;
     }
 
     private async Task<string?> ObstacleAsync(OperatorSession session, CancellationToken cancellationToken)

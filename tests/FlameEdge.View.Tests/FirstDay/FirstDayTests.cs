@@ -31,6 +31,7 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         await using var first = Watch(1, broker, "zigbee2mqtt/#", "tele/#");
         await using var second = Watch(2, broker, "--notify", webhook.Url.AbsoluteUri);
         await using var third = Watch(3, broker);
+        var controllers = await Task.WhenAll(new[] { first, second, third }.Select(static one => one.SaidAsync("The controller runs")));
         await using (var tab = await chromium.OpenAsync(new((await first.SaidAsync("Page: "))["Page: ".Length..])))
         {
             await LearnTogetherAsync(tab);
@@ -48,6 +49,7 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         var health = await _folders[0].RunAsync("doctor");
         await RestartAsync(second, _folders[1]);
 
+        Assert.Contains(controllers, static line => line.EndsWith("runs here.", StringComparison.Ordinal));
         Assert.Equal(["test", "began"], webhook.Requests.Select(static request => $"{JsonNode.Parse(request.Body)!["state"]}"));
         Assert.Contains("cnc-2: looks like bearing", webhook.Requests[1].Body, StringComparison.Ordinal);
         Assert.Contains("gw-3", health, StringComparison.Ordinal);

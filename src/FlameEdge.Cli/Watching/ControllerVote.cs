@@ -1,0 +1,45 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Topology;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Cli.Watching;
+
+/// <summary>
+/// Chooses one of the gateways that want to start a controller at the same time, as after a power cut.
+/// Two controllers of one name would disconnect each other for many seconds.
+/// </summary>
+/// <param name="bulletin">The broker.</param>
+/// <param name="self">This candidate. The one whose name comes first in the alphabet wins.</param>
+/// <param name="time">The clock.</param>
+internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvider time)
+{
+    /// <summary>Longer than a winner needs to connect its controller, so that a later candidate then finds it.</summary>
+    public static readonly TimeSpan Length = TimeSpan.FromSeconds(3);
+
+    private const string Candidate = "candidate";
+    private static readonly TimeSpan s_repeat = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>True if no candidate with an earlier name has appeared in the time.</summary>
+    public async Task<bool> WinsAsync(CancellationToken cancellationToken) =>
+        !await Deadline.TryAsync(Length, time, token => TaskGroup.RunAsync(token, UntilBeatenAsync, StandAsync), cancellationToken);
+
+    private Task UntilBeatenAsync(CancellationToken cancellationToken) =>
+        bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken)
+            .FirstAsync(IsEarlier, cancellationToken).AsTask();
+
+    private bool IsEarlier(Bulletin notice) =>
+        FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetQuestion) is { Ask: Candidate }
+        && string.CompareOrdinal(notice.Topic.Agent?.Value, self.Value) < 0;
+
+    // The message is not retained, so it is repeated for candidates that come later.
+    private async Task StandAsync(CancellationToken cancellationToken)
+    {
+        var json = FleetJson.Write(new FleetQuestion { Ask = Candidate }, FleetJson.Default.FleetQuestion);
+        while (true)
+        {
+            await bulletin.PostAsync(BulletinTopic.OfFleet(self, BulletinKind.Event), json, cancellationToken);
+            await Task.Delay(s_repeat, time, cancellationToken);
+        }
+    }
+}
