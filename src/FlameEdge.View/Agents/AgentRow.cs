@@ -61,13 +61,16 @@ internal sealed record AgentRow(string Name, string Condition)
 
     private static string?[] AlertsOf(AgentBirth birth, AgentState? state) =>
     [
-        state?.State == AgentCondition.Alert ? state.Reason : null,
+        state?.State is AgentCondition.Alert or AgentCondition.Disconnected ? state.Reason : null,
         birth.StateFault,
         birth.LostState,
         .. from dataset in birth.Telemetry?.AsEnumerable() ?? []
            from fault in new[] { dataset.Value.Fault, dataset.Value.Blind }
            where fault is not null
            select $"{dataset.Key}: {fault}",
+        .. from webhook in birth.Notify ?? []
+           where !webhook.IsWell
+           select $"notify: {webhook.Text}",
         .. from key in state?.Config?.Refused ?? []
            select $"the key {key.Key} is refused: {key.Why}",
         .. from key in state?.Config?.NeedsRestart ?? []

@@ -15,12 +15,19 @@ internal sealed record HistoryReply(DateTimeOffset From, DateTimeOffset To, IRea
     public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
 
     /// <summary>Puts the windows of an answer together.</summary>
-    public static HistoryReply Of(IReadOnlyList<LiveWindow> windows, DateTimeOffset from, DateTimeOffset to) => windows is not [var first, ..]
-        ? new(from, to, [], [], [], [])
-        : new(from, to, [.. windows.Select(static window => window.Time)], [.. first.Values.Keys.Select(name => HistorySignal.Of(name, windows))], first.States, first.Classes)
+    public static HistoryReply Of(IReadOnlyList<LiveWindow> windows, DateTimeOffset from, DateTimeOffset to)
+    {
+        if (windows is not [var first, ..])
+        {
+            return new(from, to, [], [], [], []);
+        }
+
+        HistorySignal[] signals = [.. first.Values.Keys.Select(name => HistorySignal.Of(name, windows))];
+        return new(from, to, [.. windows.Select(static window => window.Time)], signals, first.States, first.Classes)
         {
             Labels = first.Labels,
         };
+    }
 }
 
 /// <summary>A value over time.</summary>

@@ -20,6 +20,7 @@ public sealed class AgentsTests(Chromium chromium)
         await using var fleet = await StartAsync();
         var agent = await JoinAsync(fleet, "line-1", """
             ,"telemetry":{"presses":{"messages":9,"rows":{"ok":58,"worn":7},"dropped":{},"fault":"most messages are <b>dropped</b>"}},
+            "notify":[{"isWell":true,"text":"a has accepted it"},{"isWell":false,"text":"b does not answer"}],
             "log":[{"time":"2026-03-01T12:00:00Z","text":"heat is no number"}]
             """);
         await NoteAsync(agent, BulletinTopic.OfFleet(agent.Agent, BulletinKind.State), """
@@ -32,7 +33,8 @@ public sealed class AgentsTests(Chromium chromium)
         await tab.UntilTextAsync(".agent .runs", "1 device · job wear");
 
         await tab.UntilTextAsync(".agent .version", "0.7.1");
-        await tab.UntilTextAsync(".agent .alerts", "presses: most messages are <b>dropped</b>");
+        await tab.UntilTextAsync(".agent .why", "presses: most messages are <b>dropped</b> (and 1 more)");
+        await tab.UntilTextAsync(".agent .alerts li:last-child", "notify: b does not answer");
         await tab.UntilTextAsync(".log li span", "heat is no number");
         var cells = await tab.ReadAsync("[...document.querySelectorAll('.agent tbody :is(th, td)')].map(one => one.textContent).join('|')");
         Assert.Equal("presses|1|58 of ok, 7 of worn|wear|trainer_0|running, round 3", cells);

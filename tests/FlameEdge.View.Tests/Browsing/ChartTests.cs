@@ -83,7 +83,7 @@ public sealed class ChartTests(Chromium chromium)
 
         var bands = $"[...{Plot}.querySelectorAll('rect + text[font-weight]')].map(text => text.textContent).join()";
         Assert.Equal("worn,ok,worn", await tab.ReadAsync(bands));
-        await tab.PressAsync("ok");
+        await tab.Page.ClickAsync(".labels tr:nth-child(2) button");
         await tab.UntilAsync($"{Windows} < 35 && decodeURIComponent(location.hash).includes('from={Ago(60)}&to={Ago(40)}')");
 
         string Label(int from, int to, string name, int rows) =>
@@ -141,7 +141,8 @@ public sealed class ChartTests(Chromium chromium)
     // A window of each minute, from so many minutes ago to so many.
     private string Rows(double first, double last, int value)
     {
-        var rows = Enumerable.Range(0, (int)(first - last + 1)).Select(row => FormattableString.Invariant($"[\"{Ago(first - row)}\",{value}]"));
+        var rows = Enumerable.Range(0, (int)(first - last + 1))
+            .Select(row => FormattableString.Invariant($"[\"{Ago(first - row)}\",{value}]"));
         return $$""" "values":["heat"],"usual":[],"classes":["ok","worn"],"rows":[{{string.Join(',', rows)}}] """;
     }
 }

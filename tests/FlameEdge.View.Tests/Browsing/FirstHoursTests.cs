@@ -10,6 +10,7 @@ namespace FlameEdge.View.Tests.Browsing;
 public sealed class FirstHoursTests(Chromium chromium)
 {
     private const string Opened = "open=line-1/presses/press-1";
+    private const string Answers = "[...document.querySelectorAll('.alarm [data-answer]')].map(one => one.dataset.answer).join()";
     private static readonly LiveState Press = new() { Device = "press-1", Heard = OpenPage.Noon, Since = OpenPage.Noon };
 
     [Fact]
@@ -74,8 +75,7 @@ public sealed class FirstHoursTests(Chromium chromium)
         await RaiseAsync(agent, "press-1", new("worn", "major", OpenPage.Noon, "class", []) { Id = "a7", Classes = [first, "worn"] });
         var posted = await NextMessage.ListenAsync(agent, "press-1", LiveKind.Answer);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
-        await tab.UntilAsync(
-            $"[...document.querySelectorAll('.alarm [data-answer]')].map(one => one.dataset.answer).join() === '{first},worn,coolant,usual'");
+        await tab.UntilAsync($"{Answers} === '{first},worn,coolant,usual'");
 
         if (!keepsBox)
         {
@@ -107,6 +107,7 @@ public sealed class FirstHoursTests(Chromium chromium)
         await tab.Page.TypeAsync(".period .another input", "leak");
         await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
-        Assert.Equal("""{"from":"2026-03-01T11:58:00Z","to":"2026-03-01T12:00:00Z","class":"leak","add":true,"before":"ok"}""", await posted);
+        Assert.Equal(
+            """{"from":"2026-03-01T11:58:00Z","to":"2026-03-01T12:00:00Z","class":"leak","add":true,"before":"ok"}""", await posted);
     }
 }

@@ -114,7 +114,7 @@ public sealed class RowTests(Chromium chromium)
         await PostAsync(agent, "press-1", Press);
         await PostAsync(agent, "press-2", Press with { Device = "press-2" });
 
-        await tab.UntilTextAsync(".device:nth-child(3) .name", "All devices of presses");
+        await tab.UntilTextAsync(".device[data-state=group]:nth-child(3) .name", "All devices of presses");
         await tab.UntilTextAsync("#shown", "2 of 2 shown, the most urgent first");
     }
 }

@@ -46,7 +46,8 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
     public Task<string> ReadAsync(string expression) => page.EvaluateExpressionAsync<string>($"String({expression})");
 
     /// <summary>The text of the first element that fits, as a person sees it.</summary>
-    public Task<string> TextAsync(string selector) => ReadAsync($"document.querySelector({JsonSerializer.Serialize(selector)})?.innerText ?? ''");
+    public Task<string> TextAsync(string selector) =>
+        ReadAsync($"document.querySelector({JsonSerializer.Serialize(selector)})?.innerText ?? ''");
 
     /// <summary>Waits until the first element that fits has exactly this text.</summary>
     public Task UntilTextAsync(string selector, string text) =>

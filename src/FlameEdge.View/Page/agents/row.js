@@ -5,6 +5,7 @@ import { detailsOf } from "./details.js";
 // What needs attention comes first. Each has its word and its sign.
 const states = {
   lost: ["Lost", "unknown"],
+  failed: ["Stopped", "alarm"],
   alert: ["Alert", "alarm"],
   warning: ["Warning", "warning"],
   disconnected: ["Stopped", "stopped"],
@@ -17,7 +18,8 @@ const ranks = Object.keys(states);
 const names = new Intl.Collator("en", { numeric: true });
 
 function stateOf({ condition, alerts }) {
-  return ["lost", "alert", "disconnected"].includes(condition) ? condition
+  return ["lost", "alert"].includes(condition) || (condition === "disconnected" && alerts.length === 0) ? condition
+    : condition === "disconnected" ? "failed"
     : alerts.length > 0 ? "warning"
     : Object.hasOwn(states, condition) ? condition
     : "online";

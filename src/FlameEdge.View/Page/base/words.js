@@ -55,7 +55,9 @@ export function duration(milliseconds) {
 
 function timeOf(text, ofAnotherDay) {
   const time = new Date(text);
-  if (!text || Number.isNaN(time.getTime())) {
+
+  // A message without its time arrives with the year 1.
+  if (!text || !(time.getTime() > 0)) {
     return "";
   }
 

@@ -16,7 +16,7 @@ export class Panel {
     this.height = height;
     this.size = size;
     [this.low, this.high] = values.length === 0 ? [0, 1] : [low - margin, high + margin];
-    this.ticks = values.length === 0 ? [] : numberTicks(this.low, this.high, Math.max(2, Math.floor(height / (size * 2.6))));
+    this.ticks = values.length === 0 ? [] : numberTicks(this.low, this.high, Math.max(4, Math.floor(height / (size * 2.6))));
   }
 
   /** Where a value stands. */

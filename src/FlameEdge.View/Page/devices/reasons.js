@@ -33,6 +33,10 @@ function learningOf(row) {
 /** The reason for the state that a row shows; empty if the state needs none. */
 export function whyOf(row) {
   const question = row.question ? questionOf(row.question) : "";
+  if (row.isGroup && row.condition !== "alarm" && row.condition !== "lost") {
+    return `commands for its devices on ${row.agent}`;
+  }
+
   switch (row.condition) {
     case "alarm": return [alarmOf(row), question].filter(Boolean).join(" · ");
     case "lost": return `${row.agent} is lost`;

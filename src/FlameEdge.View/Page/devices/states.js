@@ -14,6 +14,7 @@ export const states = {
   paused: "Paused",
   learning: "Learning",
   ok: "OK",
+  group: "Dataset",
 };
 
 /** What the list can be limited to. A device may belong to several. */
@@ -42,6 +43,11 @@ export function stateOf(row) {
     return "question";
   }
 
+  // All devices together are no device. Without an alarm their row is only there for commands.
+  if (row.isGroup && row.condition !== "lost") {
+    return "group";
+  }
+
   if (row.condition !== "ok") {
     return row.condition === "lost" ? "unknown" : row.condition;
   }
@@ -52,8 +58,7 @@ export function stateOf(row) {
 /** Alarms by severity and age, the oldest first; then the other states; equal ones by name. */
 export function compare(one, other) {
   const state = stateOf(one);
-  return isAside(one) - isAside(other)
-    || ranks[state] - ranks[stateOf(other)]
+  return ranks[state] - ranks[stateOf(other)]
     || (one.condition === "alarm" ? severityOf(one) - severityOf(other) || (ageOf(one) < ageOf(other) ? -1 : ageOf(one) > ageOf(other) ? 1 : 0) : 0)
     || names.compare(nameOf(one), nameOf(other))
     || (one.id < other.id ? -1 : 1);
@@ -61,9 +66,6 @@ export function compare(one, other) {
 
 const severityOf = row => Math.max(0, severities.indexOf(row.alarm?.severity));
 const ageOf = row => row.alarm?.time ?? row.since ?? "";
-
-// All devices together are no device, so their row comes last unless it has an alarm.
-const isAside = row => row.isGroup && row.condition !== "alarm" ? 1 : 0;
 
 function isLearning(row) {
   return row.condition === "ok" && Boolean(row.learningUntil);
