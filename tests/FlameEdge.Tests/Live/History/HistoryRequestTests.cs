@@ -125,9 +125,8 @@ public sealed class HistoryRequestTests
     // Three hours in which the first value of press-1 is the number of the minute.
     private static async Task<PlayedRun> CountingAsync()
     {
-        var played = new PlayedRun();
-        played.Dataset = played.Dataset with { Classes = ["ok", "worn"] };
-        await played.RestartAsync();
+        var played = new PlayedRun(
+            dataset: new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["ok", "worn"] });
         var minute = 0;
         await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [++minute, 0]), ("press-2", () => [0, 0]));
         return played;
