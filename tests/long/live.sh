@@ -287,11 +287,10 @@ view_pictures() {
   programs=$(dirname "$tool_dll")
   build FlameEdge.sln
   start_broker "$(random_port)"
-  simulate_pumps
-  simulate_coolers
+  simulate_devices
   mkfifo "$work/commands"
   answer_history <"$work/commands" &
-  mosquitto_sub -p "$port" -t flameedge/live/roof/coolers/cooler-3/command >"$work/commands" &
+  mosquitto_sub -p "$port" -v -t 'flameedge/live/+/+/+/command' >"$work/commands" &
 
   "$programs/flame-edge" controller --broker "$url" --state "$work/controller" >"$work/controller.log" 2>&1 &
   for press in press-1 press-2 press-3; do
@@ -316,55 +315,80 @@ retain() {
 
 # minutes_ago MINUTES: as a JSON string.
 minutes_ago() {
-  date -u -d "-$1 min" '+"%Y-%m-%dT%H:%M:%SZ"'
+  date -u -d "$((0 - $1)) min" '+"%Y-%m-%dT%H:%M:%SZ"'
 }
 
-# retain_state AGENT/DATASET DEVICE MINUTES REST: what a device has shown for so long.
+# The devices of the pictures: AGENT/DATASET/DEVICE, a value, its usual level, its swing, minutes of a fault, and the fault's level.
+pictured='
+gw-2/cnc/cnc-2 vib_rms 1.8 0.1 9 4
+gw-1/cnc/cnc-1 vib_rms 1.7 0.1 0 0
+gw-3/cnc/cnc-3 spindle.temp 41 1.5 14 58
+gw-1/coolers/cooler-1 temperature 5.8 0.6 0 0
+gw-1/coolers/cooler-2 temperature 6.1 0.7 0 0
+gw-3/plugs/fridge power 62 30 0 0
+gw-3/climate/cellar humidity 58 3 0 0
+gw-2/meter/main-meter ENERGY.Power 1840 500 0 0
+'
+
+# signal DEVICE SECONDS ROWS: rows of a history, for the device's value and for a second one.
+signal() {
+  awk -v id="$1" -v seconds="$2" -v most="$3" -v now="$(date +%s)" '$1 == id {
+    srand(NR)
+    if (seconds > 10800) seconds = 10800
+    for (row = most - 1; row >= 0; row--) {
+      ago = row * seconds / most
+      time = now - ago
+      fault = $5 > 0 && ago < $5 * 60 ? 1 - exp((ago - $5 * 60) / 60) : 0
+      value = $3 + fault * ($6 - $3) + $4 * (0.7 * sin(time / (170 + 45 * NR)) + 0.6 * rand() - 0.3)
+      printf "[\"%s\",%.3g,%.3g]%s", strftime("%Y-%m-%dT%H:%M:%SZ", time, 1), value, 55 + 4 * sin(time / 900) + 2 * rand() + 7 * fault,
+        (row > 0 ? "," : "")
+    } }' <<<"$pictured"
+}
+
+# retain_state DEVICE MINUTES REST: what a device has shown for so long.
 retain_state() {
-  retain "live/$1/$2/state" "\"device\":\"$2\"" "\"since\":$(minutes_ago "$3")" "\"time\":$(minutes_ago 0)" "$4"
+  local name level fault
+  read -r _ name level _ _ fault < <(grep "^$1 " <<<"$pictured")
+  [ "$fault" = 0 ] || level=$fault
+  retain "live/$1/state" "\"device\":\"${1##*/}\"" "\"since\":$(minutes_ago "$2")" "\"time\":$(minutes_ago 0)" \
+    "\"heard\":$(minutes_ago 0)" "\"values\":{\"$name mean\":$level,\"load mean\":61.4}" "$3"
 }
 
-simulate_pumps() {
-  local number
-  retain fleet/hall-2/alive '"session":"a","connection":1,"state":"online"'
-  for number in 1 2 3 5 6 8; do
-    retain_state hall-2/pumps "pump-$number" $((number * 190)) \
-      "\"class\":\"healthy\",\"confidence\":0.9$number,\"unusual\":0.$((number + 1))"
+simulate_devices() {
+  local agent
+  for agent in gw-1 gw-2 gw-3; do
+    retain "fleet/$agent/alive" '"session":"a","connection":1,"state":"online"'
   done
-  retain_state hall-2/pumps pump-4 6 '"unusual":0.7'
-  retain live/hall-2/pumps/pump-4/question '"id":"w81"' "\"time\":$(minutes_ago 6)" '"guess":"cavitation","confidence":0.55' \
-    '"classes":["healthy","cavitation","worn bearing"],"because":[]'
-  retain_state hall-2/pumps pump-7 48 '"silent":true,"alarm":true,"text":"silent for 48 min"'
-  retain live/hall-2/pumps/pump-7/alarm '"text":"pump-7: silent for 48 min","severity":"major"' "\"time\":$(minutes_ago 47)" \
-    '"kind":"silent","because":[]'
+  retain_state gw-2/cnc/cnc-2 8 '"class":"bearing","confidence":0.97,"from":"gw-1","alarm":true,"text":"bearing for 30 s","unusual":1.5'
+  retain live/gw-2/cnc/cnc-2/alarm '"text":"cnc-2: bearing for 30 s","severity":"major"' "\"time\":$(minutes_ago 8)" \
+    '"kind":"class","id":"a1","classes":["ok","bearing"],"because":[{"value":"vib_rms mean","is":4,"usual":[1.65,1.95]}]'
+  retain_state gw-3/cnc/cnc-3 13 "\"learningUntil\":$(minutes_ago -1270)"
+  retain live/gw-3/cnc/cnc-3/question '"id":"c1"' "\"time\":$(minutes_ago 14)" '"guess":"unusual","confidence":0,"classes":["ok"]' \
+    "\"text\":\"spindle.temp went from 41 to 58 at $(date -d '-14 min' +%H:%M)\",\"because\":[]"
+  retain_state gw-1/cnc/cnc-1 95 '"class":"ok","confidence":0.99,"unusual":0.3'
+  retain_state gw-1/coolers/cooler-1 300 '"unusual":0.4'
+  retain_state gw-1/coolers/cooler-2 410 '"unusual":0.6'
+  retain_state gw-3/plugs/fridge 170 "\"learningUntil\":$(minutes_ago -1270)"
+  retain_state gw-3/climate/cellar 170 "\"learningUntil\":$(minutes_ago -1270)"
+  retain_state gw-2/meter/main-meter 520 '"unusual":0.2'
 }
 
-simulate_coolers() {
-  local number
-  retain fleet/roof/alive '"session":"a","connection":1,"state":"online"'
-  for number in 1 2 4; do
-    retain_state roof/coolers "cooler-$number" $((number * 300)) "\"unusual\":0.$((number + 2))"
-  done
-  retain_state roof/coolers cooler-3 21 '"unusual":1.62,"alarm":true,"text":"unusual for 21 min: temperature"'
-  retain live/roof/coolers/cooler-3/alarm '"text":"cooler-3: unusual for 21 min: temperature","severity":"warning"' \
-    "\"time\":$(minutes_ago 20)" '"kind":"unusual","because":[{"value":"temperature mean","is":9.1,"usual":[5,7],"alarmAbove":8.2}]'
-}
-
-# The history of cooler-3 has eight hours. The temperature leaves its usual range in the last half hour.
+# Reads lines of a topic and a command. The class, the alarm and the labels are those of cnc-2.
 answer_history() {
-  local command id rows states columns='"values":["temperature mean","pressure mean"],"usual":[[5,7],[2.1,2.6]]'
-  while read -r command _ id; do
+  local topic command length rest device name rows columns states labels
+  states="{\"time\":$(minutes_ago 180),\"class\":\"ok\"},"
+  states+="{\"time\":$(minutes_ago 8),\"class\":\"bearing\",\"kind\":\"class\",\"text\":\"bearing\"}"
+  labels="{\"from\":$(minutes_ago 16),\"to\":$(minutes_ago 9),\"class\":\"ok\",\"rows\":200},"
+  labels+="{\"from\":$(minutes_ago 9),\"to\":$(minutes_ago 2),\"class\":\"bearing\",\"rows\":200}"
+  while read -r topic command length rest; do
     [ "$command" = history ] || continue
-    rows=$(awk -v now="$(date +%s)" 'BEGIN {
-      srand(3)
-      for (row = 240; row >= 1; row--) {
-        time = now - row * 120
-        temperature = 6 + 0.6 * sin(time / 2400) + rand() * 0.3 + (row < 16 ? (16 - row) * 0.19 : 0)
-        pressure = 2.3 + 0.1 * sin(time / 1700) + rand() * 0.08
-        printf "%s[\"%s\",%.2f,%.2f]", row == 240 ? "" : ",", strftime("%Y-%m-%dT%H:%M:%SZ", time, 1), temperature, pressure
-      } }')
-    states="{\"time\":$(minutes_ago 480)},{\"time\":$(minutes_ago 20),\"kind\":\"unusual\",\"text\":\"unusual: temperature\"}"
-    mosquitto_pub -p "$port" -t flameedge/live/roof/coolers/cooler-3/history -s \
-      <<<"{\"id\":\"$id\",\"part\":1,\"parts\":1,$columns,\"rows\":[$rows],\"states\":[$states]}"
+    device=$(cut -d/ -f3-5 <<<"$topic")
+    read -r _ name _ < <(grep "^$device " <<<"$pictured")
+    length=${length%s}
+    rows=$([[ $rest = brief* ]] && echo 60 || echo $((length < 800 ? length / 2 : 400)))
+    columns="\"values\":[\"$name mean\",\"load mean\"],\"usual\":$([[ $name = vib_rms ]] && echo '[[1.65,1.95],[50,62]]' || echo '[]')"
+    columns+=",\"rows\":[$(signal "$device" "$length" "$rows")],\"states\":[$states],\"labels\":[$labels]"
+    mosquitto_pub -p "$port" -t "${topic%command}history" -s \
+      <<<"{\"id\":\"${rest##* }\",\"part\":1,\"parts\":1,$columns,\"classes\":[\"ok\",\"bearing\"]}"
   done
 }

@@ -6,8 +6,8 @@ namespace FlameEdge.View.Tests.Browsing;
 public class PagePictures(Chromium chromium)
 {
     [Theory(Explicit = true)]
-    [InlineData("view", "open=roof/coolers/cooler-3", "document.querySelector('.details .alarm table')", 860)]
-    [InlineData("view-device", "device=roof/coolers/cooler-3", "document.querySelector('#device-view .plot path')", 900)]
+    [InlineData("view", "open=gw-2/cnc/cnc-2", "document.querySelectorAll('.curve .end[d^=M]').length === 8", 972)]
+    [InlineData("view-device", "device=gw-2/cnc/cnc-2&hours=1", "document.querySelector('#device-view .plot path')", 1150)]
     [InlineData("view-job", "job=three-machines", "document.querySelector('.graph svg use') && document.querySelectorAll('.plot path').length > 1", 1000)]
     public async Task A_picture_of_the_page(string name, string part, string isDrawn, int height)
     {
