@@ -25,6 +25,14 @@ public class PageFigures(Chromium chromium)
             agents.Add(await fleet.AddAgentAsync($"line-{agent}"));
         }
 
+        var asked = 0;
+        var rows = Enumerable.Range(0, 60).Select(static row => $"[\"2026-03-01T11:{row:00}:00Z\",{row % 7}]");
+        var history = $"\"values\":[\"value 0\"],\"usual\":[],\"rows\":[{string.Join(',', rows)}]";
+        var remembering = agents.ConvertAll(agent => new RememberingAgent(agent, _ =>
+        {
+            Interlocked.Increment(ref asked);
+            return history;
+        }));
         await PostAllAsync(0);
         await using (var first = await chromium.OpenAsync(fleet.Address))
         {
@@ -34,6 +42,10 @@ public class PageFigures(Chromium chromium)
         await using var tab = await chromium.OpenAsync(fleet.Address);
         await tab.UntilAsync(HasAll);
         Say("complete after", double.Parse(await tab.ReadAsync("performance.now()"), CultureInfo.InvariantCulture) / 1000, "s, at most 2");
+
+        await tab.UntilAsync("document.querySelector('.curve .line[d=\"\"]') === null");
+        Say("curves after", double.Parse(await tab.ReadAsync("performance.now()"), CultureInfo.InvariantCulture) / 1000, "s");
+        Interlocked.Exchange(ref asked, 0);
 
         // Each device changes once in ten seconds.
         var (before, begun) = (await chromium.RenderersAsync(), Stopwatch.GetTimestamp());
@@ -47,12 +59,27 @@ public class PageFigures(Chromium chromium)
         var (process, computed) = after.Select(one => (one.Key, Seconds: one.Value - before.GetValueOrDefault(one.Key))).MaxBy(static one => one.Seconds);
         Say("renderer's share of a core", computed / Stopwatch.GetElapsedTime(begun).TotalSeconds * 100, "%, at most 30");
         Say("renderer's memory", Process.GetProcessById(process).WorkingSet64 / 1e6, "MB, at most 300");
+        Say("requests for curves", asked / Stopwatch.GetElapsedTime(begun).TotalSeconds, "a second");
+        foreach (var agent in remembering)
+        {
+            await agent.DisposeAsync();
+        }
 
         async Task PostAllAsync(int turn)
         {
             for (var device = 0; device < Devices; device++)
             {
-                await PostAsync(agents[device % Agents], $"press-{device}", new() { Device = $"Press {device}", Class = (turn + device) % 9 == 0 ? "worn" : "healthy", Unusual = (turn + device) % 13 / 10.0, Since = TimeProvider.System.GetUtcNow() });
+                var step = turn + device;
+                await PostAsync(agents[device % Agents], $"press-{device}", new()
+                {
+                    Device = $"Press {device}",
+                    Class = step % 9 == 0 ? "worn" : "healthy",
+                    Unusual = step % 13 / 10.0,
+                    Heard = OpenPage.Noon,
+                    Values = Enumerable.Range(0, 8)
+                        .ToDictionary(static value => $"value {value}", _ => step % 7 / 1.3, StringComparer.Ordinal),
+                    Since = TimeProvider.System.GetUtcNow(),
+                });
             }
         }
     }
