@@ -24,7 +24,7 @@ public sealed class LearnVerbTests
         (await plant.LearnAsync("cnd")).IsRefusal(ExitCode.BadJob, "no gateway has the dataset 'cnd'", "They have: cnc");
         (await plant.LearnAsync("../Cnc #")).IsRefusal(ExitCode.BadJob, "They have: cnc");
         (await plant.LearnAsync("cnc")).IsRefusal(ExitCode.BadJob, "only gw-1 can learn 'cnc'", "flame-edge learn cnc --shared");
-        (await plant.LearnAsync("cnc", "--shared", "--controller", "other", "--timeout", "3"))
+        (await plant.LearnAsync("cnc", "--shared", "--controller", "other"))
             .IsRefusal(ExitCode.TimedOut, "controller 'other' did not answer", "'flame-edge controller' starts one");
 
         await plant.StopAsync("gw-1");

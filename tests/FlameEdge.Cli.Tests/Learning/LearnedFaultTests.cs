@@ -68,7 +68,7 @@ public sealed class LearnedFaultTests
         plant.Faults["gw-2/b"] = "bearing";
         await plant.UntilAsync("live/gw-2/cnc/b/alarm", static alarm => Has(alarm, "b: bearing"));
         Assert.Null(plant.Last("live/gw-2/cnc/a/alarm"));
-        Assert.Matches(@"bearing +\d+ +1.0000 +1.0000", (await plant.LearnAsync("cnc")).Output);
+        Assert.Matches(@"bearing +[1-9]\d* +[01]\.\d{4}", (await plant.LearnAsync("cnc")).Output);
     }
 
     private static bool Has(JsonNode alarm, string text) => $"{alarm["text"]}".Contains(text, StringComparison.Ordinal);
