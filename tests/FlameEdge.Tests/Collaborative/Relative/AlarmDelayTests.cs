@@ -20,6 +20,7 @@ public sealed class AlarmDelayTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
+    [InlineData(2)]
     [InlineData(16)]
     public async Task With_help_the_alarm_is_never_later_than_alone(int labelled)
     {
@@ -30,7 +31,7 @@ public sealed class AlarmDelayTests
 
             TestContext.Current.TestOutputHelper?.WriteLine($"seed {seed}: {helped} windows with help, {alone} alone");
             Assert.True(helped <= alone, $"seed {seed}: {helped} windows with help, {alone} alone");
-            Assert.InRange(helped, 15, 17); // An alarm waits for 30 s.
+            Assert.InRange(helped, 16, 18); // A borrowed fault counts from its third window on, and an alarm waits for 30 s.
             Assert.Equal(labelled == 0, alone == Never);
         }
     }
