@@ -60,11 +60,16 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         var parcel = file.Prepare(isShared);
         await output.WriteLineAsync($"Job: {file.Path}{(file.IsChanged ? ", with your changes" : string.Empty)}");
         FleetReading.WarnOfSharedNames(agents, parcel.Text, error);
+        if (fleet.LeftOut is { } leftOut)
+        {
+            await error.WriteLineAsync($"warning: {leftOut}");
+        }
+
         var status = await JobSubmission.SendAsync(session, parcel, cancellationToken);
         if (JobText.IsLive(parcel.Text))
         {
             await Deadline.TryAsync(
-                Timeout, TimeProvider.System, token => AwaitSitesAsync(parcel.Job, fleet.Gateways.Count, token), cancellationToken);
+                Timeout, TimeProvider.System, token => AwaitSitesAsync(parcel.Job, fleet.SiteCount, token), cancellationToken);
         }
         else if (fleet.LacksClasses)
         {

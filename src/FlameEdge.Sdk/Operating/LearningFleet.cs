@@ -11,8 +11,14 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
 {
     private const int MostNames = 20;
 
-    /// <summary>The agents that collect the dataset and are connected.</summary>
-    public IReadOnlyList<AgentReading> Gateways { get; } = [.. fleet.Where(agent => agent.IsUp && DatasetsOf(agent).Contains(dataset))];
+    /// <summary>The number of gateways that a live job takes at once.</summary>
+    public int SiteCount => Gateways.Count(HasClasses);
+
+    /// <summary>A line on gateways that no job takes; null if there is none.</summary>
+    public string? LeftOut => Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is { Count: > 0 } names
+        ? $"{List(names)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there. "
+            + "An agent of an earlier release needs two classes, and joins with its first label"
+        : null;
 
     /// <summary>True if fewer than two classes have rows on all gateways together.</summary>
     public bool LacksClasses =>
@@ -29,9 +35,9 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
             throw new TopologyException(away.Length > 0 ? $"no gateway with the dataset '{dataset}' is connected. {start}" : Unknown());
         }
 
-        if (Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is var bare && bare.Count == Gateways.Count)
+        if (SiteCount == 0)
         {
-            throw new TopologyException($"the dataset '{dataset}' has no classes on {List(bare)}. Add \"classes\": [\"ok\"] to it there");
+            throw new TopologyException(LeftOut!); // not null: all gateways are left out
         }
 
         // Another job may learn from the dataset already, and a dataset has one live site.
@@ -43,11 +49,12 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
 
         if (!isShared && Gateways.Where(HasClasses).ToList() is [var only])
         {
-            var remedy = bare.Count > 0 ? $"Add \"classes\": [\"ok\"] to it on {List(bare)}" : start;
-            throw new TopologyException($"only {NameOf(only)} can learn '{dataset}', so it has no neighbour to borrow from. {remedy}, "
-                + $"or let it learn alone: flame-edge learn {dataset} --shared");
+            throw new TopologyException($"only {NameOf(only)} can learn '{dataset}', so it has no neighbour to borrow from. "
+                + $"{LeftOut ?? start}. It can also learn alone: flame-edge learn {dataset} --shared");
         }
     }
+
+    private IReadOnlyList<AgentReading> Gateways { get; } = [.. fleet.Where(agent => agent.IsUp && DatasetsOf(agent).Contains(dataset))];
 
     // The figures are left out of a birth that is too long.
     private static IEnumerable<string> DatasetsOf(AgentReading agent) =>

@@ -91,11 +91,12 @@ internal sealed class Plant : IAsyncDisposable
         await UntilAsync($"{topic}/state", static _ => true);
         var from = TimeProvider.System.GetUtcNow();
         var answer = Encoding.UTF8.GetBytes($$"""{"from":"{{from:O}}","class":"{{name}}","add":true}""");
+        var answers = $"flameedge/{topic}/answer";
         var sent = 0;
         await UntilAsync(
             $"{topic}/state",
             state => $"{state["answer"]?["class"]}" == name && (int)state["answer"]!["rows"]! >= 30,
-            () => ++sent % 40 == 0 ? _person.PublishAsync($"flameedge/{topic}/answer", answer, false, _stopping.Token) : Task.CompletedTask);
+            () => ++sent % 40 == 0 ? _person.PublishAsync(answers, answer, false, _stopping.Token) : Task.CompletedTask);
     }
 
     /// <summary>The last message on a topic; null for none, or an empty one.</summary>

@@ -1,0 +1,48 @@
+using FlameEdge.Channels.Presence;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
+using FlameEdge.Operating;
+
+namespace FlameEdge.Cli.Tests.Learning;
+
+/// <summary>Gateways that were not set up by <c>watch</c>.</summary>
+public sealed class LearningFleetTests
+{
+    [Fact]
+    public void A_gateway_without_classes_is_named_and_not_waited_for()
+    {
+        var fleet = new LearningFleet([Gateway("gw-1"), Gateway("gw-2"), Gateway("gw-3", hasClasses: false)], "cnc");
+
+        fleet.Require(isShared: false);
+
+        Assert.Equal(2, fleet.SiteCount);
+        Assert.StartsWith("gw-3 cannot learn 'cnc' yet.", fleet.LeftOut, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, "cnc", "gw-1, gw-2 cannot learn 'cnc' yet")]
+    [InlineData(true, "presses", "no monitor has the model 'cnc'")]
+    public void A_job_that_could_raise_no_alarm_is_refused(bool hasClasses, string model, string why)
+    {
+        var fleet = new LearningFleet([Gateway("gw-1", hasClasses, model), Gateway("gw-2", hasClasses, model)], "cnc");
+
+        Assert.StartsWith(why, Assert.Throws<TopologyException>(() => fleet.Require(isShared: true)).Message, StringComparison.Ordinal);
+    }
+
+    private static AgentReading Gateway(string name, bool hasClasses = true, string model = "cnc")
+    {
+        TelemetryFigures figures = new() { Messages = 1, Rows = new Dictionary<string, int>(), Dropped = new Dictionary<string, long>() };
+        AgentBirth birth = new()
+        {
+            Agent = name,
+            Incarnation = 1,
+            Version = "test",
+            Hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 },
+            Limits = new(),
+            Telemetry = new Dictionary<string, TelemetryFigures> { ["cnc"] = figures },
+            Unlabelled = hasClasses ? ["cnc"] : null,
+            Uses = [model],
+        };
+        return new(birth, null, new AliveNote("session", 1, AliveNote.Online));
+    }
+}
