@@ -73,6 +73,19 @@ public class JobBookTests
     }
 
     [Fact]
+    public void A_lent_model_and_its_verdict_leave_the_row_of_a_packet_as_it_is()
+    {
+        CanoeEvent step = new() { Event = "received", Site = "site_0", Batch = 0, Peer = "site_1", Request = 1 };
+        var book = new HelpBook();
+        book.Take(step with { Bytes = 300, Content = "aa" }, Noon, 1);
+        book.Take(step with { Event = "verdict", Content = "aa", Classes = ["leak"], Accepted = true }, Noon, 2);
+        book.Take(step with { Bytes = 4000, Content = "bb" }, Noon, 3);
+        book.Take(step with { Event = "verdict", WholeModel = true, Accepted = false }, Noon, 4);
+
+        Assert.True(book.Since(0)[0] is { Bytes: 300, IsUsed: true, Classes: ["leak"] });
+    }
+
+    [Fact]
     public void An_answer_that_is_reported_before_its_request_is_one_row_with_it()
     {
         var book = new HelpBook();

@@ -79,7 +79,9 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
         List<JobWorker> changed = [];
         foreach (var worker in workers.GroupBy(static worker => worker.Name, StringComparer.Ordinal).Select(static group => group.MaxBy(static worker => worker.Attempt ?? int.MaxValue)!)) // not null: no group is empty
         {
-            if (_workers.GetValueOrDefault(worker.Name) is not { } known || (!AreSame(known, worker) && (known.Agent == worker.Agent || (worker.Attempt ?? int.MaxValue) >= (known.Attempt ?? 0))))
+            if (_workers.GetValueOrDefault(worker.Name) is not { } known
+                || (!AreSame(known, worker)
+                    && (known.Agent == worker.Agent || (worker.Attempt ?? int.MaxValue) >= (known.Attempt ?? 0))))
             {
                 _workers[worker.Name] = worker;
                 changed.Add(worker);

@@ -13,6 +13,9 @@ internal sealed class HelpBook
     /// <summary>Requests that are new or have changed after a version, the oldest first.</summary>
     public IReadOnlyList<HelpRow> Since(long version) => [.. _rows.Where(item => item.Version > version).Select(static item => item.Row)];
 
+    /// <summary>The job has begun again.</summary>
+    public void Clear() => _rows.Clear();
+
     /// <summary>Takes a step of a site.</summary>
     public void Take(CanoeEvent step, DateTimeOffset time, long version)
     {
@@ -59,7 +62,8 @@ internal sealed class HelpBook
     // A site may ask several helpers with one request.
     private void Answer(string site, string helper, CanoeEvent step, DateTimeOffset time, long version)
     {
-        var index = _rows.FindLastIndex(item => item.Row.Site == site && item.Row.Request == step.Request && (item.Row.Helper is null || item.Row.Helper == helper));
+        var index = _rows.FindLastIndex(item => item.Row.Site == site && item.Row.Request == step.Request
+            && (item.Row.Helper is null || (item.Row.Helper == helper && item.Row.Content == step.Content)));
         var asked = _rows.FindLast(item => item.Row.Site == site && item.Row.Request == step.Request).Row;
         if (index < 0)
         {
@@ -73,7 +77,8 @@ internal sealed class HelpBook
 
     private void Judge(CanoeEvent step, DateTimeOffset time, long version)
     {
-        var index = _rows.FindLastIndex(item => item.Row.Site == step.Site && item.Row.Helper == step.Peer && (step.Content is null || item.Row.Content == step.Content));
+        var index = _rows.FindLastIndex(item => item.Row.Site == step.Site && item.Row.Helper == step.Peer
+            && (step.WholeModel == true ? item.Row.Classes.Count == 0 : step.Content is null || item.Row.Content == step.Content));
         if (index < 0)
         {
             Add(new() { Id = version, Time = time, Site = step.Site, Helper = step.Peer, Classes = step.Classes ?? [], Content = step.Content }, version);

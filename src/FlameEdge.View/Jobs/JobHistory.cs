@@ -79,6 +79,7 @@ internal sealed class JobHistory
             {
                 Volatile.Write(ref _placement, _version + 1);
                 _rounds.Clear(_version + 1);
+                _help.Clear();
                 Volatile.Write(ref _version, _version + 1);
             }
 

@@ -58,7 +58,7 @@ internal static class JobWords
         "recalled" => ($"{agent} uses again what it had received for {Classes(site)}.", false),
         "retired" => ($"{agent} has learned {Classes(site)} by itself.", false),
         "revoked" => ($"{agent} no longer uses what came from a revoked model.", true),
-        "refused" => ($"{agent} ignored messages from {site.Peer}{Because(site.Reason)}.", true),
+        "refused" => ($"{agent} ignored messages from {site.PeerAgent ?? site.Peer}{Because(site.Reason)}.", true),
         "restored" => ($"{agent} has started again.", false),
         "outOfStep" => ($"{agent} is not at the same batch as the others{Because(site.Reason)}.", true),
         "done" => ($"{agent} has come to the end of its data.", false),

@@ -6,6 +6,8 @@ using FlameEdge.Mqtt;
 using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using static FlameEdge.View.Tests.Browsing.WatchedFleet;
 
 namespace FlameEdge.View.Tests.Browsing;
@@ -85,11 +87,18 @@ public sealed class LearningTests(Chromium chromium)
     [Fact]
     public async Task A_finished_job_shows_recall_by_class_and_one_line_of_equal_rounds_and_has_its_model()
     {
-        await using var fleet = new TestFleet();
-        await fleet.InitializeAsync();
+        await using var fleet = await StartAsync();
+        using var folder = new TemporaryFolder();
+        var broker = $"mqtt://127.0.0.1:{fleet.Broker.Port}";
+        var builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Configuration.AddInMemoryCollection(
+            [new("FlameEdge:Mqtt:Broker", broker), new("FlameEdge:Controller:State", folder["controller"])]);
+        builder.Services.AddFlameEdge(builder.Configuration).AddController().AddAgent(agent => agent.State = folder["agent"]);
+        using var host = builder.Build();
+        await host.StartAsync(Token);
         var rows = Enumerable.Range(0, 44).Select(static row => row < 4 ? $"{row + 900},bearing" : $"{row},ok");
-        await File.WriteAllLinesAsync(fleet.PathOf("rows.csv"), ["x,state", .. rows], Token);
-        await File.WriteAllTextAsync(fleet.PathOf("job.yaml"), """
+        await File.WriteAllLinesAsync(folder["rows.csv"], ["x,state", .. rows], Token);
+        await File.WriteAllTextAsync(folder["job.yaml"], """
             job: pumps
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
@@ -99,10 +108,10 @@ public sealed class LearningTests(Chromium chromium)
             training: { learningRate: 0.5, epochs: 2 }
             rounds: { count: 10 }
             """, Token);
-        await fleet.RunAsync("job", "submit", fleet.PathOf("job.yaml"), "--with-data", "--watch");
-        var settings = new ConfigurationBuilder().AddInMemoryCollection([new("FlameEdge:Mqtt:Broker", fleet.Url)]).Build();
-        await using var server = await ViewServer.StartAsync(settings, TextWriter.Null, TimeProvider.System);
-        await using var tab = await chromium.OpenAsync(new($"{server.Address}#job=pumps"), Phone);
+        await using var client = new FlameEdgeClient(broker);
+        await client.SubmitAsync(folder["job.yaml"], withData: true, Token);
+        Assert.Equal(JobPhase.Completed, (await client.WatchJobAsync("pumps", Token).LastAsync(Token)).State);
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=pumps"), Phone);
 
         await tab.UntilAsync("document.querySelector('.untested')?.textContent.startsWith('bearing was not tested')");
         Assert.Equal(
@@ -115,9 +124,10 @@ public sealed class LearningTests(Chromium chromium)
         await tab.PressAsync("Download the model");
         await tab.UntilAsync("window.saved !== undefined");
         var bytes = await tab.Page.EvaluateExpressionAsync<int[]>("saved.arrayBuffer().then(all => [...new Uint8Array(all)])");
-        await File.WriteAllBytesAsync(fleet.PathOf("saved.onnx"), Array.ConvertAll(bytes, static one => (byte)one), Token);
-        using var model = FlameEdgeModel.Open(fleet.PathOf("saved.onnx"));
+        await File.WriteAllBytesAsync(folder["saved.onnx"], Array.ConvertAll(bytes, static one => (byte)one), Token);
+        using var model = FlameEdgeModel.Open(folder["saved.onnx"]);
         Assert.Equal(["bearing", "ok"], model.Classes);
+        await host.StopAsync(Token);
     }
 
     private static async Task AddGatewayAsync(WatchedFleet fleet, string name)
@@ -135,6 +145,8 @@ public sealed class LearningTests(Chromium chromium)
         };
         var json = FleetJson.Write(birth, FleetJson.Default.AgentBirth);
         await agent.Bulletin.PostAsync(BulletinTopic.OfFleet(agent.Agent, BulletinKind.Birth), json, Token);
+        var model = """{"model":"presses","datasetClasses":["ok"]}"""u8.ToArray();
+        await agent.Live.PostAsync(new(agent.Agent, "presses", string.Empty, LiveKind.Model), model, Token);
         await PostAsync(agent, $"press-{name}", new() { Device = $"press-{name}", Since = OpenPage.Noon });
     }
 

@@ -1,12 +1,17 @@
 import { element, write } from "../base/dom.js";
 import { controlJob } from "../base/requests.js";
-import { hasEnded } from "./states.js";
+import { goesOn, hasEnded } from "./states.js";
 
 const commands = {
   pause: { label: "Pause", effect: "Its workers stop for now.", fits: row => !hasEnded(row) && row.state !== "paused" && row.state !== "stopping" },
   resume: { label: "Resume", effect: "Its workers continue where they were.", fits: row => row.state === "paused" },
   previousModel: { label: "Take back the model", effect: "Devices return to its former model.", fits: row => Boolean(row.model) },
-  stop: { label: "Stop", effect: "Ends it for good and keeps its model.", fits: row => !hasEnded(row) && row.state !== "stopping", ask: name => `Stop ${name} for good? It cannot continue after that.` },
+  stop: {
+    label: "Stop",
+    effect: "Ends it for good and keeps its model.",
+    fits: row => goesOn(row) && row.state !== "stopping",
+    ask: name => `Stop ${name} for good? It cannot continue after that.`,
+  },
   delete: { label: "Delete", effect: "Removes it with what it has learned.", fits: () => true, ask: name => `Delete ${name} with its learned model? This cannot be undone.` },
 };
 

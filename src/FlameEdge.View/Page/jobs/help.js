@@ -45,7 +45,9 @@ export class Help {
 
   /** Shows the last lines of the story. */
   show(deviceOf) {
-    const lines = [...this.#rows.values()].filter(row => row.helper).flatMap(row => linesOf(row, deviceOf))
+    // Live sites lend each other whole models all the time. Those count once a site goes by them.
+    const isNews = row => row.helper && (row.classes.length > 0 || row.isUsed !== undefined);
+    const lines = [...this.#rows.values()].filter(isNews).flatMap(row => linesOf(row, deviceOf))
       .sort((one, other) => Date.parse(one.time) - Date.parse(other.time)).slice(-mostLines);
     this.#list.replaceChildren(...lines.length === 0
       ? [element("li", {}, "No site has received help since this page's start.")]
@@ -72,5 +74,6 @@ function resultOf(row) {
   }
 
   const hasScores = typeof row.before === "number" && typeof row.after === "number";
-  return `has tested it and uses it${hasScores ? `: accuracy ${share(row.before)} before, ${share(row.after)} after` : ""}`;
+  const scores = hasScores ? `: accuracy ${share(row.before)} before, ${share(row.after)} after` : "";
+  return `${row.classes.length > 0 ? "has tested it and " : ""}uses it${scores}`;
 }

@@ -35,6 +35,11 @@ export function hasEnded(row) {
   return ended.includes(row.state);
 }
 
+/** Whether a job runs, or will run again by itself. */
+export function goesOn(row) {
+  return row.state !== "gone" && (!hasEnded(row) || (row.state !== "stopped" && Boolean(row.nextRun ?? row.trial)));
+}
+
 /** Whether people should look at a job: it does not go on by itself, or workers are missing. */
 export function needsAttention(row) {
   return urgent.includes(row.state) || (row.missing > 0 && !ended.includes(row.state));

@@ -3,7 +3,7 @@ import { element, write } from "../base/dom.js";
 import { learnTogether } from "../base/requests.js";
 import { Stream } from "../base/stream.js";
 import { count } from "../base/words.js";
-import { hasEnded } from "./states.js";
+import { goesOn } from "./states.js";
 
 const mostDatasets = 20;
 
@@ -61,8 +61,9 @@ export class Together {
   // A device that shows a class has a model: from a file, or from a job with another name.
   #datasets() {
     return [...Map.groupBy(this.#devices(), device => device.dataset)]
-      .filter(([name, devices]) => this.#jobs.has(name) ? isOver(this.#jobs.get(name)) : !devices.some(device => device.class))
-      .map(([name, devices]) => [name, new Set(devices.map(device => device.agent)).size])
+      .filter(([, [device]]) => device.classLists.length > 0)
+      .filter(([name, devices]) => this.#jobs.has(name) ? !goesOn(this.#jobs.get(name)) : !devices.some(device => device.class))
+      .map(([name, [device]]) => [name, device.classLists.length])
       .sort(([one], [other]) => one < other ? -1 : 1);
   }
 
@@ -99,8 +100,4 @@ export class Together {
     this.#report.classList.toggle("problem", isProblem);
     write(this.#report, text);
   }
-}
-
-function isOver(job) {
-  return job.state === "gone" || (hasEnded(job) && !job.nextRun && !job.trial);
 }

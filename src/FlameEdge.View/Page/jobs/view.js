@@ -127,7 +127,7 @@ export class JobView {
       this.events.take(events, isNew);
     }
 
-    this.help.take(help, isNew);
+    this.help.take(help, isWhole || isNew);
   }
 
   // Many changes cost one drawing.

@@ -21,9 +21,12 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
     private const int MostModelBytes = 1 << 20;
     private const int MostADay = 100;
     private const int PerMinute = 10;
+
+    // Requests for packets count from 0, and readers of the events tell requests apart by their number.
+    private const uint FirstNumber = 0x8000;
     private readonly PullLimit limit = new(context.Time, PerMinute);
     private readonly ulong[] labelIds = setup.LabelIds;
-    private uint last = (uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16;
+    private uint last = ((uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16) + FirstNumber;
     private (uint Number, string Helper, long Since)? asked;
     private Tally today = new(default, 0, 0);
 

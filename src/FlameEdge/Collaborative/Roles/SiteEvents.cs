@@ -106,7 +106,9 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     public void Retired(long batch, ulong label, PacketOrigin origin) => Tell(
         Event("retired", batch) with { Classes = Names([label]), Peer = origin.Helper, Content = Hex(origin.Content) }, $"has learned {Name(label)} by itself");
 
-    public void Revoked(long batch, ulong source, string by) => Tell(Event("revoked", batch) with { Source = Hex(source), Peer = by }, $"no longer uses what it got from {Hex(source)}, because {Agent(by)} has revoked it");
+    public void Revoked(long batch, ulong source, string by) => Tell(
+        Event("revoked", batch) with { Source = Hex(source), Peer = by },
+        $"no longer uses what it got from {Hex(source)}, because {Agent(by)} has revoked it");
 
     /// <summary>Tells the first refused message of a peer, the tenth, the hundredth and so on: who floods us must not make us flood others.</summary>
     public void Refused(long batch, string peer, string why)

@@ -112,7 +112,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         {
             if (needsCurrent && IsFormer(late))
             {
-                LogLate(logger, late.Worker.Value);
+                LogLate(logger, plan.Find(late.Worker)?.RunsOn.Value ?? late.Worker.Value);
             }
 
             Take(late);
@@ -170,8 +170,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Worker} joins late with an older version. It reads no columns of yes and no, and sorts no rows. Update its agent.")]
-    private static partial void LogLate(ILogger logger, string worker);
+        Message = "{Device} joins late with an older version. It reads no columns of yes and no, and sorts no rows. Update its agent.")]
+    private static partial void LogLate(ILogger logger, string device);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "the report of {Worker} on its data cannot be read: {Cause}")]
     private static partial void LogUnreadable(ILogger logger, string worker, string cause);
