@@ -24,7 +24,7 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
     public async Task<bool> WinsAsync(CancellationToken cancellationToken) =>
         !await Deadline.TryAsync(Length, time, token => TaskGroup.RunAsync(token, UntilBeatenAsync, StandAsync), cancellationToken);
 
-    private Task UntilBeatenAsync(CancellationToken cancellationToken) =>
+    private Task<Bulletin> UntilBeatenAsync(CancellationToken cancellationToken) =>
         bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken)
             .FirstAsync(IsEarlier, cancellationToken).AsTask();
 

@@ -37,7 +37,7 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
             await LearnTogetherAsync(tab);
             await NameFaultAsync(tab, first);
             await tab.GoToPartAsync("job=cnc");
-            await Eventually.HoldsAsync(async () => (await tab.TextAsync("main")).Contains("from gw-1", StringComparison.Ordinal));
+            await tab.UntilAsync(@"/gw-2[^\n]*from gw-1, \d+ bytes/.test(document.querySelector('.knowledge')?.innerText)");
             _plant.SetWorn(2, isWorn: true);
             await second.SaidAsync("ALARM  cnc-2: looks like bearing, known from gw-1");
             await tab.GoToPartAsync(string.Empty);
