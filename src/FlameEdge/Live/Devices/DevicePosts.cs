@@ -17,6 +17,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     private ModelOutputs outputs = new(terms.AllClasses) { IsAssumed = true };
     private int addedClasses = terms.Added?.Count ?? 0;
     private DateTimeOffset sharedSince = begun;
+    private bool hasNewClasses;
     private bool isSharedAnnounced;
     private bool isSharedPosted;
 
@@ -110,6 +111,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     /// <summary>Compares what the devices show with what was posted.</summary>
     public void Update(IReadOnlyCollection<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
+        NoteClasses(devices);
         var isPaused = devices.Count > 0 && devices.All(static device => device.IsPaused);
         impaired.Update(isPaused ? null : Impairment, utc);
         if (terms.HasDevices || devices.Count == 0)
@@ -127,12 +129,6 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         {
             Post(device, now, utc);
         }
-
-        if (terms.Added is { Count: var count } && count != addedClasses)
-        {
-            addedClasses = count;
-            PostClasses(devices);
-        }
     }
 
     /// <summary>The messages in order; then they count as posted.</summary>
@@ -143,25 +139,16 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         return taken;
     }
 
-    // All messages that list the dataset's classes.
-    private void PostClasses(IReadOnlyCollection<WatchedDevice> devices)
+    // Announcements, alarms and questions list the dataset's classes.
+    private void NoteClasses(IReadOnlyCollection<WatchedDevice> devices)
     {
-        outputs = outputs.IsAssumed ? outputs with { Classes = terms.AllClasses } : outputs;
-        AnnounceAgain(devices);
-        foreach (var (level, alarm) in alarms)
+        var count = terms.Added?.Count ?? 0;
+        hasNewClasses = count != addedClasses;
+        addedClasses = count;
+        if (hasNewClasses)
         {
-            if (alarm is not null && AlarmPeriod.IdOf(alarm) is not null)
-            {
-                due.Add(new(level, LiveKind.Alarm, LivePost.Of(WithAnswers(alarm))));
-            }
-        }
-
-        foreach (var (level, question) in questions)
-        {
-            if (question is not null)
-            {
-                due.Add(new(level, LiveKind.Question, LivePost.Of(WithAnswers(question.Text))));
-            }
+            outputs = outputs.IsAssumed ? outputs with { Classes = terms.AllClasses } : outputs;
+            AnnounceAgain(devices);
         }
     }
 
@@ -200,10 +187,10 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, device, alarm?.Kind);
     }
 
-    // True if it differs from the last one.
+    // True if it is posted.
     private bool PostAlarm(string level, LiveAlarm? alarm, LiveState? state = null)
     {
-        if (alarms.GetValueOrDefault(level) == alarm)
+        if (alarms.GetValueOrDefault(level) == alarm && !(hasNewClasses && alarm is not null && AlarmPeriod.IdOf(alarm) is not null))
         {
             return false;
         }
@@ -235,7 +222,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     private void PostQuestion(WatchedDevice device)
     {
         var shown = ShownQuestion(device);
-        if (questions.GetValueOrDefault(device.Level) != shown)
+        if (questions.GetValueOrDefault(device.Level) != shown || (hasNewClasses && shown is not null))
         {
             questions[device.Level] = shown;
             due.Add(new(device.Level, LiveKind.Question, shown is null ? null : LivePost.Of(WithAnswers(shown.Text))));
