@@ -62,15 +62,18 @@ internal static class SensorSimulateVerb
         // A name of its own: people start one for each machine.
         var name = $"sensor-simulator-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
         await using var session = await MqttSession.ConnectAsync(new() { Broker = broker, IsVisit = true, SessionExpiry = TimeSpan.Zero }, new(name), cancellationToken: cancellationToken);
-        using var clock = new PeriodicTimer(sensors[0].Period / speed, TimeProvider.System);
-        var period = sensors[0].Period / speed;
+        var period = TimeSpan.FromTicks(Math.Max(1, (sensors[0].Period / speed).Ticks));
+
+        // A timer ticks at most once a millisecond, so shorter periods share a tick.
+        var steps = (int)Math.Ceiling(TimeSpan.FromMilliseconds(1) / period);
+        using var clock = new PeriodicTimer(period * steps, TimeProvider.System);
         var length = period.TotalSeconds < 10 ? $"{period.TotalMilliseconds:0.#} ms" : $"{period.TotalSeconds:0.#} s";
         output.WriteLine($"{sensors.Count} sensors publish {(sensors[0].ReportsChanges ? "at most " : string.Empty)}every {length}");
         try
         {
             do
             {
-                foreach (var message in sensors.SelectMany(sensor => sensor.Next()))
+                foreach (var message in Enumerable.Range(0, steps).SelectMany(_ => sensors).SelectMany(sensor => sensor.Next()))
                 {
                     await session.PublishAsync(message.Topic, message.Payload, message.IsRetained, ending.Token);
                 }
