@@ -149,9 +149,6 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>FlameEdge's own topics as they are, for who looks after what stands there.</summary>
     internal MqttTopicFeed Own { get; }
 
-    /// <summary>The same as <see cref="Feed"/>.</summary>
-    internal MqttTopicFeed Foreign => feed;
-
     internal TopicScheme Topics { get; }
 
     internal MqttLink Control { get; }

@@ -1,10 +1,9 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
-using FlameEdge.Operating;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Finding;
@@ -13,37 +12,36 @@ namespace FlameEdge.Cli.Finding;
 internal sealed class SensorSearch : IAsyncDisposable
 {
     private const string Everything = "#";
-    private const int NameBytes = 4;
+    private const string Visitor = "watch";
 
-    private readonly MqttSession _session;
+    private readonly TopicListener _listener;
     private readonly HeardSensors _heard;
+    private readonly TimeSpan _patience;
+    private readonly TimeProvider _time;
     private readonly TaskGroup _tasks;
     private readonly ConcurrentQueue<string> _faults = new();
 
-    private SensorSearch(MqttSession session, HeardSensors heard)
+    private SensorSearch(TopicListener listener, HeardSensors heard, TimeSpan patience, TimeProvider time)
     {
-        (_session, _heard) = (session, heard);
+        (_listener, _heard, _patience, _time) = (listener, heard, patience, time);
         _tasks = new(error => _faults.Enqueue($"The search has stopped listening: {error.Message.TrimEnd('.')}."));
     }
 
     /// <summary>Connects, and returns when the broker has confirmed the subscriptions.</summary>
     /// <param name="options">The broker. They are not changed.</param>
     /// <param name="filters">The topics to read; all if it is empty.</param>
-    /// <param name="agent">The own agent, whose devices are not those of another one.</param>
+    /// <param name="agent">The own agent, whose devices are not those of another one; empty for none.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
     public static async Task<SensorSearch> StartAsync(
         MqttOptions options, IReadOnlyList<string> filters, string agent, TimeProvider time, CancellationToken cancellationToken)
     {
-        // The agent may run beside the search, so both have the same login but different client ids.
-        var visit = options.Copy();
-        visit.User ??= visit.PasswordFile is null || agent.Length == 0 ? null : agent;
-        (visit.PostsState, visit.RequestFolder, visit.RenewalFolder) = (false, null, null);
-        var name = $"search-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(NameBytes))}";
-        var session = await OperatorSession.VisitAsync(visit, name, visit.StartTimeout, time, loggers: null, cancellationToken);
-        string[] wanted = filters.Count == 0 ? [Everything] : [.. filters.Distinct(StringComparer.Ordinal)];
-        var search = new SensorSearch(session, new(options.Prefix, wanted, agent, time));
+        // A broker may send a message once for each filter that matches it.
+        var given = filters.Distinct(StringComparer.Ordinal).DefaultIfEmpty(Everything).ToList();
+        string[] wanted = [.. given.Where(filter => !given.Exists(other => other != filter && TopicFilter.Covers(other, filter)))];
+        var listener = await TopicListener.ConnectAsync(options, agent.Length == 0 ? Visitor : agent, time, cancellationToken);
+        var search = new SensorSearch(listener, new(options.Prefix, wanted, agent, time), options.StartTimeout, time);
         try
         {
             await search.ListenToAgentsAsync(cancellationToken);
@@ -62,7 +60,7 @@ internal sealed class SensorSearch : IAsyncDisposable
     public Proposal Propose(JsonObject? settings)
     {
         var proposal = _heard.Propose(settings);
-        string[] loss = _session.LastLoss is null ? [] : ["The connection to the broker was interrupted, so a sensor may be missing."];
+        string[] loss = _listener.WasInterrupted ? ["The connection to the broker was interrupted, so a sensor may be missing."] : [];
         return proposal with { Notes = [.. proposal.Notes, .. _faults, .. loss] };
     }
 
@@ -70,15 +68,15 @@ internal sealed class SensorSearch : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _tasks.DisposeAsync();
-        await _session.DisposeAsync();
+        await _listener.DisposeAsync();
     }
 
     private async Task ListenToAgentsAsync(CancellationToken cancellationToken)
     {
-        // Each kind has a queue of its own: a thousand states must not push out the one message with a dataset's fields.
+        // The retained messages of a large fleet come at once, and a broker drops what exceeds its queue. The rarest come first.
         foreach (var kind in new[] { LiveKind.Model, LiveKind.Devices, LiveKind.State })
         {
-            if (await TryListenAsync(_session.Own, [_session.Topics.AnyLive(null, kind)], TakeOfAgent, cancellationToken) is not null)
+            if (await TryListenAsync(_listener.Own, [_listener.Topics.AnyLive(null, kind)], TakeOfAgent, cancellationToken) is not null)
             {
                 _faults.Enqueue("The broker does not let this login read other agents' messages, so they may watch these devices too.");
                 return;
@@ -88,7 +86,7 @@ internal sealed class SensorSearch : IAsyncDisposable
 
     private async Task ListenToSensorsAsync(string[] filters, CancellationToken cancellationToken)
     {
-        if (await TryListenAsync(_session.Foreign, filters, _heard.Add, cancellationToken) is { } refusal)
+        if (await TryListenAsync(_listener.Others, filters, _heard.Add, cancellationToken) is { } refusal)
         {
             var what = filters is [Everything] ? "all topics (#)" : string.Join(" and ", filters);
             throw new ChannelException(
@@ -100,7 +98,7 @@ internal sealed class SensorSearch : IAsyncDisposable
 
     private void TakeOfAgent(TopicMessage message)
     {
-        if (_session.Topics.Read(message.Topic) is LiveDataTopic live)
+        if (_listener.Topics.Read(message.Topic) is LiveDataTopic live)
         {
             _heard.Add(live.Topic, message.Payload);
         }
@@ -127,7 +125,7 @@ internal sealed class SensorSearch : IAsyncDisposable
         });
         try
         {
-            return await answer.Task.WaitAsync(_session.Options.StartTimeout, _session.Time, cancellationToken);
+            return await answer.Task.WaitAsync(_patience, _time, cancellationToken);
         }
         catch (TimeoutException error)
         {
