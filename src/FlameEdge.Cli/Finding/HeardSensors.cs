@@ -62,10 +62,12 @@ internal sealed class HeardSensors(string prefix, IReadOnlyList<string> filters,
             .Where(static model => LearnedModelName.Read(model) is not null)
             .Distinct(StringComparer.Ordinal)
             .Count();
-        var without = datasets.Skip(LearnedModelName.Most - used).ToList();
+
+        // Fast senders give the most rows to learn from.
+        var without = datasets.OrderBy(static dataset => dataset.Pause ?? double.MaxValue).Skip(LearnedModelName.Most - used).ToList();
         without.ForEach(static dataset => dataset.Monitor.Remove("model"));
-        return without is [var first, ..]
-            ? [$"An agent uses the models of at most {LearnedModelName.Most} jobs, so the monitors from {first.Name} on have no 'model'."]
+        return without.Count > 0
+            ? [$"An agent uses the models of at most {LearnedModelName.Most} jobs, so only the fastest datasets have a 'model'."]
             : [];
     }
 }

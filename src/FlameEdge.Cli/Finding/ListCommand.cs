@@ -29,7 +29,9 @@ internal static class ListCommand
         ProposalText.Write(proposal, listening, streams.Output);
         if (proposal.Datasets.Count == 0)
         {
-            await streams.Output.WriteLineAsync("No sensor was found. Check the filter and the login's rights, or try --listen 10m.");
+            await streams.Output.WriteLineAsync(proposal.Topics == 0
+                ? "No message has come. Check the filter and the login's rights, or try --listen 10m."
+                : "No dataset is proposed. If your sensors send rarely, try --listen 10m.");
             return;
         }
 

@@ -1,6 +1,7 @@
 using FlameEdge.Control.Profiles;
 using FlameEdge.Fuzzing.Inputs;
 using FlameEdge.Fuzzing.Running;
+using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Fuzzing.Targets;
 
@@ -62,7 +63,23 @@ internal static class PayloadParsers
         Of("CSV payload", "CsvPayload", Csv),
         Of("Influx line protocol", "InfluxPayload InfluxLine", Influx),
         Of("Sparkplug B", "Sparkplug", Sparkplug),
+        new("finding sensors", "Telemetry.Finding", () => [Timed.Seed, Lists.Seed], Find) { Editor = JsonEditor.Apply },
+        new("finding sensors without JSON", "Telemetry.Finding", () => [Values.Seed, Csv.Seed, Influx.Seed, Sparkplug.Seed], Find),
     ];
+
+    // Each message comes on a topic of each shape.
+    private static void Find(byte[] input)
+    {
+        var survey = new TopicSurvey("flameedge");
+        var messages = Parts.Split(input);
+        foreach (var (second, message) in messages.Index())
+        {
+            string[] topics = ["s/press-1", $"y/a/field{second % 2}", $"spBv1.0/g/{(second == 0 ? "NBIRTH" : "NDATA")}/n"];
+            Array.ForEach(topics, topic => survey.Add(new(topic, message), second));
+        }
+
+        _ = new DatasetProposal(survey.Read().Topics, new(["#"], messages.Count));
+    }
 
     private static Parser Of(string name, string types, PlayedSensors sensors) => new(
         name,

@@ -53,7 +53,7 @@ internal sealed class DatasetList(SurveyTerms terms)
 
         if (named.Settings.Format == "sparkplug")
         {
-            Notes.Add($"If the nodes of {name} send aliases, the agent needs their next birth: request a rebirth after its start.");
+            Notes.Add("If Sparkplug nodes send aliases, the agent needs their next birth: request a rebirth after its start.");
         }
 
         return null;
@@ -67,7 +67,7 @@ internal sealed class DatasetList(SurveyTerms terms)
             monitor.TryAdd(key, value?.DeepClone());
         }
 
-        if (pace.SilentAfter is { } silence)
+        if (pace.SilentAfter(profile?.IntervalSeconds ?? 0) is { } silence)
         {
             monitor.TryAdd("silentAfter", silence);
         }

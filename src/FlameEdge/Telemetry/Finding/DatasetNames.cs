@@ -22,12 +22,14 @@ internal static class DatasetNames
         var levels = draft.Filters[0].Split('/');
         var fixedLevels = levels
             .Where((level, at) => TopicWords.IsName(level) && !settings.DeviceLevels.Contains(at) && !settings.Topics.ContainsKey(level))
-            .Reverse();
+            .Reverse()
+            .OrderBy(static level => level.Any(char.IsAsciiDigit));
         var ofProfile = draft.Profile is { } profile ? new[] { $"{profile.Telemetry["name"]}", profile.Name } : [];
-        var alone = devices is [var only] && levels.Contains(only) ? new[] { only } : [];
+        var alone = devices.Count == 1 ? devices : [];
         if (TopicWords.StemOf(devices) is { } stem && SafeName.From(stem) is not null)
         {
-            return [stem, .. alone, .. ofProfile.TakeLast(1).Concat(fixedLevels).Select(name => $"{stem}-{name}")];
+            var longer = ofProfile.TakeLast(1).Concat(fixedLevels).Select(name => $"{stem}-{name}");
+            return [stem, .. alone.Where(levels.Contains), .. longer, .. alone];
         }
 
         string[] found = [.. ofProfile, .. fixedLevels.Take(1), .. alone];

@@ -38,7 +38,7 @@ internal sealed class DatasetProposal
     public IReadOnlyList<FoundDataset> Datasets => _list.All;
 
     /// <summary>Sentences about them that the user should read.</summary>
-    public IReadOnlyList<string> Notes => _list.Notes;
+    public IEnumerable<string> Notes => _list.Notes.Distinct(StringComparer.Ordinal);
 
     /// <summary>What they do not read, without texts and ids in messages that they do read.</summary>
     public IEnumerable<LeftOut> LeftOut => _leftOut.Distinct();

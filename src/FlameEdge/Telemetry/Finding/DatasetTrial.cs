@@ -9,6 +9,12 @@ internal sealed class DatasetTrial
     // A wide filter also matches the topics of other kinds of devices. So many messages without a value show such a topic.
     private const int MostFailures = 12;
 
+    // Among thousands of topics, fewer must do.
+    private const int LeastFailures = 3;
+    private const int FailuresOfAll = 6000;
+
+    // One for all messages, because only the first fault of a field is put into words.
+    private readonly PayloadFaults _faults = new();
     private readonly PayloadReader _reader;
     private readonly DeviceNames _devices;
 
@@ -26,9 +32,10 @@ internal sealed class DatasetTrial
         // Sparkplug's data needs the birth that came before it, on another topic.
         var isOrdered = settings.Format == "sparkplug";
         var isPatient = isOrdered || settings.DeviceFields.Count > 0;
+        var failures = Math.Clamp(FailuresOfAll / (matching.Count + 1), LeastFailures, MostFailures);
         foreach (var ((trial, route), message, at) in isOrdered ? messages.OrderBy(static one => one.message.Number) : messages)
         {
-            if (isPatient || at < MostFailures || trial.Readings.Count > 0)
+            if (isPatient || at < failures || trial.Readings.Count > 0)
             {
                 Read(trial, route, message);
             }
@@ -40,19 +47,19 @@ internal sealed class DatasetTrial
     /// <summary>The topics that gave values.</summary>
     public List<TopicTrial> Topics { get; }
 
-    /// <summary>Why the first message without a value had none; null if there was no such message.</summary>
-    public string? Fault { get; private set; }
+    /// <summary>Why a message had no value; null if there was no such message.</summary>
+    public string? Fault => _faults.All.Select(static fault => fault.Why).FirstOrDefault();
 
     private void Read(TopicTrial trial, TopicRoute route, HeardMessage message)
     {
-        var (topic, faults) = (trial.Topic.Name, new PayloadFaults());
-        foreach (var own in route.Own.Where(own => _reader.ReadValue(own, message.Payload.Span, faults) is { } value && !double.IsNaN(value)))
+        var topic = trial.Topic.Name;
+        foreach (var own in route.Own.Where(own => _reader.ReadValue(own, message.Payload.Span, _faults) is not (null or double.NaN)))
         {
             trial.Fields.Add(_reader.Fields[own]);
             trial.Readings.Add((_devices.Of(topic), message, null, 1));
         }
 
-        foreach (var samples in route.IsShared ? _reader.Read(topic, message.Payload.Span, faults) : [])
+        foreach (var samples in route.IsShared ? _reader.Read(topic, message.Payload.Span, _faults) : [])
         {
             trial.Fields.UnionWith(_reader.Fields.Where((_, at) => !Array.TrueForAll(samples.Fields[at], double.IsNaN)));
             if (trial.Readings.Count < SeenValue.Most)
@@ -61,6 +68,7 @@ internal sealed class DatasetTrial
             }
         }
 
-        Fault ??= faults.All.Select(static fault => fault.Why).FirstOrDefault();
+        _faults.WithoutSamples.Clear();
+        _faults.Warnings.Clear();
     }
 }

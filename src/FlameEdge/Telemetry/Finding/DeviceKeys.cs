@@ -26,7 +26,7 @@ internal static class DeviceKeys
         }
 
         // Receivers of radio sensors send these two, and an id is unique only within its model.
-        if (keys.Count(static key => key.Name is "model" or "id") == 2 && !keys.Exists(key => key.Name == "id" && levels.Contains(key.First)))
+        if (keys.Exists(static key => key.Name == "model") && keys.Exists(key => key.Name == "id" && !levels.Contains(key.First)))
         {
             return ["model", "id"];
         }

@@ -9,6 +9,9 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="OwnTopics">Filters for the topics of all its plain values, also those that the dataset does not read.</param>
 internal sealed record KnownSender(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> OwnTopics)
 {
+    /// <summary>Seconds between two of its reports; null for a device that sends samples at a rate.</summary>
+    public double? IntervalSeconds { get; init; }
+
     /// <summary>Reads a <c>profile.json</c> that is known to be right; null if it has no <c>settings</c>.</summary>
     public static KnownSender? Of(JsonNode? profile)
     {
@@ -21,6 +24,9 @@ internal sealed record KnownSender(string Name, JsonObject Telemetry, JsonObject
         var topic = $"{profile["telemetry"]?["topic"]}".Replace("{device}", "+", StringComparison.Ordinal);
         var fields = topic.Contains("{field}", StringComparison.Ordinal) ? profile["telemetry"]?["fields"]?.AsArray() : null;
         var topics = (fields ?? []).Select(item => topic.Replace("{field}", $"{item?["name"]}", StringComparison.Ordinal));
-        return new($"{profile["name"]}", dataset, monitor, [.. topics]);
+        return new($"{profile["name"]}", dataset, monitor, [.. topics])
+        {
+            IntervalSeconds = (double?)profile["telemetry"]?["intervalSeconds"],
+        };
     }
 }

@@ -15,16 +15,15 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
     private const double WindowSeconds = 2;
     private const int LeastSamples = 4;
     private const int SilentPauses = 10;
+    private const int Intervals = 3;
     private const int MinuteSeconds = 60;
 
     // A steady sender's pauses are at most so many times the usual one. The network adds its own delay.
     private const double Spread = 2;
     private const double DelaySeconds = 0.5;
 
-    /// <summary>The value of <c>silentAfter</c>; null for the default.</summary>
-    public string? SilentAfter => SteadyPause * SilentPauses is { } seconds && seconds < TimeSpan.FromDays(SilentPauses).TotalSeconds
-        ? Durations.Text(TimeSpan.FromSeconds(Math.Max(MinuteSeconds, Math.Round(seconds))))
-        : null;
+    // By its own times, a steady sender may also have lost a few messages.
+    private const double GapShare = 0.1;
 
     /// <summary>Measures the pace.</summary>
     /// <param name="topics">What was read; at least one.</param>
@@ -44,6 +43,12 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
         return new(pauses.Count == 0 ? null : Rounded(Median(pauses), 2), isSteady ? Rounded(pauses.Max(), 2) : null, (int)samples);
     }
 
+    /// <summary>The value of <c>silentAfter</c>; null for the default.</summary>
+    /// <param name="interval">A profile's longest pause, in seconds. Such a device sends faster while its values change.</param>
+    public string? SilentAfter(double interval) => SteadyPause is { } pause && pause <= TimeSpan.SecondsPerDay
+        ? Durations.Text(TimeSpan.FromSeconds(Math.Round(Math.Max(SilentPauses * pause, Math.Max(MinuteSeconds, Intervals * interval)))))
+        : null;
+
     /// <summary>The keys <c>window</c> and <c>features</c>. Gateways that measure a little differently get the same length.</summary>
     public (string Key, JsonNode? Value)[] Window()
     {
@@ -61,7 +66,7 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
         if (steps.Count > 0)
         {
             var usual = Median(steps);
-            return (usual, steps.Count > 1 && steps.Count(step => step > Spread * usual) * SilentPauses <= steps.Count);
+            return (usual, steps.Count > 1 && steps.Count(step => step > Spread * usual) <= GapShare * steps.Count);
         }
 
         // A few messages at once show no rate.

@@ -1,0 +1,99 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using FlameEdge.Cli.Finding;
+using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Access;
+using FlameEdge.Mqtt.Identity;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Cli.Tests.Finding;
+
+/// <summary>The search and <c>watch --list</c> at a broker.</summary>
+public sealed class SensorSearchTests : Tool
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_search_hears_sensors_and_other_agents()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        await using var sender = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("sender"), cancellationToken: Cancel);
+        await SendAsync(sender, "flameedge/live/gw-1/saw/saw-1/state", "{}", isRetained: true);
+        await SendAsync(sender, "flameedge/live/gw-1/saw/model", "{'fields':['heat'],'window':{'samples':7}}", isRetained: true);
+        await using var search = await SensorSearch.StartAsync(new() { Broker = broker.Uri }, [], "gw-2", new TestClock(), Cancel);
+
+        await SendAsync(sender, "plant/saw-1", "{'heat':1}");
+        await SendAsync(sender, "plant/saw-2", "{'heat':1}");
+
+        var proposal = await Eventually.ValueAsync(
+            () => Task.FromResult(search.Propose(settings: null)),
+            static found => found is { Topics: 2, LeftOut.Count: 1, Notes.Count: 1 });
+        var dataset = Assert.Single(proposal.Datasets);
+        Assert.Equal("saw plant/saw-2 7", $"{dataset.Name} {dataset.Telemetry["filter"]} {dataset.Telemetry["window"]?["samples"]}");
+        Assert.Equal([("saw-1", "watched by gw-1")], proposal.LeftOut);
+        Assert.Empty(search.Propose(proposal.ToSettings()).Datasets);
+    }
+
+    [Fact]
+    public async Task A_login_with_few_rights_is_asked_for_a_filter_and_works_with_one()
+    {
+        var passwords = Path.Combine(Folder, "passwords");
+        new PasswordBook(passwords).Set("gw-2", "secret");
+        var rights = new AccessList([new("gw-2", [], ["plant/#"])]);
+        await using var broker = await EmbeddedBroker.StartAsync(new() { PasswordFile = passwords, Access = rights });
+        var options = new MqttOptions { Broker = broker.Uri, PasswordFile = Write("password", "secret") };
+
+        var refusal = await Assert.ThrowsAsync<ChannelException>(
+            () => SensorSearch.StartAsync(options, [], "gw-2", new TestClock(), Cancel));
+        await using var search = await SensorSearch.StartAsync(options, ["plant/#"], "gw-2", new TestClock(), Cancel);
+
+        Assert.Contains("all topics (#); name your sensors' topics with a filter", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("other agents' messages", Assert.Single(search.Propose(settings: null).Notes), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_list_prints_settings_of_an_embedded_profile()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        await using (var sender = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("sender"), cancellationToken: Cancel))
+        {
+            await SendAsync(sender, "zigbee2mqtt/Cellar", "{'temperature':12.5,'humidity':70}", isRetained: true);
+        }
+
+        // On a slow machine the retained message may miss so short a time.
+        var outcome = await Eventually.ValueAsync(
+            () => Outcome.OfAsync("watch", "zigbee2mqtt/#", "--list", "--listen", "100ms", "--broker", broker.Uri.OriginalString),
+            static found => !found.Output.Contains("No message", StringComparison.Ordinal));
+
+        Assert.Equal(ExitCode.Ok, outcome.Code);
+        var settings = JsonNode.Parse(outcome.Output[outcome.Output.IndexOf('{', StringComparison.Ordinal)..]);
+        Assert.Equal("climate 3h", $"{settings?["telemetry"]?[0]?["name"]} {settings?["monitors"]?[0]?["silentAfter"]}");
+    }
+
+    [Theory]
+    [InlineData("--list", "--broker")]
+    [InlineData("--list a/#/b", "# must be the last one")]
+    [InlineData("--list --listen 30", "--listen '30' is no time")]
+    [InlineData("--list mqtt://localhost", "write --broker before")]
+    [InlineData("--list --lisen", "no such option")]
+    [InlineData("year.csv", "write --file before")]
+    [InlineData("--list --file year.csv", "without a broker")]
+    public async Task A_wrong_command_line_is_explained(string words, string named) =>
+        (await Outcome.OfAsync(["watch", .. words.Split(' ')])).IsRefusal(ExitCode.BadJob, named);
+
+    [Fact]
+    public async Task The_simulator_runs_with_messages_less_than_a_millisecond_apart()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        var profile = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles", "stm32");
+
+        var outcome = await Outcome.OfAsync(
+            "sensor", "simulate", profile, "--speed", "1000", "--for", "0.1", "--broker", broker.Uri.OriginalString);
+
+        Assert.Equal((ExitCode.Ok, string.Empty), (outcome.Code, outcome.Error));
+    }
+
+    private static Task SendAsync(MqttSession sender, string topic, string json, bool isRetained = false) =>
+        sender.PublishAsync(topic, Encoding.UTF8.GetBytes(json.Replace('\'', '"')), isRetained, Cancel);
+}
