@@ -22,8 +22,7 @@ internal static class DatasetNames
         var levels = draft.Filters[0].Split('/');
         var fixedLevels = levels
             .Where((level, at) => TopicWords.IsName(level) && !settings.DeviceLevels.Contains(at) && !settings.Topics.ContainsKey(level))
-            .Reverse()
-            .OrderBy(static level => level.Any(char.IsAsciiDigit));
+            .Reverse();
         var ofProfile = draft.Profile is { } profile ? new[] { $"{profile.Telemetry["name"]}", profile.Name } : [];
         var alone = devices.Count == 1 ? devices : [];
         if (TopicWords.StemOf(devices) is { } stem && SafeName.From(stem) is not null)
@@ -32,7 +31,7 @@ internal static class DatasetNames
             return [stem, .. alone.Where(levels.Contains), .. longer, .. alone];
         }
 
-        string[] found = [.. ofProfile, .. fixedLevels.Take(1), .. alone];
+        string[] found = [.. ofProfile, .. fixedLevels.OrderBy(static level => level.Any(char.IsAsciiDigit)).Take(1), .. alone];
         var field = settings.Fields[0];
         var others = fixedLevels.Skip(1).Append(field).Select(name => $"{found.FirstOrDefault()}-{name}");
         return Array.Exists(found, static name => SafeName.From(name) is not null) ? [.. found, .. others] : [field, "sensors"];

@@ -52,7 +52,9 @@ internal static class FieldKinds
     public static string? WhyNot(FieldTrace field, bool hasBattery)
     {
         var words = Words.Of(field.Name);
-        var last = Words.Of(field.Name[(field.Name.LastIndexOf('.') + 1)..]);
+
+        // In values.id=7, the word id only names the item.
+        var last = Words.Of(field.Name[(field.Name.AsSpan().LastIndexOfAny('.', '=') + 1)..]);
         return field switch
         {
             _ when IsTime(field) || (last is [var only] && s_clocks.Contains(only)) => "times",
