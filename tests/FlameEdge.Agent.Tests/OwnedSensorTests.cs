@@ -31,7 +31,7 @@ public sealed class OwnedSensorTests : IDisposable
     [InlineData("sparkplug", "fridge")]
     [InlineData("telegraf", "fridge")]
     [InlineData("things-stack", "fridge")]
-    public async Task The_section_of_the_readme_raises_an_alarm_when_the_device_falls_silent(string name, string device)
+    public async Task The_settings_of_a_profile_raise_an_alarm_when_the_device_falls_silent(string name, string device)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
@@ -62,9 +62,8 @@ public sealed class OwnedSensorTests : IDisposable
 
     private AgentSettings Pasted(string name)
     {
-        var readme = File.ReadAllText(Path.Combine(Profiles, name, "README.md"));
-        var begin = readme.IndexOf("```json", StringComparison.Ordinal) + "```json".Length;
-        File.WriteAllText(_folder["agent.json"], readme[begin..readme.IndexOf("```", begin, StringComparison.Ordinal)]);
+        using var profile = JsonDocument.Parse(File.ReadAllText(Path.Combine(Profiles, name, "profile.json")));
+        File.WriteAllText(_folder["agent.json"], profile.RootElement.GetProperty("settings").GetRawText());
         var read = new ConfigSources { File = _folder["agent.json"], Environment = [], CommandLine = [] }.Read();
         Assert.Empty(read.Problems);
         return read.Settings;
