@@ -31,9 +31,8 @@ internal static class JobList
     /// <summary>One job of the session's controller; null if it has none of this name.</summary>
     public static async Task<FleetJob?> FindAsync(OperatorSession session, JobId job, CancellationToken cancellationToken)
     {
-        var state = BulletinTopic.OfJob(job, session.Controller, BulletinKind.State);
-        var found = await session.ReadAsync([state, BulletinTopic.OfFleet(session.Controller, BulletinKind.Alive)], cancellationToken);
-        return await OfAsync(session, found.Values, cancellationToken) is [var first, ..] ? first : null;
+        var found = await session.ReadJobAsync(job, [BulletinTopic.OfFleet(session.Controller, BulletinKind.Alive)], cancellationToken);
+        return await OfAsync(session, found, cancellationToken) is [var first, ..] ? first : null;
     }
 
     /// <summary>What is wrong with a lost controller.</summary>

@@ -88,14 +88,21 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
     }
 
+    /// <summary>Reads a job's state with other topics. A missing state is read twice: a busy machine mistakes delays for the end.</summary>
+    public async Task<IEnumerable<Bulletin>> ReadJobAsync(JobId job, BulletinTopic[] others, CancellationToken cancellationToken)
+    {
+        var state = BulletinTopic.OfJob(job, Controller, BulletinKind.State);
+        var found = await ReadAsync([state, .. others], cancellationToken);
+        return (found.ContainsKey(state) ? found : await ReadAsync([state, .. others], cancellationToken)).Values;
+    }
+
     /// <summary>Notices of several topics in one stream.</summary>
     public IAsyncEnumerable<Bulletin> WatchAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
         new RetainedWatch(session.Bulletin, Self, Controller).RunAsync(topics, static () => { }, cancellationToken);
 
     /// <summary>How the controller says a job stands; null where it says nothing of it.</summary>
     public async Task<JobStatus?> StatusAsync(JobId job, CancellationToken cancellationToken) =>
-        (await ReadAsync([BulletinTopic.OfJob(job, Controller, BulletinKind.State)], cancellationToken)).Values
-            .Select(notice => StatusReading.StatusOf(notice, Senders)).FirstOrDefault();
+        (await ReadJobAsync(job, [], cancellationToken)).Select(notice => StatusReading.StatusOf(notice, Senders)).FirstOrDefault();
 
     /// <summary>Asks something of a job and waits for the controller's answer; the status that answers it, null where the job is gone.</summary>
     /// <exception cref="JobFailedException">The controller did not answer in time.</exception>
