@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -49,6 +50,12 @@ internal sealed class DatasetList(SurveyTerms terms)
         if (source is not null)
         {
             Notes.Add($"{name} has the fields, window and classes of {source}.");
+        }
+
+        if (devices.Count > DevicePlaces.Most)
+        {
+            Notes.Add($"{name} has {devices.Count} devices, and no level of the topics divides them. "
+                + $"An agent watches the first {DevicePlaces.Most}, and has an alarm for the others.");
         }
 
         if (named.Settings.Format == "sparkplug")

@@ -131,8 +131,8 @@ internal sealed class DatasetProposal
             }
         }
 
-        return _filters.HasTooMany(own) ? $"more than {DevicePlaces.Most} devices, and no level of the topics divides them"
-            : own.Count == 0 ? "the agent cannot read it"
+        return own.Count == 0
+            ? "the agent cannot read it"
             : "no filter reads it without topics that are read already, or were not asked for";
     }
 

@@ -15,11 +15,19 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevice
     public List<(DatasetDraft Draft, List<TopicTrial> Topics)> Parts(DatasetDraft draft, List<TopicTrial> own, List<TopicTrial> blocked)
     {
         blocked = blocked.FindAll(topic => draft.Matches(topic.Topic.Name));
-        if (blocked.Count == 0 && !HasTooMany(own) && draft.Filters.TrueForAll(IsUsable))
+        var isClean = blocked.Count == 0 && draft.Filters.TrueForAll(IsUsable);
+        if (isClean && !HasTooMany(own))
         {
             return [(Completed(draft), own)];
         }
 
+        // Too many devices that no level divides stay together, and the agent watches a part of them.
+        var parts = Divided(draft, own, blocked);
+        return parts.Count == 0 && isClean ? [(Completed(draft), own)] : parts;
+    }
+
+    private List<(DatasetDraft Draft, List<TopicTrial> Topics)> Divided(DatasetDraft draft, List<TopicTrial> own, List<TopicTrial> blocked)
+    {
         var fewest = draft.OpenLevels
             .Select(level => (Level: level, Parts: own.ToLookup(topic => topic.Topic.Name.Split('/')[level], StringComparer.Ordinal)))
             .OrderBy(static choice => choice.Parts.Count)
@@ -29,8 +37,7 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevice
             choice.Parts.SelectMany(part => Parts(draft.Narrowed(choice.Level, part.Key), [.. part], blocked)))];
     }
 
-    /// <summary>True if one dataset cannot hold the devices of these topics.</summary>
-    public bool HasTooMany(IEnumerable<TopicTrial> topics) =>
+    private bool HasTooMany(IEnumerable<TopicTrial> topics) =>
         topics.SelectMany(static topic => topic.Devices).Distinct(StringComparer.Ordinal).Skip(mostDevices).Any();
 
     private bool IsUsable(string filter) =>

@@ -28,7 +28,7 @@ public sealed class SurveyLimitTests
 
     [Theory]
     [InlineData(256, false, 1, null)]
-    [InlineData(257, false, 0, "more than 256 devices, and no level of the topics divides them")]
+    [InlineData(2000, false, 1, "press has 2000 devices, and no level of the topics divides them")]
     [InlineData(40, true, 32, "an agent has at most 32 datasets")]
     public void What_an_agent_cannot_hold_is_named(int devices, bool haveOwnFields, int datasets, string? why)
     {
@@ -40,7 +40,8 @@ public sealed class SurveyLimitTests
         var proposal = _survey.Propose();
 
         Assert.Equal(datasets, proposal.Datasets.Count);
-        Assert.Equal(why, proposal.LeftOut.Select(static one => one.Why).Distinct().SingleOrDefault());
+        var reasons = proposal.LeftOut.Select(static one => one.Why).Concat(proposal.Notes.Select(static note => note.Split('.')[0]));
+        Assert.Equal(why, reasons.Distinct().SingleOrDefault());
     }
 
     [Fact]
