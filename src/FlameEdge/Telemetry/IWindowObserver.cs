@@ -12,6 +12,9 @@ internal interface IWindowObserver
     /// <summary>A device has sent a message, with values or without.</summary>
     void Hear(string device, FieldSigns fields);
 
+    /// <summary>The newest reading of a field of a device that it has heard. Returns false once it needs no more of this device.</summary>
+    bool Preview(string device, int field, double value) => false;
+
     /// <summary>A device, or the broker for it, reports that it is offline.</summary>
     void HearOffline(string device)
     {

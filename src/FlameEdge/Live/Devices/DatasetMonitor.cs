@@ -128,6 +128,15 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <inheritdoc/>
+    public bool Preview(string device, int field, double value)
+    {
+        lock (gate)
+        {
+            return devices.Named(device)?.Preview(field, value, Now) ?? true;
+        }
+    }
+
+    /// <inheritdoc/>
     public void HearOffline(string device)
     {
         lock (gate)

@@ -5,8 +5,8 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Chooses the values of a window that a device's state shows.</summary>
 internal static class ShownValues
 {
-    private const int Most = 8;
-    private const int Digits = 4;
+    public const int Most = 8;
+    public const int Digits = 4;
 
     /// <summary>First a value that has changed, then those outside their usual range, then the first feature of each field.</summary>
     /// <param name="terms">Names the values.</param>

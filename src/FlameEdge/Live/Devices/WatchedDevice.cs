@@ -19,6 +19,7 @@ internal sealed class WatchedDevice
     private readonly UsualWatch usual;
     private readonly ClassWatch classes;
     private readonly ChangeWatch changes;
+    private readonly FirstReadings first;
     private readonly NumberWatch numbers = new();
     private readonly DeviceClock clock;
     private readonly FitSchedule fits;
@@ -54,6 +55,7 @@ internal sealed class WatchedDevice
         }
 
         changes = new(terms, memory?.Change);
+        first = new(terms.Fields);
         targets = new(level, alarm, changes) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
         savedQuestion = Question;
         heardBefore = memory?.Heard ?? memory?.Unusual?.Time;
@@ -128,12 +130,21 @@ internal sealed class WatchedDevice
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
     public IReadOnlyList<LiveReason> Reasons => usual.Reasons();
 
-    /// <summary>True if its state shows the values of its last window.</summary>
-    public bool ShowsValues => terms is { IsMetered: false, SendsHistory: true } && !IsSilent && targets.Newest is not null;
+    /// <summary>True if its state shows the values of its last window, or its readings before the first window.</summary>
+    public bool ShowsValues =>
+        terms is { IsMetered: false, SendsHistory: true } && !IsSilent && (targets.Newest is not null || first.AreShown);
 
     /// <summary>These values; null if it shows none.</summary>
-    public IReadOnlyDictionary<string, double>? Values =>
-        ShowsValues && targets.Newest is { } last ? ShownValues.Of(terms, last.Values, Usual, changes.Changed) : null;
+    public IReadOnlyDictionary<string, double>? Values => !ShowsValues ? null
+        : targets.Newest is { } last ? ShownValues.Of(terms, last.Values, Usual, changes.Changed)
+        : first.Shown;
+
+    /// <summary>Takes a single reading. Returns false once it has a window.</summary>
+    public bool Preview(int field, double value, TimeSpan now)
+    {
+        first.Take(field, value, now);
+        return targets.Newest is null;
+    }
 
     /// <inheritdoc cref="SilenceWatch.Hear"/>
     public void Hear(FieldSigns fields, TimeSpan now)
@@ -334,6 +345,7 @@ internal sealed class WatchedDevice
             targets.Question = null;
         }
 
+        first.Tick(now);
         var isOther = ticked != Essence;
         since = isOther || shownClass != classes.Class ? utc : since;
         shownClass = classes.Class;

@@ -33,6 +33,7 @@ internal sealed class SensorMessages(
 
         health.Recent.Use(1);
         health.Recent.TakeBack(DropReason.NoValues, double.IsNaN(value) ? 1 : 0);
+        Preview(device, field, value);
         readings.TakeValue(device, field, value, message);
     }
 
@@ -136,7 +137,20 @@ internal sealed class SensorMessages(
                 health.Recent.TakeBack(DropReason.NoValues);
             }
 
+            for (var field = 0; field < reading.Samples.Fields.Length && device.Previewed != places.Observer; field++)
+            {
+                Preview(device, field, reading.Samples.Fields[field] is [.., var last] ? last : double.NaN);
+            }
+
             readings.Take(device, reading);
+        }
+    }
+
+    private void Preview(TelemetryDevice device, int field, double value)
+    {
+        if (device.Previewed != places.Observer && places.Observer?.Preview(device.Name, field, value) != true)
+        {
+            device.Previewed = places.Observer;
         }
     }
 

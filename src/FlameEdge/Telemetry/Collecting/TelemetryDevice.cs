@@ -29,6 +29,9 @@ internal sealed class TelemetryDevice(string name)
     /// <summary>The last value of each field.</summary>
     public required LatestValues Latest { get; init; }
 
+    /// <summary>The observer that needs none of its single readings any more.</summary>
+    public IWindowObserver? Previewed { get; set; }
+
     /// <summary>[fields], null for a field that is no counter.</summary>
     public required CounterRate?[] Counters { get; init; }
 

@@ -1,0 +1,29 @@
+namespace FlameEdge.Live.Devices;
+
+/// <summary>The newest readings of a device whose first window takes long, such as the hour of a plug.</summary>
+/// <param name="fields">The dataset's fields.</param>
+internal sealed class FirstReadings(IReadOnlyList<string> fields)
+{
+    // Fast devices have a window by then, and so never show single readings.
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
+    private readonly SortedDictionary<int, double> _values = [];
+    private TimeSpan? _since;
+
+    /// <summary>True once the first window has been awaited for a while.</summary>
+    public bool AreShown { get; private set; }
+
+    /// <summary>The readings by the names of their fields.</summary>
+    public IReadOnlyDictionary<string, double> Shown => _values.Take(ShownValues.Most)
+        .ToDictionary(one => fields[one.Key], static one => NumberWords.Round(one.Value, ShownValues.Digits) ?? 0, StringComparer.Ordinal);
+
+    public void Take(int field, double value, TimeSpan now)
+    {
+        if (field < fields.Count && double.IsFinite(value))
+        {
+            _values[field] = value;
+            _since ??= now;
+        }
+    }
+
+    public void Tick(TimeSpan now) => AreShown = now - _since >= s_patience;
+}
