@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Agent.Tests;
 
-/// <summary>Sensors that people own, from the lines of their README to the alarm.</summary>
+/// <summary>Sensors that people own, from the settings of their profile to the alarm.</summary>
 /// <remarks>The agent's clock is the test's: some of them are silent only after hours.</remarks>
 public sealed class OwnedSensorTests : IDisposable
 {
