@@ -20,6 +20,7 @@ internal sealed class SensorSearch : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly TaskGroup _tasks;
     private readonly ConcurrentQueue<string> _faults = new();
+    private bool _isDisposed;
 
     private SensorSearch(TopicListener listener, HeardSensors heard, TimeSpan patience, TimeProvider time)
     {
@@ -67,6 +68,11 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        if (Interlocked.Exchange(ref _isDisposed, true))
+        {
+            return;
+        }
+
         await _tasks.DisposeAsync();
         await _listener.DisposeAsync();
     }

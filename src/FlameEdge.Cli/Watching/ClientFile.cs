@@ -15,7 +15,8 @@ internal static class ClientFile
     {
         if (!File.Exists(path))
         {
-            JsonObject settings = [.. BrokerValue.Of(mqtt).Select(static value => KeyValuePair.Create(value.ClientKey, (JsonNode?)value.Text))];
+            var settings = new JsonObject(
+                BrokerValue.Of(mqtt).Select(static one => KeyValuePair.Create(one.ClientKey, (JsonNode?)one.Text)));
             File.WriteAllText(path, $"{settings.ToJsonString(s_indented)}\n");
             return null;
         }

@@ -13,7 +13,7 @@ namespace FlameEdge.Cli.Watching;
 internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSpan listen, WatchScreen screen, TimeProvider time)
 {
     private static readonly TimeSpan s_slowest = TimeSpan.FromMinutes(15);
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(30);
 
     /// <summary>Listens, shows what was found, and adds it to the settings. A new file is written only then.</summary>
     public async Task ListenAsync(string agent, CancellationToken cancellationToken)

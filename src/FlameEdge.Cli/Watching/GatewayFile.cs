@@ -11,7 +11,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>The <c>agent.json</c> that <c>watch</c> writes. People may edit it, so each change starts from the file and only adds.</summary>
+/// <summary>The <c>agent.json</c> of <c>watch</c>. People may edit it, so each change starts from the file and only adds.</summary>
 /// <param name="folder">Where it lies.</param>
 /// <param name="mqtt">The broker and the login. They are not in the file, because all commands share them.</param>
 /// <param name="kinds">Kinds of the program's own.</param>

@@ -69,11 +69,16 @@ public sealed class WatchCommandTests : IDisposable
 
     // Through the settings that watch has written for later commands.
     private Task UntilListedAsync(string device) => Eventually.HoldsAsync(async () =>
-        (await Outcome.OfAsync("live", "--list", "--config", _folder["flame-edge.json"])).Output.Contains(device, StringComparison.Ordinal));
+    {
+        var listed = await Outcome.OfAsync("live", "--list", "--config", _folder["flame-edge.json"]);
+        return listed.Output.Contains(device, StringComparison.Ordinal);
+    });
 
     private async Task SendAsync(OperatorSession session, CancellationToken cancellationToken)
     {
         var random = new Random(1);
+
+        // The tool measures the sensors' rate on the real clock.
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(200), TimeProvider.System);
         while (await timer.WaitForNextTickAsync(cancellationToken))
         {

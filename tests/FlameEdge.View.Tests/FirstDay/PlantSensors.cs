@@ -24,6 +24,8 @@ internal sealed class PlantSensors
     {
         var options = new MqttOptions { Broker = broker, Prefix = "sensors-own" };
         await using var session = await MqttSession.ConnectAsync(options, new("sensors"), cancellationToken: cancellationToken);
+
+        // The tool measures the sensors' rates on the real clock.
         using var timer = new PeriodicTimer(s_tick, TimeProvider.System);
         while (await timer.WaitForNextTickAsync(cancellationToken))
         {
@@ -55,7 +57,8 @@ internal sealed class PlantSensors
 
         if (tick % 60 == 0)
         {
-            yield return ("zigbee2mqtt/Cellar", new() { ["temperature"] = Around(12, 0.2), ["humidity"] = Around(70, 1), ["battery"] = 97 });
+            var climate = new JsonObject { ["temperature"] = Around(12, 0.2), ["humidity"] = Around(70, 1), ["battery"] = 97 };
+            yield return ("zigbee2mqtt/Cellar", climate);
             yield return ("zigbee2mqtt/Hall light", new() { ["state"] = "OFF", ["linkquality"] = 80 });
         }
     }

@@ -88,7 +88,7 @@ internal sealed class DemoStory(
         var answer = new JsonObject { ["from"] = from, ["class"] = Fault, ["add"] = true };
         var topic = watcher.DeviceOf(machine)!.Id.Topic(LiveKind.Answer); // Not null: the story has waited for it.
         await session.Session.Live.PostAsync(topic, Encoding.UTF8.GetBytes(answer.ToJsonString()), cancellationToken);
-        await UntilAsync($"the rows of {machine.Name}", () => watcher.DeviceOf(machine)?.State?.Value.Answer is not null, cancellationToken);
+        await UntilAsync("the labelled rows", () => watcher.DeviceOf(machine)?.State?.Value.Answer is not null, cancellationToken);
         machine.IsWorn = false;
     }
 

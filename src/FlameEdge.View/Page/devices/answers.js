@@ -1,7 +1,7 @@
 import { element, write } from "../base/dom.js";
 import { isSameClass } from "../base/words.js";
 
-// Agents accept no longer name.
+// Agents refuse longer names.
 const longestClass = 40;
 const mostOfOthers = 8;
 
