@@ -1,4 +1,5 @@
 using FlameEdge.Agent;
+using FlameEdge.Cli.Operating;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Access;
 
@@ -9,7 +10,7 @@ internal static class RightsFinding
 {
     private const string What = "forbidden write";
 
-    public static async Task<Operating.Finding> OfAsync(MqttSession session, TimeSpan timeout, CancellationToken cancellationToken)
+    public static async Task<Finding> OfAsync(MqttSession session, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var topic = RightsProbe.Topic(session.Options.Prefix);
         return await RightsProbe.IsRefusedAsync(session, timeout, cancellationToken) switch
@@ -27,5 +28,5 @@ internal static class RightsFinding
         };
     }
 
-    private static Operating.Finding Note(string text) => new(true, What, text) { IsNote = true };
+    private static Finding Note(string text) => new(true, What, text) { IsNote = true };
 }

@@ -24,7 +24,7 @@ internal static class DoctorVerb
         verb.Add(folder);
         verb.SetAction(async (parsed, cancellationToken) =>
         {
-            List<Operating.Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()]; // not null: it has a default
+            List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()]; // not null: it has a default
             found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // As above.
             if (asking.HasBroker(parsed))
             {
@@ -47,7 +47,7 @@ internal static class DoctorVerb
         return verb;
     }
 
-    private static Operating.Finding Engines(IReadOnlyList<IEngine> engines)
+    private static Finding Engines(IReadOnlyList<IEngine> engines)
     {
         try
         {
@@ -59,7 +59,7 @@ internal static class DoctorVerb
         }
     }
 
-    private static Operating.Finding State(string folder)
+    private static Finding State(string folder)
     {
         var probe = Path.Combine(folder, $".doctor-{Environment.ProcessId}");
         try
@@ -75,7 +75,7 @@ internal static class DoctorVerb
         }
     }
 
-    private static Operating.Finding Space(string folder)
+    private static Finding Space(string folder)
     {
         var free = new DriveInfo(Path.GetFullPath(folder)).AvailableFreeSpace;
         return free >= LittleSpace
@@ -83,13 +83,13 @@ internal static class DoctorVerb
             : new(false, "disk", $"only {free / 1e6:0} MB free; checkpoints of a job take two models each, so make room", ExitCode.BadState);
     }
 
-    private static Operating.Finding Clients()
+    private static Finding Clients()
     {
         var isThere = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Any(folder => File.Exists(Path.Combine(folder, "mosquitto_sub")));
         return new(true, "mosquitto clients", isThere ? "here" : "absent, and not needed; `apt install mosquitto-clients` gives mosquitto_sub to look at topics with");
     }
 
-    private static async Task<IReadOnlyList<Operating.Finding>> BrokerAsync(OperatorArguments asking, ParseResult parsed, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<Finding>> BrokerAsync(OperatorArguments asking, ParseResult parsed, CancellationToken cancellationToken)
     {
         try
         {
@@ -124,7 +124,7 @@ internal static class DoctorVerb
     }
 
     // Whoever may not publish hears nothing: brokers acknowledge what they drop.
-    private static async Task<Operating.Finding> EchoAsync(OperatorSession session, TimeSpan bound, CancellationToken cancellationToken)
+    private static async Task<Finding> EchoAsync(OperatorSession session, TimeSpan bound, CancellationToken cancellationToken)
     {
         var topic = BulletinTopic.OfFleet(session.Self, BulletinKind.Event);
         var reading = session.Bulletin.ReadAsync(topic, bound, cancellationToken);

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Agent;
-using FlameEdge.Cli.Finding;
 using FlameEdge.Cli.Replaying;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Cli.Watching.Demo;
 using FlameEdge.Diagnostics;

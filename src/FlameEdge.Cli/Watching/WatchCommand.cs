@@ -1,5 +1,5 @@
 using FlameEdge.Agent.Configuration;
-using FlameEdge.Cli.Finding;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;

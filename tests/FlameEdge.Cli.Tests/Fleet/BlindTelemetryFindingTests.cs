@@ -41,7 +41,7 @@ public sealed class BlindTelemetryFindingTests
         Assert.Contains(words, finding.Text, StringComparison.Ordinal);
     }
 
-    private static Operating.Finding FindingOf(string figures)
+    private static Finding FindingOf(string figures)
     {
         var birth = "{'agent':'gw','incarnation':1,'version':'test','limits':{},"
             + "'hardware':{'architecture':'x64','cores':1,'memoryBytes':1,'freeStorageBytes':1},'telemetry':{'pumps':{" + figures + "}}}";

@@ -33,7 +33,7 @@ export class AgentsView {
       this.#list);
   }
 
-  /** Shows what the address says. */
+  /** Shows the part that the address names. */
   open(parts) {
     this.#open = parts.get("open") ?? "";
     this.#words.value = parts.get("find") ?? "";

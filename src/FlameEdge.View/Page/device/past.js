@@ -17,7 +17,7 @@ const hint = "Draw to mark a time. Zoom with Ctrl and the wheel, or two fingers.
 // The chart shows these at once: an alarm with its reasons, a question, a label, and an agent that is lost or back.
 const newsOf = row => JSON.stringify([row.alarm?.time, row.question?.id, row.answer, row.condition === "lost"]);
 
-/** A device's last hours: its signals, states and labels as a chart, and what people say about a marked time. */
+/** A device's last hours: its signals, states and labels as a chart, and the answers for a marked time. */
 export class Past {
   #history = new History(() => this.row, () => this.#draw());
   #signals = new SignalChoice(names => this.#choose({ signals: names }));

@@ -24,7 +24,7 @@ export class DeviceView {
     this.element.append(this.#back, element("header", {}, this.#shape, element("h2", {}, name), state, why, place), this.#columns);
   }
 
-  /** Shows what the address says. */
+  /** Shows the part that the address names. */
   open(parts) {
     const before = this.#choice.device;
     this.#choice.read(parts);

@@ -24,7 +24,7 @@ export class DevicesView {
     part("sort").addEventListener("click", () => this.#sort(true));
   }
 
-  /** Shows what the address says. */
+  /** Shows the part that the address names. */
   open(parts) {
     this.#isOpen = true;
     this.#filter.read(parts);

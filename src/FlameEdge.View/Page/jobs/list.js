@@ -36,7 +36,7 @@ export class JobsView {
     this.element.append(new Submission(this.element).element, form, this.#shown, element("div", { class: "job-heads", "aria-hidden": "true" }, ...heads), this.#list);
   }
 
-  /** Shows what the address says. */
+  /** Shows the part that the address names. */
   open(parts) {
     this.#choice = Object.hasOwn(choices, parts.get("show") ?? "") ? parts.get("show") : "all";
     this.#choices.get(this.#choice).input.checked = true;

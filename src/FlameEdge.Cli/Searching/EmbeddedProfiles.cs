@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Telemetry.Finding;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary>The sensor profiles that are part of the tool.</summary>
 internal static class EmbeddedProfiles

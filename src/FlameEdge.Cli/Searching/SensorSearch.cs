@@ -6,7 +6,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary>Listens at a broker until it is disposed, and proposes datasets for the sensors that it hears.</summary>
 internal sealed class SensorSearch : IAsyncDisposable

@@ -2,7 +2,7 @@ using System.CommandLine;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary><c>watch --list</c>: listens, and prints the sensors and their settings.</summary>
 internal static class ListCommand

@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary>The options of <c>watch</c> that name where and how long it listens.</summary>
 internal sealed class SearchArguments

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary>A dataset with its monitor, ready for an agent's configuration. The nodes have no parent.</summary>
 /// <param name="Name">Its name.</param>

@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
-using FlameEdge.Cli.Finding;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Testing;
 
-namespace FlameEdge.Cli.Tests.Finding;
+namespace FlameEdge.Cli.Tests.Searching;
 
 /// <summary>From messages on a test's clock to what people read.</summary>
 public sealed class ProposalTextTests

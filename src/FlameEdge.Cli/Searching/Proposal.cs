@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary>What a search has found that the agent does not read yet.</summary>
 /// <param name="Topics">The number of topics that were heard, without FlameEdge's own.</param>

@@ -1,13 +1,13 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using FlameEdge.Cli.Finding;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Identity;
 using FlameEdge.Testing;
 
-namespace FlameEdge.Cli.Tests.Finding;
+namespace FlameEdge.Cli.Tests.Searching;
 
 /// <summary>The search and <c>watch --list</c> at a broker.</summary>
 public sealed class SensorSearchTests : Tool

@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Cli.Live;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary>Shows a proposal to people.</summary>
 internal static class ProposalText

@@ -6,7 +6,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Finding;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Cli.Finding;
+namespace FlameEdge.Cli.Searching;
 
 /// <summary>The messages of a search, and the proposals that follow from them. Thread-safe.</summary>
 /// <param name="prefix">The first level of FlameEdge's own topics.</param>
