@@ -36,7 +36,7 @@ internal static class TopicWords
     /// <summary>Of some levels of a topic, the one that most likely names the device; null for none.</summary>
     public static int? DeviceLevel(string[] levels, IEnumerable<int> among) => among
         .OrderBy(level => IsNumbered(levels[level]))
-        .ThenBy(level => IsName(levels[level]))
+        .ThenBy(level => IsName(levels[level]) || IsNumberOfName(levels, level))
         .ThenBy(static level => level)
         .Select(static level => (int?)level)
         .LastOrDefault();
@@ -64,6 +64,10 @@ internal static class TopicWords
         var isCut = devices.Count > 1 || devices[0].Any(char.IsAsciiDigit);
         return isCut && stem.Length >= ShortestStem && IsName(stem) ? stem : null;
     }
+
+    // Such as the 7 in pump/7/data.
+    private static bool IsNumberOfName(string[] levels, int level) =>
+        level > 0 && levels[level].Length > 0 && levels[level].All(char.IsAsciiDigit) && IsName(levels[level - 1]);
 
     private static List<string> WordsBeforeNumber(string device)
     {

@@ -23,6 +23,18 @@ public sealed class SeveralGatewaysTests
         Assert.Equal($"cnc {topic} cnc-2", Describe(dataset));
     }
 
+    [Theory]
+    [InlineData("pump/7/data", "pump pump/7/data 7")]
+    [InlineData("plant/pump/12", "pump plant/pump/12 12")]
+    [InlineData("line/1/oven", "line line/1/oven oven")]
+    public void A_number_on_a_level_of_its_own_names_the_device(string topic, string described)
+    {
+        var survey = new PlayedSurvey { Filters = [topic] };
+        survey.Machine(topic);
+
+        Assert.Equal(described, Describe(survey.Single()));
+    }
+
     [Fact]
     public void A_profile_keeps_to_the_filter_too()
     {
