@@ -78,7 +78,7 @@ public sealed class SensorSearchTests : Tool
     [InlineData("--list mqtt://localhost", "write --broker before")]
     [InlineData("--list --lisen", "no such option")]
     [InlineData("year.csv", "write --file before")]
-    [InlineData("--list --file year.csv", "without a broker")]
+    [InlineData("--list --file year.csv", "--list has no effect with --file")]
     public async Task A_wrong_command_line_is_explained(string words, string named) =>
         (await Outcome.OfAsync(["watch", .. words.Split(' ')])).IsRefusal(ExitCode.BadJob, named);
 
