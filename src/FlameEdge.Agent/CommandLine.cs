@@ -14,12 +14,12 @@ internal sealed class CommandLine
 {
     // An agent stops its workers, writes its state and says good-bye, maybe on a busy disk. The service manager waits for a minute.
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(30);
-    private readonly RootCommand verbs;
+    private readonly Command verbs;
 
     public CommandLine(RootCommand verbs, IReadOnlyList<IEngine> engines)
     {
-        this.verbs = verbs;
         verbs.Options.OfType<VersionOption>().Single().Action = new VersionAction(engines);
+        this.verbs = verbs.Subcommands.Any(verb => verb.Name == verbs.Name) ? Renamed(verbs) : verbs;
     }
 
     /// <summary>The process's exit code (<see cref="ExitCode"/>).</summary>
@@ -71,6 +71,15 @@ internal sealed class CommandLine
                 : $"an error in FlameEdge itself: {exception.GetType().Name}: {message} Please report it with this line and the job file.");
             return ExitCodes.Of(exception);
         }
+    }
+
+    // The root has the name of the user's program, such as learn. The parser fails if a verb has the same.
+    private static Command Renamed(RootCommand verbs)
+    {
+        var root = new Command("flame-edge", verbs.Description);
+        verbs.Options.ToList().ForEach(root.Options.Add);
+        verbs.Subcommands.ToList().ForEach(root.Subcommands.Add);
+        return root;
     }
 
     /// <summary>False where only help or the version is wanted: a broken settings file must not stand in the way of that.</summary>

@@ -39,7 +39,10 @@ public sealed class TemplateTests(PackedFolder packed) : IDisposable
             """);
         await user.DotNetAsync("build", user["learn"], "-nodeReuse:false");
 
-        await MainJob.RunAsync(user, "dotnet", user["learn", "bin", "Debug", "net10.0", "learn.dll"]);
+        // The program has the name of a verb.
+        var program = user["learn", "bin", "Debug", "net10.0", "learn.dll"];
+        await MainJob.RunAsync(user, "dotnet", program);
+        Assert.Contains("--shared", await UserFolder.RunAsync("dotnet", program, "learn", "--help"), StringComparison.Ordinal);
     }
 
     [Fact]
