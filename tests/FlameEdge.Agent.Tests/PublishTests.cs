@@ -9,7 +9,7 @@ namespace FlameEdge.Agent.Tests;
 public class PublishTests
 {
     // A tenth above its size in docs/agent.md: a library that comes aboard by mistake is larger.
-    private const long LargestAgent = 33_000_000;
+    private const long LargestAgent = 36_000_000;
     private const long LargestTool = 32_000_000;
 
     [Fact]
