@@ -19,4 +19,7 @@ public sealed record JobEnd(string Run, string State, string? Reason, IReadOnlyL
 
     /// <summary>The same with what each dataset holds, as far as it was reported; null where the workers agreed on nothing.</summary>
     public DescribedData? Data { get; init; }
+
+    /// <summary>All features by what boosted trees gained from them, the largest share first; null for other models.</summary>
+    public IReadOnlyList<FeatureShare>? Importance { get; init; }
 }

@@ -87,8 +87,20 @@ public sealed record JobSpec
 /// <summary>The model that a job learns: one of the built-in kinds, or an ONNX file.</summary>
 public sealed record ModelSpec
 {
-    /// <summary><c>softmax</c>, <c>mlp</c>, <c>lenet</c>, <c>onnx</c> or <c>torch</c>.</summary>
+    /// <summary>The <see cref="Kind"/> of boosted trees.</summary>
+    internal const string TreesKind = "trees";
+
+    /// <summary><c>trees</c>, <c>softmax</c>, <c>mlp</c>, <c>lenet</c>, <c>onnx</c> or <c>torch</c>.</summary>
     public required string Kind { get; init; }
+
+    /// <summary>Number of boosted trees of kind <c>trees</c>, from 1 to 2000; null for the default.</summary>
+    public int? Trees { get; init; }
+
+    /// <summary>Levels of each boosted tree, from 2 to 8; null for the default.</summary>
+    public int? Depth { get; init; }
+
+    /// <summary>True for boosted trees.</summary>
+    internal bool IsTrees => Kind == TreesKind;
 
     /// <summary>Widths of the hidden layers of an <c>mlp</c>.</summary>
     public IReadOnlyList<int> Hidden { get; init; } = [];
