@@ -1,8 +1,6 @@
-using FlameEdge.Models.Description;
+namespace FlameEdge.Models.Description;
 
-namespace FlameEdge.Onnx.Predicting;
-
-/// <summary>Names of the features that a network takes, one for each of its inputs.</summary>
+/// <summary>Names of the features that a model takes, one for each of its inputs.</summary>
 internal static class FeatureNames
 {
     /// <summary>In the model's order, such as <c>temperature</c>, <c>hour (sine)</c>, <c>product = steel</c>; empty for images.</summary>
