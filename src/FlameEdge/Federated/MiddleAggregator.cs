@@ -67,11 +67,13 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
         {
             Traceparent = head.Traceparent,
             Takeover = head.Takeover,
+            Update = head.Update,
         };
+        var update = head.Update?.LayoutFor(layout) ?? layout;
         var deadline = (TimeSpan.FromSeconds(Math.Clamp(head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds)) - Context.Time.GetElapsedTime(request.ArrivedAt)) * ShareOfDeadline;
-        var collected = await rounds!.CollectAsync(terms, model, layout, deadline, MinimumAfter(0), both.Token);
+        var collected = await rounds!.CollectAsync(terms, model, update, deadline, MinimumAfter(0), both.Token);
         cohort = collected.Cohort;
-        return await KeepAsync(collected, head.Base, deadline, layout, cancellationToken);
+        return await KeepAsync(collected, head.Base, deadline, update, cancellationToken);
     }
 
     // An asynchronous top sums nothing and announces no weights: the group has a fixed point of its own.

@@ -65,7 +65,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         }
 
         carried = new CarriedVectors([.. local.Step.State, .. parts.SelectMany(part => part.Carried)]);
-        Change = new ParameterSet(local.Step.Travel);
+        Change = new ParameterSet(local.Update);
         feed = new ModelFeed(channel, Context.Time, LogVerdict, message => parts.ForEach(part => part.Hear(message)), aggregator.Review);
         reader = new ModelReader(Context.DownCodecOf(channel));
         writer = new UpdateWriter(Context.UpCodecOf(channel), Context.State, Context.Worker.Id);

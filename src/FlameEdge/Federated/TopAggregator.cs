@@ -257,7 +257,11 @@ public abstract class TopAggregator : IRole
 
         var outgoing = writer.Next(model!, modelHash) with { Until = committing };
         trace = FlameEdgeTraces.Round(context.Job.Name.Value, number);
-        var terms = new RoundTerms(run, number, outgoing.Base, StepOf(number)) { Traceparent = trace?.Id };
+        var terms = new RoundTerms(run, number, outgoing.Base, StepOf(number))
+        {
+            Traceparent = trace?.Id,
+            Update = UpdateForm.Of(Server.Update, Server.Travel),
+        };
         var script = context.Replay?.Round(number);
         if (context.Replay is not null && script is null)
         {
@@ -269,7 +273,7 @@ public abstract class TopAggregator : IRole
             var scoring = ScoreFormerAsync(number, isOver.Token);
             try
             {
-                (collected, isValid) = await CollectAsync(terms, outgoing, model!.Layout, committing, cancellationToken);
+                (collected, isValid) = await CollectAsync(terms, outgoing, Server.Update, committing, cancellationToken);
             }
             finally
             {
@@ -289,13 +293,13 @@ public abstract class TopAggregator : IRole
         if (isValid)
         {
             // Not in place where the model of this round may itself still be on its way to somebody. The one before it is on nobody's, if sends end with their round.
-            var next = outgoing.IsView ? former ?? new ParameterSet(model.Layout) : model;
+            var next = outgoing.IsView ? former ?? new ParameterSet(model!.Layout) : model!;
             await StepAsync(collected, model, next, cancellationToken);
             (former, model) = (outgoing.IsView && EndsSends ? model : null, next);
         }
 
         failures = isValid ? 0 : failures + 1;
-        modelHash = model.ContentHash();
+        modelHash = model!.ContentHash();
         var after = (channel as IMeteredChannel)?.Traffic ?? default;
         result = new RoundResult
         {

@@ -19,6 +19,9 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
     /// <summary>Set if a replica collects the round in place of the others of its group; null otherwise.</summary>
     public Takeover? Takeover { get; init; }
 
+    /// <summary>The layout of the updates; null if it is that of the model.</summary>
+    public UpdateForm? Update { get; init; }
+
     /// <summary>The head of a model that goes out so long after the first.</summary>
     public ModelHead Head(TimeSpan remaining, string? against, TimeSpan elapsed = default) => new()
     {
@@ -28,6 +31,7 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
         Ticket = Ticket,
         Plan = Plan,
         Takeover = Takeover,
+        Update = Update,
         LossThreshold = Pace?.LossThreshold,
         PaceSeconds = Pace?.Deadline is { } pace ? Math.Max(0, (pace - elapsed).TotalSeconds) : null,
         RemainingSeconds = Math.Max(0, remaining.TotalSeconds),

@@ -24,16 +24,18 @@ internal sealed class ServerStep
 
     /// <param name="job">The job.</param>
     /// <param name="model">Its model's tensors.</param>
-    public ServerStep(JobSpec job, ParameterLayout model)
+    /// <param name="updates">The model's own way to learn; null if updates are changes of the model.</param>
+    public ServerStep(JobSpec job, ParameterLayout model, IOwnUpdates? updates = null)
     {
         this.model = model;
         var kind = Optimizers.Of(job.Optimizer);
-        optimizer = kind.Server(job.Optimizer, model);
+        optimizer = updates?.Server ?? kind.Server(job.Optimizer, model);
         robust = job.Robust;
         guard = new(job.Privacy);
         rate = PrivacyBudget.SamplingRateOf(job);
-        isPlain = robust is null && job.Privacy is null && kind.IsMean && (job.Optimizer.Rate is null or 1);
+        isPlain = updates is null && robust is null && job.Privacy is null && kind.IsMean && (job.Optimizer.Rate is null or 1);
         Travel = TravelLayout.Of(job.Optimizer, model);
+        Update = updates?.Layout ?? Travel;
 
         // What is shared is in the travelling part already.
         own = [.. optimizer.State.Where(vector => !vector.Values.Span.Overlaps(optimizer.Shared.Span))];
@@ -43,7 +45,10 @@ internal sealed class ServerStep
     /// <summary>The model and what travels with it.</summary>
     public ParameterLayout Travel { get; }
 
-    /// <summary>The same and what a checkpoint keeps besides.</summary>
+    /// <summary>What a client sends.</summary>
+    public ParameterLayout Update { get; }
+
+    /// <summary><see cref="Travel"/> and what a checkpoint keeps besides.</summary>
     public ParameterLayout Kept { get; }
 
     /// <summary>The fewest updates the next model can be made of.</summary>
@@ -113,7 +118,7 @@ internal sealed class ServerStep
             return;
         }
 
-        mean ??= new float[Travel.Length];
+        mean ??= new float[Update.Length];
         if (rate is { } drawn)
         {
             Estimate(mean, collected, drawn * collected.Cohort.Count);
@@ -127,18 +132,19 @@ internal sealed class ServerStep
         }
         else
         {
-            await updates.AggregateAsync(rule, collected, Travel, mean, cancellationToken);
+            await updates.AggregateAsync(rule, collected, Update, mean, cancellationToken);
         }
 
         guard.Hide(mean, collected.Samples);
-        Step(mean, participation, travel, next);
+        Step(mean, participation, travel, next, collected.Samples);
     }
 
     /// <summary>Writes the next model, and what travels with it, to <paramref name="next"/>, from a mean of the updates.</summary>
-    public void Step(Memory<float> mean, double participation, ParameterSet travel, ParameterSet next)
+    public void Step(Memory<float> mean, double participation, ParameterSet travel, ParameterSet next, long rows = 0)
     {
         travel.Values.CopyTo(next.Values);
-        var (change, beside) = (mean[..model.Length], mean[model.Length..]);
+        var changeLength = Update == Travel ? model.Length : Update.Length;
+        var (change, beside) = (mean[..changeLength], mean[changeLength..]);
         optimizer.Step(
             new RoundChange(change.Span)
             {
@@ -146,6 +152,7 @@ internal sealed class ServerStep
                 MeanSecond = beside.Length == model.Length ? beside.Span : default,
                 MeanWork = beside.Length == 1 ? beside.Span[0] : 1,
                 Participation = participation,
+                Rows = rows,
             },
             next.Values[..model.Length]);
         optimizer.Shared.Span.CopyTo(next.Values[model.Length..]);

@@ -38,7 +38,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
 
     /// <summary>Folds an update, unless it has no place in the round; says which.</summary>
     /// <param name="round">The round.</param>
-    /// <param name="layout">Of the model.</param>
+    /// <param name="layout">Of the updates.</param>
     /// <param name="required">Who is to take part.</param>
     /// <param name="arrived">The update.</param>
     /// <param name="modelBytes">Bytes of the model it answers.</param>

@@ -38,6 +38,9 @@ internal sealed record ModelHead
     /// <summary>Set if a replica gets the model again to take over its group; null otherwise.</summary>
     public Takeover? Takeover { get; init; }
 
+    /// <summary>The layout of the updates; null if it is that of the model.</summary>
+    public UpdateForm? Update { get; init; }
+
     /// <summary>Rows of this loss or more are worth training on, nats; null without a sampler.</summary>
     public double? LossThreshold { get; init; }
 

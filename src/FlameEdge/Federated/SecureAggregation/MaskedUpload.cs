@@ -44,7 +44,7 @@ internal sealed partial class MaskedUpload : TrainerPart
 
     /// <summary>The part of a job with secure aggregation; null in another.</summary>
     public static MaskedUpload? For(LocalModel local, IChannel channel) =>
-        local.Context.Job.SecureAggregation is { } spec ? new(local.Context, channel, spec, local.Step.Travel) : null;
+        local.Context.Job.SecureAggregation is { } spec ? new(local.Context, channel, spec, local.Update) : null;
 
     /// <summary>Takes the aggregator's steps.</summary>
     public override void Hear(MessageArrived message)

@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Parameters;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
@@ -28,6 +29,9 @@ internal sealed class LocalModel : IDisposable
 
     /// <summary>The optimizer's side of a round.</summary>
     public ClientStep Step { get; }
+
+    /// <summary>What this client sends.</summary>
+    public ParameterLayout Update => Step.Travel;
 
     /// <summary>Loads the rows and opens the model.</summary>
     /// <exception cref="TopologyException">The job names no model, or the worker has no dataset.</exception>
