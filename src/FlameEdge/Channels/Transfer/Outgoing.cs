@@ -16,7 +16,7 @@ internal sealed class Outgoing
 
     private readonly TimeProvider time;
     private readonly TransferOptions options;
-    private readonly List<(int Index, WorkerId? To)> onTheWay = [];
+    private readonly ChunksOnTheWay onTheWay;
     private int cursor;
     private int pace;
     private bool isPaceStale = true;
@@ -32,6 +32,7 @@ internal sealed class Outgoing
         Hash = hash;
         this.options = options;
         this.time = time;
+        onTheWay = new(options.StallAfter, time);
         var size = message.Head.Length + message.Body.Length;
         ChunkCount = size <= chunkBytes ? 0 : (int)PacketHeader.CountOf(message.Body.Length, chunkBytes);
         Targets = targets.ToDictionary(peer => peer.Worker, peer => new Target(peer, time.GetTimestamp(), repeatAfter));
@@ -100,7 +101,7 @@ internal sealed class Outgoing
 
         foreach (var index in lost)
         {
-            if (index < cursor && !IsOnTheWay(index, target.Worker))
+            if (index < cursor && !onTheWay.Has(index, target.Worker))
             {
                 (target.Lost ??= new ChunkMap(ChunkCount)).Add(index);
                 lossReportedAt = lossReportedAt == 0 ? time.GetTimestamp() : lossReportedAt;
@@ -121,12 +122,12 @@ internal sealed class Outgoing
             return false;
         }
 
-        onTheWay.Add((index, to?.Worker));
+        onTheWay.Add(index, to?.Worker);
         return true;
     }
 
     /// <summary>A chunk has left this process.</summary>
-    public void Sent(int index, Target? to) => onTheWay.Remove((index, to?.Worker));
+    public void Sent(int index, Target? to) => onTheWay.Sent(index, to?.Worker);
 
     /// <summary>The bytes of a chunk, where they lie.</summary>
     public ReadOnlySequence<byte> Chunk(int index)
@@ -176,8 +177,6 @@ internal sealed class Outgoing
 
         return count;
     }
-
-    private bool IsOnTheWay(int index, WorkerId worker) => onTheWay.Exists(sending => sending.Index == index && (sending.To is null || sending.To == worker));
 
     /// <summary>How far the stream may go: the credit of the quorum-th fastest of those who answer.</summary>
     private int Pace()

@@ -1,0 +1,47 @@
+using FlameEdge.Topology;
+
+namespace FlameEdge.Channels.Transfer;
+
+/// <summary>The chunks of a message that are not sent again when a receiver reports them lost. Not thread-safe.</summary>
+/// <remarks>
+/// On a slow line a receiver reports a chunk before the chunk arrives, and the report can cross it.
+/// So a chunk that was slow to leave counts for the same time again. If it is really lost, the receiver repeats its report.
+/// </remarks>
+/// <param name="stallAfter">Time after which receivers report a chunk.</param>
+/// <param name="time">The clock.</param>
+internal sealed class ChunksOnTheWay(TimeSpan stallAfter, TimeProvider time)
+{
+    private readonly List<(int Index, WorkerId? To, long Since)> _leaving = [];
+    private readonly List<(int Index, WorkerId? To, long Since, TimeSpan Took)> _slow = [];
+
+    /// <summary>A chunk is handed to the line, for one worker or, without one, for all.</summary>
+    public void Add(int index, WorkerId? to) => _leaving.Add((index, to, time.GetTimestamp()));
+
+    /// <summary>A chunk has left this process.</summary>
+    public void Sent(int index, WorkerId? to)
+    {
+        var at = _leaving.FindIndex(chunk => chunk.Index == index && chunk.To == to);
+        if (at < 0)
+        {
+            return;
+        }
+
+        var took = time.GetElapsedTime(_leaving[at].Since);
+        _leaving.RemoveAt(at);
+        ForgetOld();
+        if (took >= stallAfter)
+        {
+            _slow.Add((index, to, time.GetTimestamp(), took));
+        }
+    }
+
+    /// <summary>True if the worker may have received the chunk after it reported it.</summary>
+    public bool Has(int index, WorkerId worker)
+    {
+        ForgetOld();
+        return _leaving.Exists(chunk => chunk.Index == index && (chunk.To is null || chunk.To == worker))
+            || _slow.Exists(chunk => chunk.Index == index && (chunk.To is null || chunk.To == worker));
+    }
+
+    private void ForgetOld() => _slow.RemoveAll(chunk => time.GetElapsedTime(chunk.Since) >= chunk.Took);
+}
