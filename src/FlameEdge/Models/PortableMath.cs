@@ -1,3 +1,6 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
 namespace FlameEdge.Models;
 
 /// <summary>Sine, logarithm and exponential from IEEE additions, multiplications and divisions alone, hence equal on every platform.</summary>
@@ -65,6 +68,28 @@ internal static class PortableMath
         }
 
         return sum * BitConverter.Int64BitsToDouble(((long)power + 1023) << 52);
+    }
+
+    /// <summary>Exponential of each value from −700 to 700, with a relative error below 1e-11. Every width of vector gives the same bits.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Vector<double> Exp(Vector<double> values)
+    {
+        // Adding 1.5 × 2⁵² rounds to a whole number, and leaves that number in the lowest bits.
+        var rounder = new Vector<double>(6755399441055744.0);
+        var shifted = (values * (1 / Ln2)) + rounder;
+        var x = values - ((shifted - rounder) * Ln2);
+
+        // Taylor's series up to x⁹ / 9!, for |x| ≤ ln 2 / 2.
+        var sum = (x * (1.0 / 362880)) + new Vector<double>(1.0 / 40320);
+        sum = (sum * x) + new Vector<double>(1.0 / 5040);
+        sum = (sum * x) + new Vector<double>(1.0 / 720);
+        sum = (sum * x) + new Vector<double>(1.0 / 120);
+        sum = (sum * x) + new Vector<double>(1.0 / 24);
+        sum = (sum * x) + new Vector<double>(1.0 / 6);
+        sum = (sum * x) + new Vector<double>(1.0 / 2);
+        sum = (sum * x) + Vector<double>.One;
+        sum = (sum * x) + Vector<double>.One;
+        return sum * Vector.AsVectorDouble((Vector.AsVectorInt64(shifted) + new Vector<long>(1023)) << 52);
     }
 
     private static double Sine(double x)

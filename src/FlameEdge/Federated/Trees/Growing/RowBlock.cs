@@ -1,0 +1,117 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using FlameEdge.Models;
+
+namespace FlameEdge.Federated.Trees.Growing;
+
+/// <summary>Neighbouring rows of a dataset as bins, with the outputs of the finished trees. Not thread-safe.</summary>
+/// <remarks>Each feature and each output has a column of its own, so that vector instructions work on many rows at once.</remarks>
+internal sealed class RowBlock
+{
+    /// <summary>With this many rows, what a round needs of a block stays in the processor's cache.</summary>
+    public const int MostRows = 1024;
+
+    // The bytes of the widest vector. Columns are padded to a multiple of it.
+    private const int Padding = 64;
+
+    private readonly byte[] _bins;
+    private readonly double[] _outputs;
+    private int _addedTrees;
+
+    /// <summary>Sorts the rows from <paramref name="first"/> on into bins.</summary>
+    public RowBlock(Dataset data, int first, int outputs)
+    {
+        First = first;
+        Count = Math.Min(MostRows, data.Count - first);
+        Padded = (Count + Padding - 1) / Padding * Padding;
+        _bins = new byte[data.FeatureCount * Padded];
+        _outputs = new double[outputs * Padded];
+        for (var row = 0; row < Count; row++)
+        {
+            var values = data.Features.Span.Slice((first + row) * data.FeatureCount, data.FeatureCount);
+            for (var feature = 0; feature < values.Length; feature++)
+            {
+                _bins[(feature * Padded) + row] = (byte)TreeBins.Of(values[feature]);
+            }
+        }
+    }
+
+    /// <summary>The dataset's index of the first row.</summary>
+    public int First { get; }
+
+    /// <summary>Number of rows.</summary>
+    public int Count { get; }
+
+    /// <summary>The length of a column: the rows and some padding.</summary>
+    public int Padded { get; }
+
+    /// <summary>The bin of each row for one feature.</summary>
+    public ReadOnlySpan<Vector<byte>> Bins(int feature) => MemoryMarshal.Cast<byte, Vector<byte>>(_bins.AsSpan(feature * Padded, Padded));
+
+    /// <summary>One output of each row, after <see cref="AddNewTrees"/>.</summary>
+    public ReadOnlySpan<double> Outputs(int output) => _outputs.AsSpan(output * Padded, Padded);
+
+    /// <summary>Sets the outputs to zero, for a model with other trees.</summary>
+    public void ForgetTrees()
+    {
+        Array.Clear(_outputs);
+        _addedTrees = 0;
+    }
+
+    /// <summary>Adds the finished trees that the outputs lack, in their order. The bits do not depend on how many come at once.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void AddNewTrees(TreeModel model)
+    {
+        Span<byte> reached = stackalloc byte[MostRows];
+        var width = model.Shape.Outputs;
+        for (; _addedTrees < model.Finished; _addedTrees++)
+        {
+            Walk(model, _addedTrees, model.Shape.Depth, reached);
+            for (var output = 0; output < width; output++)
+            {
+                var leaves = model.Leaves(_addedTrees)[output..];
+                var outputs = _outputs.AsSpan(output * Padded, Count);
+                for (var row = 0; row < outputs.Length; row++)
+                {
+                    outputs[row] += leaves[reached[row] * width];
+                }
+            }
+        }
+    }
+
+    /// <summary>Writes the node that each row reaches after some levels of a tree, counted from the left of that level.</summary>
+    /// <remarks>Each node compares all rows. With vector instructions that is faster than to follow each row's path.</remarks>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void Walk(TreeModel model, int tree, int levels, Span<byte> reached)
+    {
+        var nodes = MemoryMarshal.Cast<byte, Vector<byte>>(reached[..Padded]);
+        var goesRight = MemoryMarshal.Cast<byte, Vector<byte>>(stackalloc byte[MostRows])[..nodes.Length];
+        nodes.Clear();
+        for (var level = 0; level < levels; level++)
+        {
+            for (var node = 0; node < 1 << level; node++)
+            {
+                var (feature, bin) = model.Split(tree, (1 << level) - 1 + node);
+                if (!TreeBins.Splits(bin))
+                {
+                    continue;
+                }
+
+                var bins = Bins(feature)[..nodes.Length];
+                var here = new Vector<byte>((byte)node);
+                var limit = new Vector<byte>((byte)bin);
+                for (var i = 0; i < nodes.Length; i++)
+                {
+                    goesRight[i] |= Vector.Equals(nodes[i], here) & Vector.GreaterThan(bins[i], limit);
+                }
+            }
+
+            for (var i = 0; i < nodes.Length; i++)
+            {
+                nodes[i] += nodes[i] + (goesRight[i] & Vector<byte>.One);
+                goesRight[i] = Vector<byte>.Zero;
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using FlameEdge.Models;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Trees.Growing;
+
+/// <summary>The slope and the curvature of the loss for each row and output of one block. Not thread-safe.</summary>
+/// <remarks>Each row's arithmetic is its own and has no fused operation, so the bits are the same for every width of vector.</remarks>
+internal sealed class RowSlopes(int outputs, TrainingSpec training)
+{
+    // A class this far below the likeliest has no weight in any sum. The limit keeps the slow subnormal numbers away.
+    private const double LowestLogit = -50;
+
+    // A row's sum of exponentials is at most the number of classes, so the product of this many rows stays finite.
+    private const int RowsPerLogarithm = 32;
+
+    private readonly double[] _slopes = new double[outputs * RowBlock.MostRows];
+    private readonly double[] _curvatures = new double[outputs * RowBlock.MostRows];
+    private readonly double[] _largest = new double[RowBlock.MostRows];
+    private readonly double[] _totals = new double[RowBlock.MostRows];
+
+    /// <summary>Each row's slope for one output: it is positive where the output is too low.</summary>
+    public Span<double> Slopes(int output) => _slopes.AsSpan(output * RowBlock.MostRows, RowBlock.MostRows);
+
+    /// <summary>Each row's curvature for one output.</summary>
+    public Span<double> Curvatures(int output) => _curvatures.AsSpan(output * RowBlock.MostRows, RowBlock.MostRows);
+
+    /// <summary>Computes them from the block's outputs, and returns the sum of its rows' losses.</summary>
+    public double Compute(RowBlock block, Dataset data) => data.HasNumbers
+        ? OfNumbers(block, data.Targets.Span.Slice(block.First * outputs, block.Count * outputs))
+        : OfClasses(block, data.Labels.Span.Slice(block.First, block.Count));
+
+    private static Span<Vector<double>> Vectors(Span<double> column) => MemoryMarshal.Cast<double, Vector<double>>(column);
+
+    // Huber's loss as weighted least squares: beyond delta, a row's weight falls with its error.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private double OfNumbers(RowBlock block, ReadOnlySpan<float> targets)
+    {
+        var delta = training.HuberDelta;
+        var isSquared = training.Loss == LossKind.MeanSquared;
+        var loss = 0.0;
+        for (var output = 0; output < outputs; output++)
+        {
+            var given = block.Outputs(output)[..block.Count];
+            var slopes = Slopes(output);
+            var curvatures = Curvatures(output);
+            for (var row = 0; row < given.Length; row++)
+            {
+                var error = targets[(row * outputs) + output] - given[row];
+                var size = Math.Abs(error);
+                var limited = double.MinNative(size, delta);
+                slopes[row] = Math.CopySign(limited, error);
+                curvatures[row] = delta / double.MaxNative(size, delta);
+                loss += isSquared ? size * size : limited * (size - (0.5 * limited));
+            }
+        }
+
+        return loss / outputs;
+    }
+
+    // Cross-entropy of p = softmax(outputs): the slope is onehot − p, and the curvature p (1 − p).
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private double OfClasses(RowBlock block, ReadOnlySpan<int> labels)
+    {
+        WriteExponentials(block);
+        var totals = Vectors(_totals.AsSpan(0, block.Padded));
+        for (var output = 0; output < outputs; output++)
+        {
+            var slopes = Vectors(Slopes(output));
+            var curvatures = Vectors(Curvatures(output));
+            for (var i = 0; i < totals.Length; i++)
+            {
+                var chance = slopes[i] / totals[i];
+                slopes[i] = -chance;
+                curvatures[i] = chance * (Vector<double>.One - chance);
+            }
+        }
+
+        var (loss, product) = (0.0, 1.0);
+        for (var row = 0; row < labels.Length; row++)
+        {
+            _slopes[(labels[row] * RowBlock.MostRows) + row] += 1;
+            loss += _largest[row] - block.Outputs(labels[row])[row];
+            product *= _totals[row];
+            if ((row + 1) % RowsPerLogarithm == 0 || row + 1 == labels.Length)
+            {
+                loss += PortableMath.Log(product);
+                product = 1;
+            }
+        }
+
+        return loss;
+    }
+
+    // Leaves exp(output − the row's largest output) in the slopes, and each row's sum of them in the totals.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void WriteExponentials(RowBlock block)
+    {
+        var largest = Vectors(_largest.AsSpan(0, block.Padded));
+        var totals = Vectors(_totals.AsSpan(0, block.Padded));
+        block.Outputs(0).CopyTo(_largest);
+        totals.Clear();
+        for (var output = 1; output < outputs; output++)
+        {
+            var given = MemoryMarshal.Cast<double, Vector<double>>(block.Outputs(output));
+            for (var i = 0; i < largest.Length; i++)
+            {
+                largest[i] = Vector.ConditionalSelect(Vector.GreaterThan(given[i], largest[i]), given[i], largest[i]);
+            }
+        }
+
+        for (var output = 0; output < outputs; output++)
+        {
+            var given = MemoryMarshal.Cast<double, Vector<double>>(block.Outputs(output));
+            var powers = Vectors(Slopes(output));
+            for (var i = 0; i < largest.Length; i++)
+            {
+                powers[i] = PortableMath.Exp(Vector.MaxNative(given[i] - largest[i], new Vector<double>(LowestLogit)));
+                totals[i] += powers[i];
+            }
+        }
+    }
+}

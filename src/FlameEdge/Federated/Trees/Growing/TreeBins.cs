@@ -1,0 +1,58 @@
+namespace FlameEdge.Federated.Trees.Growing;
+
+/// <summary>The bins of a standardized value. All features have the same limits, so devices need not agree on any.</summary>
+internal static class TreeBins
+{
+    public const int Count = 128;
+
+    /// <summary>The bin of a node without a split: all rows go left.</summary>
+    public const int NoSplit = Count;
+
+    /// <summary>A cell has 2⁴ bins.</summary>
+    public const int CellBits = 4;
+
+    /// <summary>Bins of a cell. A shift is below this number.</summary>
+    public const int CellWidth = 1 << CellBits;
+
+    /// <summary>Cells of a feature. A row's cell is (bin + shift) / <see cref="CellWidth"/>, so the shift adds one.</summary>
+    public const int Cells = (Count / CellWidth) + 1;
+
+    /// <summary>The inclusive upper limit of each bin but the last, in deviations: 0.5 sinh(2.8 (i − 63.5) / 64) for i = 1…127.</summary>
+    /// <remarks>They are literals because sinh differs in its last bit between systems. Stored models depend on them.</remarks>
+    public static ReadOnlySpan<float> Limits =>
+    [
+        -3.8337953f, -3.668262f, -3.509751f, -3.357959f, -3.2125955f, -3.073382f, -2.940052f, -2.8123505f, -2.6900327f,
+        -2.5728648f, -2.4606223f, -2.3530903f, -2.250063f, -2.151343f, -2.0567415f, -1.9660774f, -1.8791772f, -1.7958744f,
+        -1.7160095f, -1.6394297f, -1.5659883f, -1.4955448f, -1.4279644f, -1.3631176f, -1.3008803f, -1.2411335f, -1.1837624f,
+        -1.1286577f, -1.0757136f, -1.0248288f, -0.9759059f, -0.92885125f, -0.8835747f, -0.8399897f, -0.7980128f, -0.75756353f,
+        -0.7185645f, -0.6809411f, -0.64462125f, -0.60953546f, -0.57561654f, -0.54279953f, -0.5110217f, -0.48022208f, -0.45034182f,
+        -0.4213237f, -0.39311212f, -0.3656531f, -0.33889407f, -0.31278384f, -0.28727236f, -0.26231083f, -0.23785149f, -0.21384746f,
+        -0.19025281f, -0.16702238f, -0.1441117f, -0.12147689f, -0.09907464f, -0.076862045f, -0.054796603f, -0.032836057f, -0.010938372f,
+        0.010938372f, 0.032836057f, 0.054796603f, 0.076862045f, 0.09907464f, 0.12147689f, 0.1441117f, 0.16702238f, 0.19025281f,
+        0.21384746f, 0.23785149f, 0.26231083f, 0.28727236f, 0.31278384f, 0.33889407f, 0.3656531f, 0.39311212f, 0.4213237f,
+        0.45034182f, 0.48022208f, 0.5110217f, 0.54279953f, 0.57561654f, 0.60953546f, 0.64462125f, 0.6809411f, 0.7185645f,
+        0.75756353f, 0.7980128f, 0.8399897f, 0.8835747f, 0.92885125f, 0.9759059f, 1.0248288f, 1.0757136f, 1.1286577f,
+        1.1837624f, 1.2411335f, 1.3008803f, 1.3631176f, 1.4279644f, 1.4955448f, 1.5659883f, 1.6394297f, 1.7160095f,
+        1.7958744f, 1.8791772f, 1.9660774f, 2.0567415f, 2.151343f, 2.250063f, 2.3530903f, 2.4606223f, 2.5728648f,
+        2.6900327f, 2.8123505f, 2.940052f, 3.073382f, 3.2125955f, 3.357959f, 3.509751f, 3.668262f, 3.8337953f,
+        4.0066676f,
+    ];
+
+    /// <summary>The bin of a value. A missing value counts as the mean, which is zero.</summary>
+    public static int Of(float value)
+    {
+        var known = float.IsNaN(value) ? 0 : value;
+        var limits = Limits;
+        var bin = 0;
+        for (var step = Count / 2; step > 0; step >>= 1)
+        {
+            // A product needs no branch, which the processor would guess wrong half of the time.
+            bin += step * (known > limits[bin + step - 1] ? 1 : 0);
+        }
+
+        return bin;
+    }
+
+    /// <summary>True if rows can lie on both sides of a split after this bin.</summary>
+    public static bool Splits(int bin) => bin < Count - 1;
+}

@@ -1,0 +1,99 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Trees.Growing;
+using FlameEdge.Models;
+
+namespace FlameEdge.Tests.Federated.Trees.Growing;
+
+public sealed class TreeTrainerTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public void The_limits_follow_their_formula_and_belong_to_the_lower_bin()
+    {
+        Assert.Equal(127, TreeBins.Limits.Length);
+        foreach (var (bin, limit) in TreeBins.Limits.ToArray().Index())
+        {
+            Assert.Equal(0.5 * Math.Sinh(2.8 * (bin + 1 - 63.5) / 64), limit, 3e-7);
+            Assert.Equal(bin, TreeBins.Of(limit));
+            Assert.Equal(bin + 1, TreeBins.Of(MathF.BitIncrement(limit)));
+        }
+
+        Assert.Equal([0, 63, 63, 127], new[] { float.NegativeInfinity, 0, float.NaN, float.PositiveInfinity }.Select(TreeBins.Of));
+    }
+
+    [Theory]
+    [InlineData(false, 2, 3, 10, 1100)]
+    [InlineData(false, 5, 8, 3, 300)]
+    [InlineData(true, 1, 2, 10, 1025)]
+    [InlineData(true, 3, 4, 2, 63)]
+    public void In_every_round_the_sums_are_those_of_the_definition(bool numbers, int outputs, int depth, int features, int count)
+    {
+        var rows = numbers ? MadeRows.Numbers(count, features, outputs, 1) : MadeRows.Classes(count, features, outputs, 1);
+        using var run = new GrowingRun(4, depth, 2, rows);
+        var update = new float[run.Shape.Sums.Length];
+        for (var round = 0; round <= run.Shape.Rounds; round++)
+        {
+            var result = run.Trainer.Sum(rows, update, Token);
+
+            var expected = new PlainSums(run.Shape, run.Model, run.Training.HuberDelta).Of(rows);
+            Assert.InRange(expected.Zip(update, (plain, fast) => Math.Abs(plain - fast)).Max(), 0, 1e-7);
+            Assert.Equal(count, result.Samples);
+            Assert.Equal(run.Score(rows).Loss, result.Loss, 1e-6);
+            run.Grow(1);
+        }
+    }
+
+    [Fact]
+    public void What_a_trainer_has_loaded_before_changes_no_bit()
+    {
+        var rows = MadeRows.Classes(1500, 6, 3, 1);
+        using var first = new GrowingRun(12, 3, 1, rows);
+        using var second = new GrowingRun(12, 3, 2, rows);
+        var models = Enumerable.Range(0, 15).SelectMany(_ => new[] { first.Grow(1).Model.ToArray(), [.. second.Grow(1).Model] }).ToArray();
+        var (cached, fresh) = (new float[first.Shape.Sums.Length], new float[first.Shape.Sums.Length]);
+
+        // Even places are the first run: a repeated round, the next, missed ones, an older one. Then the other run, later and as late.
+        foreach (var place in new[] { 8, 8, 10, 20, 12, 15, 14, 0, 29, 28 })
+        {
+            using var unused = new TreeTrainer(first.Shape, first.Training);
+            unused.Load(models[place]);
+            first.Trainer.Load(models[place]);
+
+            Assert.Equal(unused.Sum(rows, fresh, Token), first.Trainer.Sum(rows, cached, Token));
+            Assert.Equal(fresh, cached);
+            Assert.Equal(unused.Evaluate(rows, Token).Loss, first.Score(rows).Loss);
+        }
+    }
+
+    [Fact]
+    public void Unfinished_trees_add_nothing()
+    {
+        var rows = MadeRows.Classes(200, 4, 4, 1);
+        using var run = new GrowingRun(10, 3, 1, rows);
+
+        Assert.Equal(Math.Log(4), run.Grow(3).Score(rows).Loss, 1e-12);
+        Assert.InRange(run.Grow(1).Score(rows).Loss, 0, Math.Log(4) - 0.1);
+    }
+
+    [Fact]
+    public void A_device_without_rows_sends_zeros()
+    {
+        using var run = new GrowingRun(3, 2, 1, MadeRows.Classes(50, 4, 2, 1));
+        var update = Enumerable.Repeat(1f, run.Grow(1).Shape.Sums.Length).ToArray();
+
+        Assert.Equal(new TrainingResult(0, 0, 0), run.Trainer.Sum(MadeRows.Classes(0, 4, 2, 1), update, Token));
+        Assert.Equal(new float[update.Length], update);
+    }
+
+    [Fact]
+    public void Rows_of_another_kind_are_refused()
+    {
+        using var run = new GrowingRun(3, 2, 1, MadeRows.Classes(50, 4, 2, 1));
+        foreach (var rows in new[] { MadeRows.Classes(9, 3, 2, 1), MadeRows.Classes(9, 4, 3, 1), MadeRows.Numbers(9, 4, 2, 1) })
+        {
+            Assert.Throws<DatasetException>(() => run.Trainer.Sum(rows, new float[run.Shape.Sums.Length], Token));
+            Assert.Throws<DatasetException>(() => run.Score(rows));
+        }
+    }
+}
