@@ -55,6 +55,11 @@ public static class JobFingerprint
     {
         add($"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|"
             + $"{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}");
+        if (job.Model is { IsTrees: true } trees)
+        {
+            add($"trees={trees.Trees ?? TreeSettings.UsualTrees}|depth={trees.Depth ?? TreeSettings.UsualDepth}");
+        }
+
         foreach (var dataset in job.Datasets.Values.Where(dataset => dataset.HoldOut > 0).OrderBy(dataset => dataset.Id.Value, StringComparer.Ordinal))
         {
             add($"{dataset.Id}|holdOut={dataset.HoldOut:R}");

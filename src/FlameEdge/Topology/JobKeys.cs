@@ -74,7 +74,8 @@ public static class JobKeys
     public static readonly string[] Standardize = ["like", "mean", "deviation"];
 
     /// <summary><c>model</c>.</summary>
-    public static readonly string[] Model = ["kind", "hidden", "activation", "path", "module", "freeze", "trainLast", "input", "classes"];
+    public static readonly string[] Model =
+        ["kind", "trees", "depth", "hidden", "activation", "path", "module", "freeze", "trainLast", "input", "classes"];
 
     /// <summary><c>training</c>, and a role's <c>settings</c>.</summary>
     public static readonly string[] Training =

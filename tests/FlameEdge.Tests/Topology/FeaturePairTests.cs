@@ -36,6 +36,7 @@ public class FeaturePairTests
         new("asynchronous", "program", Top: "\"program\": \"asynchronous-aggregator\""),
         new("replicas", "replica", Middle: "\"replica\": 2"),
         new("coordinator", "coordinator", Roles: "{ \"name\": \"c\", \"program\": \"coordinator\" }", Channels: "{ \"name\": \"ct\", \"pair\": [ \"t\", \"c\" ] }, { \"name\": \"cm\", \"pair\": [ \"m\", \"c\" ] }, { \"name\": \"ca\", \"pair\": [ \"a\", \"c\" ] }"),
+        new("trees", "model", Job: "\"model\": { \"kind\": \"trees\" }"),
         new("predict: number", "predict", Job: "\"predict\": \"number\""),
     ];
 

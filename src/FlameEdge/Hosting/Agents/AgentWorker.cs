@@ -351,6 +351,12 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     // Only who keeps the model starts from the last run's, and only before its own first round.
     private async Task<StartModel?> StartOfAsync(WorkOrder started, JobPlan plan)
     {
+        // Finished trees leave no room for more, so each run grows its own.
+        if (plan.Job.Model is { IsTrees: true })
+        {
+            return null;
+        }
+
         if (started.Start is not { } hash || plan.Find(Id) is not { } own || !plan.IsTop(own) || await new Checkpoints(state, Id).AnyAsync(stopping.Token))
         {
             return null;

@@ -39,14 +39,11 @@ internal static class ChannelChecks
     {
         foreach (var above in graph.Channels.Where(other => other.DownCodec != channel.DownCodec))
         {
-            if (Roles(channel, FunctionTags.Distribute).Intersect(Roles(above, FunctionTags.Fetch)).FirstOrDefault() is { } middle)
+            if (channel.RolesWith(FunctionTags.Distribute).Intersect(above.RolesWith(FunctionTags.Fetch)).FirstOrDefault() is { } middle)
             {
                 graph.Problems.Add(channel.Name.Node, $"{channel}: codec '{channel.DownCodec}' goes down from role '{middle}', which itself fetches '{above.DownCodec}'; give {above} the same codec down, or leave delta out here");
             }
         }
-
-        static IEnumerable<string> Roles(ChannelDraft channel, string tag) =>
-            (channel.FunctionTags ?? []).Where(entry => entry.Tags.Any(word => word.Value == tag)).Select(entry => entry.Role.Value);
     }
 
     private static void CheckPair(GraphIndex graph, ChannelDraft channel)

@@ -36,7 +36,8 @@ internal static class Compatibility
                 var (one, other) = (stands[first], stands[second]);
                 if (Overlap(one.On, other.On) && (Conflict(one, other) ?? Conflict(other, one)) is { } conflict)
                 {
-                    problems.Add(one.At, $"{conflict}; remove one of them");
+                    var alternative = one.Alternative ?? other.Alternative;
+                    problems.Add(one.At, $"{conflict}; remove one of them{(alternative is null ? "" : $", or use {alternative}")}");
                 }
             }
         }

@@ -26,6 +26,7 @@ internal static class JobAssembly
         CoordinationChecks.Check(graph);
         LiveChecks.Check(graph);
         NumberChecks.Check(graph);
+        TreeChecks.Check(graph);
         Compatibility.Check(Stands.Of(graph, isToRun: programs is not null), problems);
         if (programs is not null)
         {
@@ -38,6 +39,7 @@ internal static class JobAssembly
             return null;
         }
 
+        TreeDefaults.Apply(graph);
         var job = Build(graph);
         TopicChecks.Check(graph, job);
         RepeatChecks.Check(graph, job);

@@ -57,6 +57,9 @@ public static class JobReader
         var datasets = new DatasetReader(naming, folder, seed, predictsNumbers, kinds, problems).Read(job.Sequence("datasets"));
         var aggregation = new AggregationReader(problems, kinds);
         var (optimizer, optimizerSpec) = aggregation.Optimizer(job["optimizer"]);
+        var model = SettingsReader.Model(job.Mapping("model"), folder, problems);
+        var training = predictsNumbers ? TrainingReader.OfNumbers : new();
+        training = model is { IsTrees: true } ? TreeSettings.Above(training) : training;
         var draft = new JobDraft
         {
             Root = job.Node,
@@ -75,10 +78,9 @@ public static class JobReader
             Sampler = SamplerReader.Read(job["sampler"], problems),
             SamplerNode = job["sampler"],
             Backend = job.Scalar("backend") is { } backend ? LocatedName.Of(Fields.Settle(backend, Vocabulary.Own.Backends)) : null,
-            Model = SettingsReader.Model(job.Mapping("model"), folder, problems),
-            Training = TrainingReader.Training(job.Mapping("training"), predictsNumbers ? TrainingReader.OfNumbers
-                : new(), "training", problems, isWhole: true, kinds: kinds),
-            Rounds = SettingsReader.Rounds(rounds, problems),
+            Model = model,
+            Training = TrainingReader.Training(job.Mapping("training"), training, "training", problems, isWhole: true, kinds: kinds),
+            Rounds = SettingsReader.Rounds(rounds, model, problems),
             QuorumNode = rounds?["quorum"],
             Fleet = FleetReader.Fleet(job.Mapping("fleet"), problems),
             Canoe = CanoeReader.Canoe(job.Mapping("canoe"), folder, problems),

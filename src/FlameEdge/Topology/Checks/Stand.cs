@@ -8,4 +8,8 @@ namespace FlameEdge.Topology.Checks;
 /// <param name="Needs">What must hold.</param>
 /// <param name="Breaks">What no longer holds.</param>
 /// <param name="On">The channels it is about; null for the whole job.</param>
-internal sealed record Stand(string Name, SpecNode At, Traits Needs, Traits Breaks, IReadOnlyList<ChannelDraft>? On = null);
+internal sealed record Stand(string Name, SpecNode At, Traits Needs, Traits Breaks, IReadOnlyList<ChannelDraft>? On = null)
+{
+    /// <summary>What a job can have in its place, for the message of a conflict; null if there is nothing.</summary>
+    public string? Alternative { get; init; }
+}

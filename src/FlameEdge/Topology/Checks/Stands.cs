@@ -145,6 +145,11 @@ internal static class Stands
             yield return new("predict: number", At("predict"), Traits.None, Traits.Classes);
         }
 
+        if (job.Model is { IsTrees: true })
+        {
+            yield return TreeChecks.StandAt(At("model"));
+        }
+
         SpecNode At(string key) => (job.Root as SpecMapping)?[key] ?? job.Root;
     }
 }

@@ -131,11 +131,18 @@ internal sealed class ChannelDraft(LocatedName name)
 
     public CodecSpec UpCodec { get; init; } = CodecSpec.Plain;
 
-    public CodecSpec DownCodec { get; init; } = CodecSpec.Plain;
+    public CodecSpec DownCodec { get; set; } = CodecSpec.Plain;
+
+    /// <summary>True if the author chose <see cref="DownCodec"/>.</summary>
+    public bool NamesDownCodec { get; init; }
 
     public LocatedName? Selector { get; init; }
 
     public SelectorSpec SelectorSpec { get; init; } = SelectorSpec.Everybody;
+
+    /// <summary>The names of the roles that have a function tag on this channel.</summary>
+    public IEnumerable<string> RolesWith(string tag) =>
+        (FunctionTags ?? []).Where(entry => entry.Tags.Any(word => word.Value == tag)).Select(entry => entry.Role.Value);
 
     public override string ToString() => $"channel '{Name.Value}'";
 }

@@ -10,6 +10,8 @@ internal static class SettingsReader
     // The timers of a released agent end there.
     private static readonly TimeSpan LongestWait = TimeSpan.FromDays(49);
 
+    private static readonly string[] s_ofTrees = ["trees", "depth"];
+
     public static ModelSpec? Model(SpecMapping? node, string folder, SpecProblems problems)
     {
         if (node is null)
@@ -18,10 +20,10 @@ internal static class SettingsReader
         }
 
         var fields = new Fields(node, "model", JobKeys.Model, problems);
-        var kind = fields.OneOf("kind", ["softmax", "linear", "mlp", "lenet", "onnx", "torch"]);
+        var kind = fields.OneOf("kind", ["softmax", "linear", "mlp", "lenet", "onnx", "torch", ModelSpec.TreesKind]);
         if (kind is null && fields["kind"] is null)
         {
-            problems.Add(node, "model: kind is missing; use softmax, linear, mlp, lenet, onnx or torch");
+            problems.Add(node, "model: kind is missing; use softmax, linear, mlp, lenet, onnx, torch or trees");
         }
 
         if (kind is "onnx" != fields["path"] is not null)
@@ -39,9 +41,16 @@ internal static class SettingsReader
             problems.Add(hidden, "model: hidden belongs to kind: mlp; remove it");
         }
 
+        foreach (var key in s_ofTrees.Where(key => kind is not ModelSpec.TreesKind && fields[key] is not null))
+        {
+            problems.Add(fields[key]!, $"model: {key} belongs to kind: trees; remove it"); // not null: it was found
+        }
+
         return new()
         {
             Kind = kind is "linear" ? "softmax" : kind ?? "", // One layer either way; for a number softmax says nothing.
+            Trees = fields.Whole("trees", 1, TreeSettings.MostTrees),
+            Depth = fields.Whole("depth", TreeSettings.LeastDepth, TreeSettings.MostDepth),
             Hidden = Sizes(fields, "hidden"),
             Input = fields["input"] is null ? null : Sizes(fields, "input"),
             Classes = fields.Whole("classes", 2, 1 << 20),
@@ -53,9 +62,9 @@ internal static class SettingsReader
         };
     }
 
-    public static RoundSpec Rounds(SpecMapping? node, SpecProblems problems)
+    public static RoundSpec Rounds(SpecMapping? node, ModelSpec? model, SpecProblems problems)
     {
-        var basis = new RoundSpec();
+        var basis = model is { IsTrees: true } ? new RoundSpec { Count = TreeSettings.RoundsOf(model) } : new RoundSpec();
         if (node is null)
         {
             return basis;

@@ -146,6 +146,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
             Backend = channel.Scalar("backend") is { } backend ? LocatedName.Of(Fields.Settle(backend, Vocabulary.Own.Backends)) : null,
             UpCodec = up,
             DownCodec = down,
+            NamesDownCodec = (channel["codec"] is SpecMapping codec ? codec["down"] : channel["codec"]) is not null,
             Selector = selector,
             SelectorSpec = selectorSpec,
         });

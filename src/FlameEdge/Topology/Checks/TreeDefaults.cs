@@ -1,0 +1,49 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Topology.Checks;
+
+/// <summary>Gives a sound job with boosted trees a common scale and a codec down, unless its author chose them.</summary>
+internal static class TreeDefaults
+{
+    public static void Apply(GraphIndex graph)
+    {
+        if (graph.Job.Model is { IsTrees: true } model)
+        {
+            ShareScale(graph);
+            SendChanges(graph, new CodecSpec { IsDelta = true, TopShare = TreeSettings.ChangedShare(model) });
+        }
+    }
+
+    // A bin must mean the same on all devices and in the evaluation data, whichever entry they come from.
+    private static void ShareScale(GraphIndex graph)
+    {
+        var datasets = graph.Job.Datasets;
+        var names = graph.Roles.SelectMany(role => role.DatasetGroups ?? []).SelectMany(group => group.Datasets);
+        var ids = names.Select(name => new DatasetId(name.Value)).ToHashSet();
+        var learned = datasets.Values.Where(dataset => ids.Contains(dataset.Id)).ToList();
+        var common = learned.Find(dataset => dataset.Standardize.Kind != "none")?.Standardize
+            ?? new() { Kind = "pooled", Pool = [.. learned.Select(dataset => dataset.Source).OfType<SourceSpec>().Distinct()] };
+        foreach (var dataset in datasets.Values.Where(dataset => dataset.Standardize.Kind == "none").ToList())
+        {
+            datasets[dataset.Id] = dataset with { Standardize = common };
+        }
+    }
+
+    // From the top down, since a middle aggregator can only pass on the changes that it receives.
+    private static void SendChanges(GraphIndex graph, CodecSpec changes)
+    {
+        var breaking = Stands.Of(graph, isToRun: true).Where(stand => stand.Breaks.HasFlag(Traits.LastModel)).ToList();
+        var open = graph.Channels
+            .Where(channel => !channel.NamesDownCodec && channel.RolesWith(FunctionTags.Distribute).Any())
+            .Where(channel => !breaking.Exists(stand => stand.On?.Contains(channel) != false))
+            .ToList();
+        while (open.Find(channel => ChannelsAbove(graph, channel).All(above => above.DownCodec == changes)) is { } next)
+        {
+            next.DownCodec = changes;
+            open.Remove(next);
+        }
+    }
+
+    private static IEnumerable<ChannelDraft> ChannelsAbove(GraphIndex graph, ChannelDraft channel) => graph.Channels.Where(other =>
+        other.RolesWith(FunctionTags.Fetch).Intersect(channel.RolesWith(FunctionTags.Distribute), StringComparer.Ordinal).Any());
+}
