@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated;
 using FlameEdge.Models;
 using FlameEdge.Models.Declared;
 using FlameEdge.Tasklets;
@@ -28,7 +29,9 @@ internal static class ModelFit
                 ? engines[0]
                 : engines.FirstOrDefault(engine => engine.Name == runtime)
                     ?? throw new TopologyException($"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", engines.Select(engine => engine.Name))}. Use a program that has it, or change training.runtime");
-            using var trainer = engine.OpenFor(role, model, model.Input ?? sampleShape, model.Classes ?? classCount, training);
+            var (shape, outputs) = (model.Input ?? sampleShape, model.Classes ?? classCount);
+            using var trainer = Features.OpenWithoutEngine(model, shape, outputs, training)
+                ?? engine.OpenFor(role, model, shape, outputs, training);
         }
     }
 

@@ -64,7 +64,8 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             throw new TopologyException($"the job does not say the model's shape, and its data is on the devices: give model.input{(model.Classes is null ? " and model.classes" : "")}, or use `flame-edge model export` with the job's file and data");
         }
 
-        using var trainer = new OnnxEngine().Open(model, shape, classes, job.Training);
+        using var trainer = Features.OpenWithoutEngine(model, shape, classes, job.Training)
+            ?? new OnnxEngine().Open(model, shape, classes, job.Training);
         var learned = RunSnapshot.ModelOf(snapshot, job, trainer.Layout);
         var parameters = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(learned.Layout, learned.Values, parameters);

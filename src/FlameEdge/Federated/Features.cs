@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
+using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Aggregation.Personal;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Coordination;
@@ -12,6 +13,8 @@ using FlameEdge.Federated.Sampling;
 using FlameEdge.Federated.SecureAggregation;
 using FlameEdge.Federated.Selection;
 using FlameEdge.Federated.Training;
+using FlameEdge.Federated.Trees;
+using FlameEdge.Models;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
@@ -20,6 +23,19 @@ namespace FlameEdge.Federated;
 /// <summary>Finds the parts that a job's features have in the rounds of trainers and aggregators, which know the parts and not the features.</summary>
 internal static class Features
 {
+    /// <summary>Opens a model for a worker: with its engine, unless the model needs none.</summary>
+    /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be built, trained or fed with such samples.</exception>
+    public static ITrainer OpenModel(RoleContext context, ModelSpec model, IReadOnlyList<int> shape, int outputs, TrainingSpec training) =>
+        OpenWithoutEngine(model, shape, outputs, training) ?? context.OpenModel(model, shape, outputs, training);
+
+    /// <summary>Opens a model that needs no engine; null for all others.</summary>
+    /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be built for such samples.</exception>
+    public static ITrainer? OpenWithoutEngine(ModelSpec model, IReadOnlyList<int> shape, int outputs, TrainingSpec training) =>
+        TreePart.Open(model, shape, outputs, training);
+
+    /// <summary>The model's own way to learn; null if its updates are changes of its values.</summary>
+    public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) => TreeUpdates.For(job, trainer);
+
     /// <summary>How a trainer comes to the aggregator that it works with.</summary>
     public static AggregatorChoice AggregatorOf(RoleContext context, IChannel channel) => ReplicaChooser.For(context, channel) ?? new AggregatorChoice(channel, context.FindChannel(FunctionTags.Coordinate));
 
@@ -27,11 +43,13 @@ internal static class Features
     /// <remarks>The order of parts that carry something is that in which it is stored: it must stay.</remarks>
     public static async IAsyncEnumerable<TrainerPart?> OfTrainer(LocalModel local, IChannel channel, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        var trees = TreePart.For(local);
         yield return await DeviceScores.ForAsync(local, channel, cancellationToken);
         yield return PersonalPart.For(local);
-        yield return local.Step;
+        yield return trees is null ? local.Step : null;
         yield return MeasuredLosses.For(local);
         yield return FairnessPart.For(local);
+        yield return trees;
         yield return SamplerPart.For(local);
         yield return PrivacyPart.For(local.Context);
         yield return MaskedUpload.For(local, channel);

@@ -4,6 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
@@ -71,7 +72,8 @@ public static class RunSnapshot
     /// <exception cref="PayloadException">It is no snapshot, or another model's.</exception>
     public static ParameterSet ModelOf(ReadOnlyMemory<byte> content, JobSpec job, ParameterLayout layout)
     {
-        var kept = new ParameterSet(new ServerStep(job, layout).Kept);
+        using var trainer = OpenWithoutEngine(content, job);
+        var kept = new ParameterSet(new ServerStep(job, layout, trainer is null ? null : Features.UpdatesOf(job, trainer)).Kept);
         UpdateCodec.Plain.Decode(new(ModelOf(content)), kept.Layout, kept.Values);
         return new(layout, kept.Values[..layout.Length].ToArray());
     }
@@ -96,6 +98,16 @@ public static class RunSnapshot
     {
         var checkpoint = FederatedJson.Read(JsonSerializer.SerializeToUtf8Bytes(Read(worker, content).Head.Checkpoint, FederatedJson.Default.JsonElement), FederatedJson.Default.Checkpoint);
         return (checkpoint.Run, checkpoint.Round);
+    }
+
+    // What the server keeps beside such a model depends on the features, which the model's layout does not show.
+    private static ITrainer? OpenWithoutEngine(ReadOnlyMemory<byte> content, JobSpec job)
+    {
+        var description = OriginOf(content).Description;
+        var (shape, outputs) = (job.Model?.Input ?? description?.SampleShape, job.Model?.Classes ?? description?.Count);
+        return job.Model is { } model && shape is not null && outputs is { } count
+            ? Features.OpenWithoutEngine(model, shape, count, job.Training)
+            : null;
     }
 
     private static RoundResult ReadRound(JsonElement json)

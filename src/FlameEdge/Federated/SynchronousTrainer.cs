@@ -127,6 +127,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             if (reader!.TryRead(round.Terms, round.Request.Arrived.Message.Body, local!.Step.Travel) is { } received)
             {
                 round.Received = received.Memory;
+                parts.ForEach(part => part.Check(round));
                 return true;
             }
 

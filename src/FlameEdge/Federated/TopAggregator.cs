@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
@@ -31,6 +32,7 @@ public abstract class TopAggregator : IRole
     private ChannelInbox? inbox;
     private HeldScores? scores;
     private ModelWriter? writer;
+    private IOwnUpdates? ownUpdates;
     private ServerStep? step;
     private ITrainer? trainer;
     private Dataset? evaluation;
@@ -159,7 +161,8 @@ public abstract class TopAggregator : IRole
         scores = HeldScores.For(context, channel);
         inbox = new ChannelInbox(channel, context.Time, scores);
         writer = new ModelWriter(context.DownCodecOf(channel));
-        step = new ServerStep(context.Job, trainer.Layout);
+        ownUpdates = Features.UpdatesOf(context.Job, trainer);
+        step = new ServerStep(context.Job, trainer.Layout, ownUpdates);
         Open(inbox, cancellationToken);
         cohort = Cohort;
 
@@ -230,7 +233,7 @@ public abstract class TopAggregator : IRole
         var shape = spec.Input ?? evaluation?.SampleShape ?? context.Description?.SampleShape;
         var classes = spec.Classes ?? evaluation?.ClassCount ?? context.Description?.Count;
         return shape is not null && classes is not null
-            ? context.OpenModel(spec, shape, classes.Value, context.Training)
+            ? Features.OpenModel(context, spec, shape, classes.Value, context.Training)
             : throw new TopologyException($"{context.Worker.Id} does not know the model's shape: {(HeldScores.IsSecret(context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, or give model.input{(spec.Classes is null ? " and model.classes" : "")}");
     }
 
@@ -294,7 +297,7 @@ public abstract class TopAggregator : IRole
         {
             // Not in place where the model of this round may itself still be on its way to somebody. The one before it is on nobody's, if sends end with their round.
             var next = outgoing.IsView ? former ?? new ParameterSet(model!.Layout) : model!;
-            await StepAsync(collected, model, next, cancellationToken);
+            await StepAsync(collected, model!, next, cancellationToken);
             (former, model) = (outgoing.IsView && EndsSends ? model : null, next);
         }
 
@@ -410,7 +413,13 @@ public abstract class TopAggregator : IRole
         var state = HasFailed ? "failed" : "completed";
         trainer!.Load(Model);
         var end = Server.Travel == trainer.Layout ? model! : new ParameterSet(trainer.Layout, Model.ToArray());
-        context.Observer.JobEnded(context.Worker.Id, new JobEnd(run, state, reason, await rounds.AllAsync(cancellationToken), end, trainer as IModelExporter) { Description = context.Description, Data = context.Data });
+        var ended = new JobEnd(run, state, reason, await rounds.AllAsync(cancellationToken), end, trainer as IModelExporter)
+        {
+            Description = context.Description,
+            Data = context.Data,
+            Importance = ownUpdates?.ImportanceOf(context.Description),
+        };
+        context.Observer.JobEnded(context.Worker.Id, ended);
         CrashPoint.Reach("job-ended");
         await SayGoodbyeAsync(new EndHead(run, state, reason), cancellationToken);
         if (HasFailed)

@@ -14,7 +14,7 @@ public partial class FeatureFolderTests
         ["Training"],
         ["Privacy"],
         ["Collecting"],
-        ["Selection", "Sampling", "Coordination", "Replicas", "Fairness", "Personal", "SecureAggregation", "Ring"],
+        ["Selection", "Sampling", "Coordination", "Replicas", "Fairness", "Personal", "SecureAggregation", "Ring", "Trees"],
         ["Hybrid"],
     ];
 

@@ -16,6 +16,7 @@ internal sealed class LocalModel : IDisposable
         (Context, this.model, Rows) = (context, model, rows);
         Trainer = Open(ClientStep.With(context.Job.Optimizer, context.Training));
         Step = new ClientStep(context.Job.Optimizer, context.Training, Trainer);
+        Update = Features.UpdatesOf(context.Job, Trainer)?.Layout ?? Step.Travel;
     }
 
     /// <summary>The client's.</summary>
@@ -31,7 +32,7 @@ internal sealed class LocalModel : IDisposable
     public ClientStep Step { get; }
 
     /// <summary>What this client sends.</summary>
-    public ParameterLayout Update => Step.Travel;
+    public ParameterLayout Update { get; }
 
     /// <summary>Loads the rows and opens the model.</summary>
     /// <exception cref="TopologyException">The job names no model, or the worker has no dataset.</exception>
@@ -43,7 +44,7 @@ internal sealed class LocalModel : IDisposable
     }
 
     /// <summary>Opens another model of the same kind for the same rows; the caller disposes it.</summary>
-    public ITrainer Open(TrainingSpec training) => Context.OpenModel(model, Rows.SampleShape, Rows.ClassCount, training);
+    public ITrainer Open(TrainingSpec training) => Features.OpenModel(Context, model, Rows.SampleShape, Rows.ClassCount, training);
 
     /// <summary>How much a change counts that so many rows made.</summary>
     public long WeightOf(int rows) => Context.Job.CountsAlike ? 1 : rows;

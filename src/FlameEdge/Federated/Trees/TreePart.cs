@@ -1,0 +1,25 @@
+using FlameEdge.Federated.Training;
+using FlameEdge.Federated.Trees.Growing;
+using FlameEdge.Models;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Trees;
+
+/// <summary>A trainer's part in boosted trees: it sums its rows in place of training.</summary>
+internal sealed class TreePart(LocalModel local, TreeTrainer trainer) : TrainerPart
+{
+    /// <summary>Opens a model of kind <c>trees</c>; null for other kinds.</summary>
+    /// <exception cref="Diagnostics.ModelMismatchException">Trees cannot have this size.</exception>
+    public static TreeTrainer? Open(ModelSpec model, IReadOnlyList<int> sampleShape, int outputs, TrainingSpec training) =>
+        model.IsTrees ? new(TreeShape.Of(model, sampleShape, outputs), training) : null;
+
+    /// <summary>The part of a job with trees; null in another.</summary>
+    public static TreePart? For(LocalModel local) => local.Trainer is TreeTrainer trainer ? new(local, trainer) : null;
+
+    /// <summary>Loads the model, which checks each feature, bin and shift.</summary>
+    public override void Check(LocalRound round) => trainer.Load(round.Received.Span);
+
+    /// <inheritdoc/>
+    public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) =>
+        trainer.Sum(local.Rows, round.Change.Values, cancellationToken);
+}
