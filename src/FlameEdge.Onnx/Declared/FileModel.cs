@@ -23,7 +23,7 @@ internal static class FileModel
         var weights = TrainableTensors.Of(graph);
         if (weights.Count == 0)
         {
-            throw new ModelMismatchException($"{graph.Name} stores no float32 weights that could be trained; export it with its parameters, as float32");
+            throw new ModelMismatchException(TrainableTensors.WhyNone(graph));
         }
 
         var frozen = FrozenTensors.Of(WithoutConstants(spec, graph), weights);

@@ -19,6 +19,11 @@ internal static class TrainableTensors
         ];
     }
 
+    /// <summary>The message for a model that has no such tensor.</summary>
+    public static string WhyNone(ForwardGraph graph) => graph.Graph.Node.Any(node => node.OpType == TreeChecks.Operator)
+        ? $"{graph.Name} holds boosted trees, which predict but have no gradients. To grow trees, use model: {{ kind: trees }}"
+        : $"{graph.Name} stores no float32 weights that could be trained; export it with its parameters, as float32";
+
     /// <summary>True for float32 tensors with an axis.</summary>
     public static bool CanLearn(TensorProto tensor) => tensor.DataType == (int)DataType.Float && tensor.Dims.Count > 0;
 }

@@ -23,6 +23,13 @@ internal static class Attributes
         return attribute;
     }
 
+    public static AttributeProto OfFloats(string name, IEnumerable<float> values)
+    {
+        var attribute = new AttributeProto { Name = name, Type = AttributeType.Floats };
+        attribute.Floats.AddRange(values);
+        return attribute;
+    }
+
     public static AttributeProto Of(string name, IEnumerable<string> values)
     {
         var attribute = new AttributeProto { Name = name, Type = AttributeType.Strings };

@@ -39,7 +39,7 @@ public sealed class GradientCheck : IDisposable
         _trainables.AddRange(TrainableTensors.Of(graph));
         if (_trainables.Count == 0)
         {
-            throw new ModelMismatchException($"{graph.Name} stores no float32 weights that could be trained; export it with its parameters, as float32");
+            throw new ModelMismatchException(TrainableTensors.WhyNone(graph));
         }
 
         _outputs = [.. graph.Answers.Select(output => output.Name).Where(output => graph.Types.ElementsOf(output) == TensorElementType.Float)];

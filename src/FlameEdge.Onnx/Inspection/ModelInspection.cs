@@ -42,7 +42,7 @@ public static class ModelInspection
     {
         if (trainables.Count == 0)
         {
-            return $"{graph.Name} stores no float32 weights that could be trained; export it with its parameters, as float32";
+            return TrainableTensors.WhyNone(graph);
         }
 
         try

@@ -1,7 +1,10 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Trees.Growing;
+using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Topology;
+using Google.Protobuf;
 
 namespace FlameEdge.Onnx.Predicting;
 
@@ -18,15 +21,28 @@ public static class ForwardModel
     /// <exception cref="PayloadException">The values cannot be read.</exception>
     public static byte[] Of(JobSpec job, ModelSpec model, IReadOnlyList<int> shape, int classes, ReadOnlyMemory<byte>? parameters)
     {
+        if (model.IsTrees)
+        {
+            var sizes = TreeShape.Of(model, shape, classes);
+            var trees = new TreeModel(sizes, parameters is { } grown ? Decoded(grown, sizes.Model) : new float[sizes.Model.Length]);
+            trees.Check();
+            return TreeGraph.Of(trees, shape).ToByteArray();
+        }
+
         using var trainer = (OnnxTrainer)new OnnxEngine().Open(model, shape, classes, job.Training);
         trainer.Initialize(job.Seed);
         if (parameters is { } learned)
         {
-            var values = new float[trainer.Layout.Length];
-            UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(learned), trainer.Layout, values);
-            trainer.Load(values);
+            trainer.Load(Decoded(learned, trainer.Layout));
         }
 
         return trainer.Export();
+    }
+
+    private static float[] Decoded(ReadOnlyMemory<byte> parameters, ParameterLayout layout)
+    {
+        var values = new float[layout.Length];
+        UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(parameters), layout, values);
+        return values;
     }
 }

@@ -81,6 +81,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
         foreach (var node in model.Graph?.Node ?? [])
         {
             NodeChecks.Check(node, name);
+            TreeChecks.Check(node, name);
         }
     }
 }

@@ -11,7 +11,7 @@ namespace FlameEdge.Onnx.Predicting;
 /// <summary>Puts the preparation of rows before a learned network, and behind it probabilities, or values in their own unit.</summary>
 internal sealed class PredictorGraph
 {
-    /// <summary>The domain of the operator that looks texts up; imported only where there are text columns.</summary>
+    /// <summary>The domain of the operators that look texts up and that hold trees; imported only if one of them is used.</summary>
     public const string TextDomain = "ai.onnx.ml";
 
     private const int TextOpset = 2;

@@ -1,0 +1,110 @@
+using FlameEdge.Federated.Trees.Growing;
+using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs;
+using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
+
+namespace FlameEdge.Onnx.Predicting;
+
+/// <summary>Boosted trees as a forward model: one node from standardized rows to logits.</summary>
+/// <remarks>The file leaves out unfinished trees, nodes without a split, and the branches behind them that no row reaches.</remarks>
+/// <seealso href="https://onnx.ai/onnx/operators/onnx_aionnxml_TreeEnsembleRegressor.html"/>
+internal sealed class TreeGraph
+{
+    // The last version of ai.onnx.ml that has the operator, and the version of the format that was released with it.
+    private const int TreeOpset = 3;
+    private const int FormatVersion = 8;
+    private const int Opset = 17;
+    private const string Logits = "logits";
+
+    private readonly List<TreeNode> _nodes = [];
+    private readonly List<(int Node, int Output, float Value)> _weights = [];
+
+    /// <summary>The model of checked <paramref name="trees"/>, for samples of <paramref name="sampleShape"/>.</summary>
+    public static ModelProto Of(TreeModel trees, IReadOnlyList<int> sampleShape)
+    {
+        var graph = new GraphProto { Name = "flame-edge" };
+        var writer = new GraphWriter(graph);
+        var samples = writer.Input("input", DataType.Float, ["N", .. sampleShape.Cast<object>()]);
+        var rows = sampleShape.Count == 1 ? samples : writer.Op("Flatten", [samples], Attributes.Of("axis", 1));
+        writer.Op(TreeChecks.Operator, [rows], new TreeGraph().AttributesOf(trees));
+        graph.Node[^1].Domain = PredictorGraph.TextDomain;
+        graph.Node[^1].Output[0] = Logits;
+        graph.Output.Add(GraphWriter.ValueInfo(Logits, DataType.Float, ["N", trees.Shape.Outputs]));
+
+        var model = new ModelProto { IrVersion = FormatVersion, ProducerName = "FlameEdge", Graph = graph };
+        model.OpsetImport.Add(new OperatorSetIdProto { Version = Opset });
+        model.OpsetImport.Add(new OperatorSetIdProto { Domain = PredictorGraph.TextDomain, Version = TreeOpset });
+        return model;
+    }
+
+    private AttributeProto[] AttributesOf(TreeModel trees)
+    {
+        for (var tree = 0; tree < trees.Finished; tree++)
+        {
+            Append(trees, tree, 0, _nodes.Count);
+        }
+
+        // The operator needs at least one tree.
+        if (trees.Finished == 0)
+        {
+            AppendLeaf(new(0, 0), new float[trees.Shape.Outputs]);
+        }
+
+        return
+        [
+            Attributes.Of("n_targets", trees.Shape.Outputs),
+            Attributes.Of("nodes_treeids", _nodes.Select(node => (long)node.Tree)),
+            Attributes.Of("nodes_nodeids", _nodes.Select(node => (long)node.Id)),
+            Attributes.Of("nodes_modes", _nodes.Select(node => node.Left == 0 ? "LEAF" : "BRANCH_LEQ")),
+            Attributes.Of("nodes_featureids", _nodes.Select(node => (long)node.Feature)),
+            Attributes.OfFloats("nodes_values", _nodes.Select(node => node.Limit)),
+            Attributes.Of("nodes_truenodeids", _nodes.Select(node => (long)node.Left)),
+            Attributes.Of("nodes_falsenodeids", _nodes.Select(node => (long)node.Right)),
+
+            // A missing value goes the way of the mean, which is zero.
+            Attributes.Of("nodes_missing_value_tracks_true", _nodes.Select(node => node.Limit > 0 ? 1L : 0)),
+            Attributes.Of("target_treeids", _weights.Select(weight => (long)_nodes[weight.Node].Tree)),
+            Attributes.Of("target_nodeids", _weights.Select(weight => (long)_nodes[weight.Node].Id)),
+            Attributes.Of("target_ids", _weights.Select(weight => (long)weight.Output)),
+            Attributes.OfFloats("target_weights", _weights.Select(weight => weight.Value)),
+        ];
+    }
+
+    // Appends a node and all below it, and returns its id. Ids count from the tree's root, which is at that place of the list.
+    private int Append(TreeModel trees, int tree, int node, int root)
+    {
+        var shape = trees.Shape;
+        var place = _nodes.Count;
+        var appended = new TreeNode(tree, place - root);
+        if (node >= shape.Nodes)
+        {
+            AppendLeaf(appended, trees.Leaves(tree).Slice((node - shape.Nodes) * shape.Outputs, shape.Outputs));
+            return appended.Id;
+        }
+
+        var (feature, bin) = trees.Split(tree, node);
+        if (!TreeBins.Splits(bin))
+        {
+            return Append(trees, tree, (2 * node) + 1, root);
+        }
+
+        _nodes.Add(appended);
+        var left = Append(trees, tree, (2 * node) + 1, root);
+        var right = Append(trees, tree, (2 * node) + 2, root);
+        _nodes[place] = appended with { Feature = feature, Limit = TreeBins.Limits[bin], Left = left, Right = right };
+        return appended.Id;
+    }
+
+    private void AppendLeaf(TreeNode leaf, ReadOnlySpan<float> values)
+    {
+        for (var output = 0; output < values.Length; output++)
+        {
+            _weights.Add((_nodes.Count, output, values[output]));
+        }
+
+        _nodes.Add(leaf);
+    }
+
+    // A leaf has zeros for all but its tree and its id.
+    private readonly record struct TreeNode(int Tree, int Id, int Feature = 0, float Limit = 0, int Left = 0, int Right = 0);
+}
