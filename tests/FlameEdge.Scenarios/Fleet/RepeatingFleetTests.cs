@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Mqtt;
 using FlameEdge.State;
@@ -32,6 +33,28 @@ public class RepeatingFleetTests
     [Fact]
     public async Task The_second_run_starts_from_the_model_of_the_first()
     {
+        var (first, second) = await TwoRunsAsync(Text);
+
+        Assert.Equal(first.Rounds[^1].Model, second.Rounds[0].Base);
+        Assert.NotEqual(first.Rounds[0].Base, second.Rounds[0].Base);
+    }
+
+    [Fact]
+    public async Task Each_run_grows_its_trees_anew()
+    {
+        var job = JsonNode.Parse(Text)!.AsObject();
+        job["model"] = new JsonObject { ["kind"] = "trees", ["trees"] = 2, ["depth"] = 2 };
+        job.Remove("training");
+        job.Remove("rounds");
+
+        var (first, second) = await TwoRunsAsync(job.ToJsonString());
+
+        Assert.NotEqual(first.Run, second.Run);
+        Assert.Equal(first.Rounds.Select(round => (round.Base, round.Model)), second.Rounds.Select(round => (round.Base, round.Model)));
+    }
+
+    private static async Task<(Rounds.JobResult First, Rounds.JobResult Second)> TwoRunsAsync(string job)
+    {
         await using var broker = await Mosquitto.StartAsync(new MosquittoSetup());
         await using var fleet = await FleetBench.StartAsync(broker);
         await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(fleet.Url) }, new AgentId("controller"), cancellationToken: TestContext.Current.CancellationToken);
@@ -44,15 +67,13 @@ public class RepeatingFleetTests
         fleet.StartAgent("gw-1");
         await fleet.ReadyAsync("gw-0", "gw-1");
 
-        await fleet.SubmitAsync(Text);
+        await fleet.SubmitAsync(job);
         var first = await RunAsync(fleet, 1);
         calendar.Ahead = TimeSpan.FromHours(1);
         var second = await RunAsync(fleet, 2);
-
-        Assert.Equal(first.Rounds[^1].Model, second.Rounds[0].Base);
-        Assert.NotEqual(first.Rounds[0].Base, second.Rounds[0].Base);
         await stopping.CancelAsync();
         await controlling.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+        return (first, second);
     }
 
     private static async Task<Rounds.JobResult> RunAsync(FleetBench fleet, int run)

@@ -123,6 +123,17 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
         [Aggregator, "middle_0", "middle_1", .. Enumerable.Range(0, 4).Select(Trainer)],
         rounds);
 
+    /// <summary>The same job with boosted trees of depth 3, as many as its rounds complete.</summary>
+    public KillJob WithTrees(string name)
+    {
+        const int Depth = 3;
+        var job = JsonNode.Parse(Text)!.AsObject();
+        job["job"] = name;
+        job["model"] = new JsonObject { ["kind"] = "trees", ["trees"] = Rounds - Depth, ["depth"] = Depth };
+        job.Remove("training");
+        return this with { Name = name, Text = job.ToJsonString() };
+    }
+
     /// <summary>The same job with a csv file for each dataset, so that the workers have to agree on classes and columns first.</summary>
     /// <param name="folder">Gets the files.</param>
     public KillJob FromFiles(string folder)

@@ -51,6 +51,11 @@ internal sealed record ModeKill(string Name, KillJob Job, IReadOnlyList<(string 
             KillJob.Hybrid("kill-hybrid"),
             [("trainer_1", ["ring-trained:2", "ring-part-sent:1", "group-stored:1", "group-adopted:1"]), ("trainer_0", ["group-model:2", "ring-agreed:1", "group-kept:1", "group-sent:1"]), (KillJob.Aggregator, ["update-stored:3", "round-committed:1"])],
             IsExact: true),
+        new(
+            "trees",
+            KillJob.Tree(rounds: 16).WithTrees("kill-trees"),
+            [Trainer, Aggregator, ("middle_1", ["update-stored:2", "middle-aggregated:1", "middle-kept:1", "middle-sent:1"])],
+            IsExact: true),
         new("tcp", KillJob.Large(rounds: 6, "kill-tcp", ", \"backend\": \"tcp\""), [Trainer, Aggregator], IsExact: true),
         new(
             "coordinated",

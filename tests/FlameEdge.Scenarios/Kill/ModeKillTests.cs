@@ -38,6 +38,21 @@ public class ModeKillTests
         await mode.RequireAsync(fleet);
     }
 
+    /// <summary>Each of the three has lost the model that the next change refers to.</summary>
+    [Fact]
+    [Trait("kill", "short")]
+    public async Task Trees_keep_their_bits_when_a_worker_of_each_tier_is_killed()
+    {
+        var mode = ModeKill.Of("trees");
+        await using var broker = await Mosquitto.StartAsync();
+        await using var fleet = new FleetOfProcesses(mode.Job, broker.Port);
+
+        await KillCycle.AtPointsAsync(
+            fleet, [("trainer_1", ["update-kept:4"]), ("middle_1", ["middle-aggregated:7"]), (KillJob.Aggregator, ["round-aggregated:10"])]);
+
+        await mode.RequireAsync(fleet);
+    }
+
     /// <summary>Who decides and who stands between: each dies once, and every round still counts each trainer at most once.</summary>
     [Fact]
     [Trait("kill", "short")]
