@@ -66,6 +66,18 @@ number_figures() {
   return "$code"
 }
 
+# ./test long tree-figures
+# The long form of PlantTests. Writes docs/reports/trees.md. Takes five minutes.
+tree_figures() {
+  build tests/FlameEdge.Scenarios
+  load_before=$(load_average)
+  run_explicit Scenarios -showLiveOutput -class FlameEdge.Scenarios.Plants.PlantTests | tee "$work/log"
+  code=${PIPESTATUS[0]}
+  grep -o '| .*|$' "$work/log" >"$work/table" || fail "The tests printed no results."
+  [ "$code" != 0 ] || write_report trees load="$load_before"
+  return "$code"
+}
+
 # ./test long runtime-curves
 # The long form of RuntimeTests. Writes docs/reports/runtimes.md.
 runtime_curves() {
