@@ -1,4 +1,4 @@
-using FlameEdge.Models.Telemetry;
+using FlameEdge.Data;
 
 namespace FlameEdge.Telemetry;
 
@@ -15,5 +15,5 @@ internal sealed record SampleWindow(double[][] Fields, double EndSeconds)
 
     /// <summary>The mean of a field's values; NaN if it has none.</summary>
     public double MeanOf(int field) =>
-        Weights is null ? WindowFeatures.MeanOf(Fields[field]) : new WeightedShape(Fields[field], Weights).Value("mean");
+        Weights is null ? WindowRecipe.MeanOf(Fields[field]) : new WeightedShape(Fields[field], Weights).Value("mean");
 }

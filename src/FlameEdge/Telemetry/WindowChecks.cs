@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry;
 internal static class WindowChecks
 {
     /// <summary>Samples of one window.</summary>
-    public const int MaximumSamples = 65_536;
+    public const int MaximumSamples = WindowSpec.MostSamples;
 
     private const double LongestSeconds = 7 * 86_400;
     private const double ShortestSeconds = 0.01;
@@ -48,9 +48,13 @@ internal static class WindowChecks
     {
         var (features, bands) = (settings.Features, settings.Bands);
         yield return ("features",
-            features.Count + bands.Count > 0 && features.TrueForAll(WindowFeatures.Known.Contains)
+            features.Count + bands.Count > 0 && features.TrueForAll(WindowSpec.Known.Contains)
                 && features.Distinct().Count() == features.Count,
-            $"name some of {string.Join(", ", WindowFeatures.Known)}, each once");
+            $"name some of {string.Join(", ", WindowSpec.Known)}, each once");
+        yield return ("features",
+            !features.Exists(WindowSpec.Spectra.Contains)
+                || (!WindowBuffer.IsByTime(settings) && WindowBuffer.LengthsOf(settings).Samples >= WindowSpec.LeastForSpectra),
+            $"spectrum and envelope need a window of at least {WindowSpec.LeastForSpectra} samples; give window.samples, or rateHz");
         if (bands.Count == 0)
         {
             yield break;

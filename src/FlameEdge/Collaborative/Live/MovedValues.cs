@@ -1,3 +1,5 @@
+using FlameEdge.Models.Description;
+
 namespace FlameEdge.Collaborative.Live;
 
 /// <summary>Says which values of a window are furthest from what is usual, such as <c>motor.amps up, outlet_bar down</c>.</summary>
@@ -13,12 +15,14 @@ internal static class MovedValues
     public static string Of(IReadOnlyList<string> names, float[] row)
     {
         var fields = names.Select((name, index) => (Name: name, Z: row[index]))
-            .GroupBy(static value => value.Name[..Math.Max(0, value.Name.LastIndexOf(' '))], StringComparer.Ordinal)
+            .GroupBy(static value => FieldOf(value.Name), StringComparer.Ordinal)
             .Select(static field => field.MaxBy(Weight))
             .OrderByDescending(static value => Math.Abs(value.Z))
             .Where(static (value, place) => place == 0 || Math.Abs(value.Z) >= LeastOfSecond);
         return string.Join(", ", fields.Take(MostFields).Select(static value => $"{Short(value.Name)} {(value.Z > 0 ? "up" : "down")}"));
     }
+
+    private static string FieldOf(string name) => WindowNames.Split(name)?.Field ?? name[..Math.Max(0, name.LastIndexOf(' '))];
 
     // rms, min and max move with the mean, and the mean is what people know.
     private static float Weight((string Name, float Z) value) => Math.Abs(value.Z) * (IsMean(value.Name) ? 2 : 1);

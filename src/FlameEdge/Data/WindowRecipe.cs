@@ -1,0 +1,127 @@
+using System.Numerics;
+using System.Numerics.Tensors;
+using FlameEdge.Models;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data;
+
+/// <summary>Makes the values of one field of a window. Telemetry and files both use it, so they get the same bits.</summary>
+/// <param name="Features">Some of <see cref="WindowSpec.Known"/>.</param>
+/// <param name="Bands">Limits in Hz; empty for none.</param>
+/// <param name="RateHz">Samples a second. Bands are refused without it.</param>
+internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyList<double> Bands, double? RateHz = null)
+{
+    // Energies of nothing at all have no logarithm.
+    private const double Least = 1e-12;
+
+    // At a rate of twice the bands, each band is 1 Hz wide.
+    private const double EqualRate = 2 * WindowSpec.SpectrumBands;
+    private static readonly double[] s_equalLimits = [.. Enumerable.Range(0, WindowSpec.SpectrumBands + 1).Select(static at => (double)at)];
+
+    /// <summary>Values of one field.</summary>
+    public int Count { get; } =
+        Features.Sum(static feature => WindowSpec.Spectra.Contains(feature) ? WindowSpec.SpectrumBands : 1) + Math.Max(0, Bands.Count - 1);
+
+    /// <summary>The mean of the values that are there; NaN for none.</summary>
+    public static double MeanOf(double[] samples) => Present(samples) is { Length: > 0 } present ? present.Average() : double.NaN;
+
+    /// <summary>A value as a row holds it. Fourth powers of large numbers leave a float.</summary>
+    public static float Finite(double value) => double.IsNaN(value) ? 0 : (float)Math.Clamp(value, -float.MaxValue, float.MaxValue);
+
+    /// <summary>Writes the features of the samples that are there; NaN for all if there is none.</summary>
+    /// <param name="samples">NaN for a missing one.</param>
+    /// <param name="values">[<see cref="Count"/>]</param>
+    public void Write(double[] samples, Span<float> values)
+    {
+        var present = Present(samples);
+        if (present.Length == 0)
+        {
+            values.Fill(float.NaN);
+            return;
+        }
+
+        var at = 0;
+        foreach (var value in ValuesOf(samples, new Shape(present)))
+        {
+            values[at++] = Finite(value);
+        }
+    }
+
+    private IEnumerable<double> ValuesOf(double[] samples, Shape shape)
+    {
+        var values = Features.SelectMany(feature => feature switch
+        {
+            "spectrum" => Energies(Filled(samples, shape.Mean), s_equalLimits, EqualRate),
+            "envelope" => Energies(Envelope(samples, shape.Mean), s_equalLimits, EqualRate),
+            _ => [shape.Value(feature)],
+        });
+        return Bands.Count > 1 ? values.Concat(Energies(Filled(samples, shape.Mean), Bands, RateHz ?? 1)) : values;
+    }
+
+    private static double[] Present(double[] samples) =>
+        Array.Exists(samples, double.IsNaN) ? Array.FindAll(samples, static sample => !double.IsNaN(sample)) : samples;
+
+    // A spectrum needs every sample; the mean adds nothing to it.
+    private static double[] Filled(double[] samples, double mean) =>
+        Array.ConvertAll(samples, sample => double.IsNaN(sample) ? mean : sample);
+
+    private static double[] Envelope(double[] samples, double mean)
+    {
+        var distances = Array.ConvertAll(samples, sample => Math.Abs(sample - mean));
+        return Array.Exists(distances, double.IsNaN) ? Filled(distances, MeanOf(distances)) : distances;
+    }
+
+    // The newest samples that make a power of two; without their mean, which would leak into the lowest band.
+    private static IEnumerable<double> Energies(double[] samples, IReadOnlyList<double> limits, double rateHz)
+    {
+        var length = 1 << BitOperations.Log2((uint)samples.Length);
+        var newest = samples.AsSpan(samples.Length - length).ToArray();
+        TensorPrimitives.Subtract(newest, TensorPrimitives.Sum<double>(newest) / length, newest);
+        var power = Fourier.Power(newest);
+        var binHz = rateHz / length;
+        for (var band = 0; band + 1 < limits.Count; band++)
+        {
+            var energy = Least;
+            for (var bin = (int)Math.Ceiling(limits[band] / binHz); bin < power.Length && bin * binHz < limits[band + 1]; bin++)
+            {
+                energy += power[bin];
+            }
+
+            yield return Math.Log10(energy);
+        }
+    }
+
+    private sealed class Shape
+    {
+        private readonly double[] _samples;
+        private readonly double _variance;
+
+        public Shape(double[] samples)
+        {
+            _samples = samples;
+            Mean = TensorPrimitives.Sum<double>(samples) / samples.Length;
+            foreach (var sample in samples)
+            {
+                _variance += (sample - Mean) * (sample - Mean);
+            }
+
+            _variance /= samples.Length;
+        }
+
+        public double Mean { get; }
+
+        public double Value(string feature) => feature switch
+        {
+            "mean" => Mean,
+            "std" => Math.Sqrt(_variance),
+            "min" => TensorPrimitives.Min<double>(_samples),
+            "max" => TensorPrimitives.Max<double>(_samples),
+            "rms" => Math.Sqrt(TensorPrimitives.SumOfSquares<double>(_samples) / _samples.Length),
+            "peakToPeak" => TensorPrimitives.Max<double>(_samples) - TensorPrimitives.Min<double>(_samples),
+            "kurtosis" => _variance < Least
+                ? 0
+                : _samples.Sum(sample => Math.Pow(sample - Mean, 4)) / _samples.Length / (_variance * _variance),
+            _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "no such feature"),
+        };
+    }
+}

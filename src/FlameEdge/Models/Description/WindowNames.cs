@@ -1,0 +1,50 @@
+using FlameEdge.Topology;
+
+namespace FlameEdge.Models.Description;
+
+/// <summary>The names of a window's values, such as <c>a1 rms</c>, <c>a1 spectrum 3/16</c> and <c>a1 4-32 Hz</c>.</summary>
+internal static class WindowNames
+{
+    private const string Hertz = " Hz";
+
+    // What follows the field, and the feature that makes this value.
+    private static readonly Dictionary<string, string> s_features = WindowSpec.Known
+        .SelectMany(static feature => EndsOf(feature).Select(end => KeyValuePair.Create(end, feature)))
+        .ToDictionary(StringComparer.Ordinal);
+
+    /// <summary>The names of a field's values, in their order.</summary>
+    /// <param name="field">A field of telemetry, or a column.</param>
+    /// <param name="features">Some of <see cref="WindowSpec.Known"/>.</param>
+    /// <param name="bands">Limits in Hz; empty for none.</param>
+    public static IEnumerable<string> Of(string field, IEnumerable<string> features, IReadOnlyList<double> bands) =>
+        features.SelectMany(EndsOf).Concat(bands.Zip(bands.Skip(1), static (from, to) => $"{from}-{to}{Hertz}"))
+            .Select(end => $"{field} {end}");
+
+    /// <summary>The field of a name and its feature, or its band such as <c>4-32</c>; null if no window has such a value.</summary>
+    public static (string Field, string? Feature, string? Band)? Split(string name)
+    {
+        var last = name.LastIndexOf(' ');
+        var before = last > 0 ? name.LastIndexOf(' ', last - 1) : -1;
+        foreach (var blank in (ReadOnlySpan<int>)[last, before])
+        {
+            if (blank > 0 && s_features.TryGetValue(name[(blank + 1)..], out var feature))
+            {
+                return (name[..blank], feature, null);
+            }
+        }
+
+        return before > 0 && name.EndsWith(Hertz, StringComparison.Ordinal) ? (name[..before], null, name[(before + 1)..last]) : null;
+    }
+
+    /// <summary>The fields behind some names, each once.</summary>
+    public static string[] FieldsOf(IEnumerable<string> names) =>
+        [.. names.Select(static name => Split(name)?.Field).OfType<string>().Distinct(StringComparer.Ordinal)];
+
+    /// <summary>The features behind some names, each once.</summary>
+    public static string[] FeaturesOf(IEnumerable<string> names) =>
+        [.. names.Select(static name => Split(name)?.Feature).OfType<string>().Distinct(StringComparer.Ordinal)];
+
+    private static IEnumerable<string> EndsOf(string feature) => WindowSpec.Spectra.Contains(feature)
+        ? Enumerable.Range(1, WindowSpec.SpectrumBands).Select(band => $"{feature} {band}/{WindowSpec.SpectrumBands}")
+        : [feature];
+}

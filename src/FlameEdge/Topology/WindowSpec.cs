@@ -1,0 +1,50 @@
+namespace FlameEdge.Topology;
+
+/// <summary>How the rows of a file, which are samples of a signal, are cut into windows. A model learns from each window.</summary>
+public sealed record WindowSpec
+{
+    /// <summary>Most samples of a window, in files and in telemetry.</summary>
+    internal const int MostSamples = 65_536;
+
+    /// <summary>Values that each of <see cref="Spectra"/> makes.</summary>
+    internal const int SpectrumBands = 16;
+
+    /// <summary>A transform of fewer samples has no frequency for each band.</summary>
+    internal const int LeastForSpectra = 2 * SpectrumBands;
+
+    /// <summary>The features that are one number each.</summary>
+    internal static readonly IReadOnlyList<string> Statistics = ["mean", "std", "min", "max", "rms", "peakToPeak", "kurtosis"];
+
+    /// <summary>The features that have a number for each band.</summary>
+    internal static readonly IReadOnlyList<string> Spectra = ["spectrum", "envelope"];
+
+    /// <summary>All features.</summary>
+    internal static readonly IReadOnlyList<string> Known = [.. Statistics, .. Spectra];
+
+    /// <summary>Rows of a window, 1 to 65536.</summary>
+    public required int Samples { get; init; }
+
+    /// <summary>Rows from the start of one window to the start of the next, 1 to <see cref="Samples"/>; null for no overlap.</summary>
+    public int? Step { get; init; }
+
+    /// <summary>
+    /// Features of each column: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>, <c>kurtosis</c>,
+    /// <c>spectrum</c> and <c>envelope</c>. The last two need 32 samples. Empty for all that the length allows.
+    /// </summary>
+    public IReadOnlyList<string> Features { get; init; } = [];
+
+    /// <summary><see cref="Features"/>, or the default.</summary>
+    internal IReadOnlyList<string> UsedFeatures => Features.Count > 0 ? Features : Samples < LeastForSpectra ? Statistics : Known;
+
+    /// <summary>A text that is equal for equal windows.</summary>
+    internal string Key => FormattableString.Invariant($"{Samples} {Step ?? Samples} {string.Join(' ', UsedFeatures)}");
+
+    /// <summary>The first key that is wrong, and what it must be; null if all are right.</summary>
+    internal (string Key, string Wanted)? Problem =>
+        Samples is < 1 or > MostSamples ? ("samples", $"a whole number from 1 to {MostSamples}")
+        : Step < 1 || Step > Samples ? ("step", $"a whole number from 1 to {Samples}, the samples of a window")
+        : Features.Intersect(Known).Count() < Features.Count ? ("features", $"some of {string.Join(", ", Known)}, each once")
+        : Samples < LeastForSpectra && Features.Any(Spectra.Contains)
+            ? ("features", $"without spectrum and envelope, which need at least {LeastForSpectra} samples")
+        : null;
+}
