@@ -86,6 +86,7 @@ internal sealed class DataCheck
         try
         {
             var all = DataDescription.Of(_reports);
+            _ = IgnoredColumns.Check(_reports, areAll: _reports.Count == datasets.Count);
             (SampleShape, ClassCount) = (all.SampleShape, all.Count);
         }
         catch (DatasetException fault)

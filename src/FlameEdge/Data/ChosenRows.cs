@@ -10,6 +10,9 @@ namespace FlameEdge.Data;
 /// <param name="HeldOut">Number of rows that are held out.</param>
 internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int HeldOut)
 {
+    /// <summary>Number of windows that are left out, because they overlap one that is held out.</summary>
+    public int Overlapping { get; init; }
+
     /// <summary>Cuts the dataset's part, then what is held out of it.</summary>
     /// <exception cref="Diagnostics.DatasetException">The source cannot be cut so.</exception>
     public static ChosenRows Of(DatasetSpec dataset, RowTable table)
@@ -29,7 +32,13 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
             learned = [.. learned.Where(row => !first.TryGetValue(table.FileOf(row), out var cut) || table.IsLabelledBefore(row, cut))];
         }
 
-        return new(table, dataset.IsScored ? held : learned, learned, held.Length);
+        var apart = table.Apart(learned, () => HeldOfAllParts(dataset, table, held));
+        if (apart.Length == 0 && learned.Length > 0)
+        {
+            throw SourceFile.Fault(table.Name, "each window overlaps one that is held out; raise 'window.step', or lower 'holdOut'");
+        }
+
+        return new(table, dataset.IsScored ? held : apart, apart, held.Length) { Overlapping = learned.Length - apart.Length };
     }
 
     /// <summary>All rows of a table, in their order.</summary>
@@ -52,6 +61,19 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     {
         var report = Table.Report(Rows) with { Standardize = dataset.Standardize.Kind, IsScored = dataset.IsScored, HeldOut = dataset.IsScored ? 0 : HeldOut };
         report = dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, Table, Rows) : report;
+        if (Overlapping > 0)
+        {
+            var line = $"{dataset.Id}: {Overlapping} windows are not learned from, for they overlap one that is held out.";
+            report = report with { Warnings = [.. report.Warnings, line], WarningsForOthers = [.. report.WarningsForOthers, line] };
+        }
+
         return YesNoFeatures.Fit(report, dataset, Table);
     }
+
+    // Parts that are dealt out have each other's neighbours.
+    private static IEnumerable<int> HeldOfAllParts(DatasetSpec dataset, RowTable table, int[] own) =>
+        dataset.Part is { Kind: not ("blocks" or "column") } part
+            ? Enumerable.Range(0, part.Parts)
+                .SelectMany(index => HoldOut.Cut(table, Partition.RowsOf(part with { Index = index }, table), dataset.HoldOut).Held)
+            : own;
 }

@@ -19,7 +19,7 @@ internal static class Partition
         var rows = part.Kind switch
         {
             "iid" => Block(Shuffled(table.Count, part.Seed), part.Parts, part.Index),
-            "blocks" => Block(Ascending(table.Count), part.Parts, part.Index),
+            "blocks" => table.BlockOf(part.Parts, part.Index),
             "modulo" => [.. Ascending(table.Count).Where(row => row % part.Parts == part.Index)],
             "shards" => Shards(part, table.Labels),
             "dirichlet" => DirichletPartition.Cut(part, table.Labels, table.ClassCount)[part.Index],

@@ -34,6 +34,8 @@ internal static class RowSelection
     public static void RequireNoColumns(SourceSpec source)
     {
         var named = source.Features.Count > 0 ? "features"
+            : source.Ignore.Count > 0 ? "ignore"
+            : source.Window is not null ? "window"
             : source.Label is not null ? "label"
             : source.Bands.Count > 0 ? "bands"
             : source.Require.Count > 0 ? "require"

@@ -84,6 +84,16 @@ internal abstract class RowTable
     /// <summary>The rows whose column holds this text; null where the source has no columns.</summary>
     public virtual int[]? RowsWith(string column, string value) => null;
 
+    /// <summary>The rows of one of several stretches of equal length.</summary>
+    public virtual int[] BlockOf(int blocks, int index)
+    {
+        var (start, length) = Partition.Span(Count, blocks, index);
+        return [.. Enumerable.Range(start, length)];
+    }
+
+    /// <summary>Those of the learned rows that share no sample with a held one.</summary>
+    public virtual int[] Apart(int[] learned, Func<IEnumerable<int>> held) => learned;
+
     /// <summary>What some of the rows hold.</summary>
     public virtual DataReport Report(int[] rows)
     {

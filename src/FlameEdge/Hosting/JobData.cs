@@ -56,6 +56,11 @@ internal sealed class JobData(JobSetup setup)
             return;
         }
 
+        if (IgnoredColumns.Check([.. Reports.Select(static report => report.Report)], areAll: survey.Faults.Count == 0) is { } unknown)
+        {
+            setup.Observer.Say(unknown);
+        }
+
         var unreadable = survey.Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? [])
             .ToHashSet(StringComparer.Ordinal);
         Description = stored ?? await Scale(datasets).AddToAsync(merged.Description, unreadable, cancellationToken);

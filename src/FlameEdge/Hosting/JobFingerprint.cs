@@ -65,6 +65,14 @@ public static class JobFingerprint
             add($"{dataset.Id}|holdOut={dataset.HoldOut:R}");
         }
 
+        foreach (var (id, dataset) in job.Datasets.OrderBy(pair => pair.Key.Value, StringComparer.Ordinal))
+        {
+            if (dataset.Source is { } source && (source.Ignore.Count > 0 || source.Window is not null))
+            {
+                add($"{id}|ignore={string.Join(',', source.Ignore.Order(StringComparer.Ordinal))}|window={source.Window?.Key}");
+            }
+        }
+
         if (job.Training.PredictsNumbers)
         {
             foreach (var (id, source) in job.Datasets.OrderBy(pair => pair.Key.Value, StringComparer.Ordinal).Select(pair => (pair.Key, pair.Value.Source)))

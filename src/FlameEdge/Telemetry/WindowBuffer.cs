@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
@@ -26,6 +27,10 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     public static string LengthText(TelemetrySettings settings) => IsByTime(settings)
         ? FormattableString.Invariant($"{settings.Window.Seconds}s")
         : FormattableString.Invariant($"{LengthsOf(settings).Samples}");
+
+    /// <summary>The window as a description has it; null for windows by time.</summary>
+    public static DescribedWindow? Described(TelemetrySettings settings) =>
+        IsByTime(settings) ? null : new(LengthsOf(settings).Samples, settings.RateHz);
 
     /// <summary>Samples of a window, and from one window's start to the next's.</summary>
     public static (int Samples, int Step) LengthsOf(TelemetrySettings settings)

@@ -93,6 +93,12 @@ public sealed record SourceSpec
     /// <summary>Feature columns of a csv, in order; empty for every numeric column that is not the label.</summary>
     public IReadOnlyList<FeatureSpec> Features { get; init; } = [];
 
+    /// <summary>Columns of a csv that are no features, where <see cref="Features"/> is empty. A file need not have them.</summary>
+    public IReadOnlyList<string> Ignore { get; init; } = [];
+
+    /// <summary>How the rows of a csv are cut into windows; null to learn from single rows.</summary>
+    public WindowSpec? Window { get; init; }
+
     /// <summary>The label column of a csv, or the first of them.</summary>
     public string? Label { get; init; }
 

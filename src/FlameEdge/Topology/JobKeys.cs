@@ -52,8 +52,11 @@ public static class JobKeys
     [
         "name", "description", "format", "path", "paths", "labelsPath", "devices", "merge", "label", "features", "classes", "scale", "require",
         "rows", "partition", "labels", "agents", "standardize", "generator", "onBoard", "csv", "holdOut", "ahead", "lags", "time",
-        "hold",
+        "hold", "ignore", "window",
     ];
+
+    /// <summary><c>window</c>.</summary>
+    public static readonly string[] Window = ["samples", "step", "features"];
 
     /// <summary><c>label</c>, written as a mapping.</summary>
     public static readonly string[] Label = ["column", "bands", "unit", "mean", "deviation"];
@@ -129,6 +132,7 @@ public static class JobKeys
         ["label"] = Label,
         ["feature"] = Feature,
         ["csv"] = Csv,
+        ["window"] = Window,
         ["rows"] = Rows,
         ["partition"] = Partition,
         ["standardize"] = Standardize,

@@ -10,8 +10,11 @@ internal sealed record CsvColumns(IReadOnlyList<string> Numbers, IReadOnlyList<s
     /// <summary>True to read the cells by <see cref="Models.Description.DataRules.Former"/>.</summary>
     public bool HasFormerRules { get; init; }
 
+    /// <summary>Columns that neither <see cref="FindNumbers"/> nor <c>*</c> includes.</summary>
+    public IReadOnlyList<string> Ignored { get; init; } = [];
+
     /// <summary>A text that differs wherever the parsed table would.</summary>
-    public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{HasFormerRules}";
+    public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{HasFormerRules}|{Joined(Ignored)}";
 
     /// <summary>Names in any order as one text: a length before each, so that no name can pretend to be two.</summary>
     public static string Joined(IReadOnlyList<string> names) =>

@@ -96,9 +96,10 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
         string[] others = [string.Empty, .. tables.SelectMany(table => used.Select(table.NameLike))];
         var names = tables.Any(table => table.Columns.Where(column => column.Length > 0).CountBy(column => column, StringComparer.OrdinalIgnoreCase).Any(column => column.Value > 1))
             ? StringComparer.Ordinal : StringComparer.OrdinalIgnoreCase;
+        var ignored = tables.SelectMany(table => source.Ignore.Select(table.NameLike)).ToHashSet(names);
         foreach (var column in tables.SelectMany(table => table.Columns).Except(others, names))
         {
-            if (WhyNot(column, tables) is { } reason)
+            if ((ignored.Contains(column) ? IgnoredColumns.Reason : WhyNot(column, tables)) is { } reason)
             {
                 leftOut.Add(column, reason);
             }

@@ -26,7 +26,9 @@ internal sealed class CsvNumbers
         for (var i = 0; i < selected.Count; i++)
         {
             var (table, row) = selected[i];
-            if (IsWhole(table, row))
+
+            // A window takes the mean of the labels that it has.
+            if (source.Window is not null || IsWhole(table, row))
             {
                 kept.Add(i);
             }

@@ -27,6 +27,15 @@ internal sealed class CsvRows : RowTable
         _columns = [.. tables.Select((table, at) => features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at))).ToArray())];
     }
 
+    /// <summary>The files.</summary>
+    public IReadOnlyList<CsvTable> Tables => _tables;
+
+    /// <summary>The rows that are selected in them.</summary>
+    public SelectedRows Selected => _rows;
+
+    /// <summary>The columns that are read.</summary>
+    public IReadOnlyList<DescribedFeature> Features => _features;
+
     private IReadOnlyList<string> NamedClasses =>
         _source.HasFormerRules ? _source.ClassNames : [.. _source.ClassNames.Select(ComposedText.Of).Distinct(StringComparer.Ordinal)];
 
@@ -50,7 +59,7 @@ internal sealed class CsvRows : RowTable
         var isTimeNew = false;
         if (source.NeedsTime && source.Time.Count == 0)
         {
-            var first = read(source.Paths[0], ColumnsOf(source, partColumn) with { FindNumbers = true }, source.Csv);
+            var first = read(source.Paths[0], ColumnsOf(source, partColumn) with { FindNumbers = true, Ignored = [] }, source.Csv);
             (var time, isTimeNew) = TimeColumn.Find(first);
             source = source with { Time = [time] };
         }
@@ -142,8 +151,9 @@ internal sealed class CsvRows : RowTable
     }
 
     /// <inheritdoc/>
-    public override RowTable By(DataDescription description) =>
-        Make(_source, _tables, _rows, _labels, _found, _numbers, _times, description.Features, description.Scale, Name, (Described(description), Measured));
+    public override RowTable By(DataDescription description) => description.Window is { IsOfFiles: true } window && _source.Window is null
+        ? throw SourceFile.Fault(Name, $"the job learns from windows of {window.Samples} samples; write the same 'window' for all datasets")
+        : Make(_source, _tables, _rows, _labels, _found, _numbers, _times, description.Features, description.Scale, Name, (Described(description), Measured));
 
     private DataReport Described(int[] rows) => base.Report(rows) with
     {
@@ -167,9 +177,13 @@ internal sealed class CsvRows : RowTable
         Columns = _found.Features,
         HasNamedFeatures = _source.Features.Count > 0,
         LeftOut = _found.LeftOut,
+        AbsentIgnored = AbsentIgnored() is { Length: > 0 } absent ? absent : null,
         Missing = _source.Csv.Missing.Count > 0 ? _source.Csv.Missing : null,
         Scale = _source.Scale,
     };
+
+    private string[] AbsentIgnored() =>
+        [.. _source.Ignore.Where(name => !Array.Exists(_tables, table => table.Has(name))).Distinct(StringComparer.Ordinal)];
 
     private ChosenSeries[] Chosen() =>
     [
@@ -280,6 +294,7 @@ internal sealed class CsvRows : RowTable
         return new CsvColumns(numbers, texts, source.Require, FindNumbers: source.Features.Count == 0)
         {
             HasFormerRules = source.HasFormerRules,
+            Ignored = source.Ignore,
         };
     }
 }

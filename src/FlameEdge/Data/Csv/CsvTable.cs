@@ -43,8 +43,10 @@ internal sealed class CsvTable
         _hasOtherForms = !Columns.SequenceEqual(form.Names, StringComparer.Ordinal);
         var isAny = columns.Required is ["*"];
         string[] required = [.. columns.Required.Select(NameLike)];
-        _required = new([.. Enumerable.Range(0, Columns.Count).Where(column => isAny ? Columns[column].Length > 0 : required.Contains(Columns[column]))], isAny, _missing);
-        Keep(columns, form);
+        HashSet<string> ignored = [string.Empty, .. columns.Ignored.Select(NameLike)];
+        bool IsRequired(int column) => isAny ? !ignored.Contains(Columns[column]) : required.Contains(Columns[column]);
+        _required = new([.. Enumerable.Range(0, Columns.Count).Where(IsRequired)], isAny, _missing);
+        Keep(columns, form, ignored);
     }
 
     private CsvTable(CsvTable table, int[] rows)
@@ -221,7 +223,7 @@ internal sealed class CsvTable
         return table;
     }
 
-    private void Keep(CsvColumns columns, CsvForm form)
+    private void Keep(CsvColumns columns, CsvForm form, HashSet<string> ignored)
     {
         HashSet<string> texts = [.. columns.Texts.Select(NameLike)];
         _asked.UnionWith(columns.Numbers.Select(NameLike));
@@ -239,7 +241,7 @@ internal sealed class CsvTable
                 _texts.Add(name, new TextColumn(name, index, _missing, composes: !HasFormerRules));
             }
 
-            if (_asked.Contains(name) || (columns.FindNumbers && !isText))
+            if (_asked.Contains(name) || (columns.FindNumbers && !isText && !ignored.Contains(name)))
             {
                 _numbers.Add(name, new NumberColumn(name, index, form.Marks[index] ?? '.', form.Units[index], _missing));
             }

@@ -33,24 +33,29 @@ internal sealed class RowCondition
     public bool HoldsAlways { get; }
 
     /// <summary>True where the row passes all of them; one that lacks a compared number does not.</summary>
-    public bool Holds(int row)
-    {
-        if (_table.IsIncomplete(row))
-        {
-            return false;
-        }
+    public bool Holds(int row) => IsComplete(row) && IsChosen(row);
 
-        foreach (var (column, matching) in _where)
+    /// <summary>True for a row that is left out only because it lacks a required value.</summary>
+    public bool IsDropped(int row) => !IsComplete(row) && IsChosen(row);
+
+    private bool IsComplete(int row)
+    {
+        foreach (var values in _required)
         {
-            if (!matching[column.Code(row)])
+            if (double.IsNaN(values[row]))
             {
                 return false;
             }
         }
 
-        foreach (var values in _required)
+        return !_table.IsIncomplete(row);
+    }
+
+    private bool IsChosen(int row)
+    {
+        foreach (var (column, matching) in _where)
         {
-            if (double.IsNaN(values[row]))
+            if (!matching[column.Code(row)])
             {
                 return false;
             }

@@ -41,6 +41,12 @@ internal sealed class SelectedRows
     /// <summary>Number of selected rows of a table.</summary>
     public int CountOf(int table) => (table + 1 < _starts.Length ? _starts[table + 1] : Count) - _starts[table];
 
+    /// <summary>The number of a table's first selected row.</summary>
+    public int StartOf(int table) => _starts[table];
+
+    /// <summary>The selected rows of a table, ascending.</summary>
+    public int[] RowsOf(int table) => _rows[table] ?? ChosenRows.All(CountOf(table));
+
     /// <summary>The first and the last selected row of a table; a range without rows where none is selected.</summary>
     public (int First, int Last) RangeOf(int table)
     {

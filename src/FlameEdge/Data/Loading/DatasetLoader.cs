@@ -1,6 +1,7 @@
 using System.Numerics.Tensors;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv.Times;
+using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Data.Loading;
 using FlameEdge.Data.Vibration;
 using FlameEdge.Diagnostics;
@@ -107,8 +108,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     /// <summary>Loads a dataset by the rules of version 6f28c15, for runs that it began: strict numbers, every numeric column, classes and columns in the order of this source alone.</summary>
     /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
-    public Dataset LoadReleased(DatasetSpec dataset) =>
-        Cut(dataset, OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column));
+    public Dataset LoadReleased(DatasetSpec dataset) => dataset.Source is { Window: not null } or { Ignore.Count: > 0 }
+        ? Load(dataset) // That version did not know these keys.
+        : Cut(dataset, OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column));
 
     /// <summary>The same of rows that are in memory already, whatever the description says of a source.</summary>
     /// <exception cref="DatasetException">The description asks of the rows what they cannot be.</exception>
@@ -177,7 +179,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     private ChosenRows Open(DatasetSpec dataset)
     {
         var source = dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source");
-        return ChosenRows.Of(dataset, Open(source with { HasFormerRules = dataset.HasFormerRules }, dataset.Part?.Column));
+        return ChosenRows.Of(dataset, Open(source with { HasFormerRules = dataset.HasFormerRules }, SignalCuts.Of(dataset.Part)));
     }
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
@@ -223,14 +225,33 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         return same == table.Count ? table.Labels : Array.ConvertAll(rows, row => table.Labels[row]);
     }
 
-    private RowTable Open(SourceSpec source, string? partColumn) =>
-        source.Format == "csv"
-            ? Data.Csv.CsvRows.Open(
-                Checked(source),
-                partColumn,
-                (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec),
-                (timed, table) => Order(timed, table, partColumn))
-            : OpenReleased(source, partColumn);
+    private RowTable Open(SourceSpec source, SignalCuts cuts)
+    {
+        if (source.Format != "csv")
+        {
+            return OpenReleased(source, cuts.Column);
+        }
+
+        var rows = Data.Csv.CsvRows.Open(
+            Checked(source),
+            cuts.Column,
+            (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec),
+            (timed, table) => Order(timed, table, cuts.Column));
+        return source.Window is { } window ? WindowTable.Of(Windows(source, window, rows, cuts), source.Scale) : rows;
+    }
+
+    // The parts of a file share its windows. These keep the tables alive, so the cache counts both.
+    private SourceWindows Windows(SourceSpec source, WindowSpec window, Data.Csv.CsvRows rows, SignalCuts cuts)
+    {
+        var readings = string.Join(' ', rows.Tables.Select(static table => table.Reading));
+        var labels = string.Join(' ', source.Numbers);
+        var windows = _cache.Get(
+            $"windows {readings} {cuts} {labels} {SourceKey.Of(source, static path => path)}",
+            () => new SourceWindows(source, window, rows, cuts),
+            static made => made.Bytes + ((long)made.Rows.Count * ReadingBudget.RowBytes) + made.Rows.Tables.Sum(static table => table.Bytes));
+        ReadingBudget.Current.Hold(rows.Name, "windows", windows.Bytes);
+        return windows;
+    }
 
     // The parts of a file share its order. The key names the table, because the file may have changed since it was read.
     private TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn)
@@ -316,14 +337,16 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
         // A column that names the device is no feature of the pool either; sources with named features need not have it.
         var isFormer = description is null or { Rules: DataRules.Former };
-        var partColumn = pool.Any(source => source.Features.Count == 0 || (source.NeedsTime && !isFormer)) ? dataset.Part?.Column : null;
+        var partColumn = pool.Any(source => source.Features.Count == 0 || source.Window is not null || (source.NeedsTime && !isFormer))
+            ? dataset.Part?.Column
+            : null;
         var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
         var key = $"pooled {features} {partColumn} {string.Concat(pool.Select(SourceKey.Of))}";
         return _cache.Get(
             key,
             () => description is null
                 ? Pool(pool, partColumn)
-                : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, partColumn).By(description))]),
+                : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, new SignalCuts(partColumn)).By(description))]),
             statistics => 16L * statistics.Mean.Length);
     }
 

@@ -31,6 +31,11 @@ internal static class SourceKey
             Add(key, [.. source.Time]);
         }
 
+        if (source.Ignore.Count > 0 || source.Window is not null)
+        {
+            Add(key, Csv.CsvColumns.Joined(source.Ignore), source.Window?.Key);
+        }
+
         return key.ToString();
     }
 

@@ -208,8 +208,10 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
         }
 
         var merged = BothRules.Merge(reports, group!.Rules); // Only a worker with a group merges.
+        var areAll = !plan.Workers.Select(other => other.Dataset?.Value).OfType<string>().Except(reports.Select(report => report.From)).Any();
+        var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(group.Rules).Report)], areAll);
         var description = await CompleteAsync(merged.Description, cancellationToken);
-        foreach (var warning in merged.Warnings.Append(PooledScale.Fault(description, [.. reports.Select(report => report.Report)])).OfType<string>())
+        foreach (var warning in merged.Warnings.Append(unknown).Append(PooledScale.Fault(description, [.. reports.Select(report => report.Report)])).OfType<string>())
         {
             LogData(logger, warning);
         }

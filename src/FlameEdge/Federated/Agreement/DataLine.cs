@@ -12,7 +12,8 @@ internal static class DataLine
     public static string Of(SourceReport source, DataDescription? description)
     {
         var report = source.Report;
-        List<string> parts = [$"{source.From}: {report.Rows} rows{(report.HeldOut > 0 ? $" to learn from, {report.HeldOut} held out" : string.Empty)}"];
+        var rows = report.Window is { IsOfFiles: true } window ? $"windows of {window.Samples} rows" : "rows";
+        List<string> parts = [$"{source.From}: {report.Rows} {rows}{(report.HeldOut > 0 ? $" to learn from, {report.HeldOut} held out" : string.Empty)}"];
         if (report.Classes.Any(static found => found.Rows > 0))
         {
             parts.Add(Listed(report.Classes.Where(found => found.Rows > 0), found => $"{Excerpt.Of(found.Name)} {found.Rows}"));
@@ -20,12 +21,19 @@ internal static class DataLine
 
         if ((description?.Features ?? report.Columns) is { Count: > 0 } features)
         {
-            parts.Add($"features {Listed(features, feature => Excerpt.Of(feature.Input))}");
+            parts.Add((description?.Window ?? report.Window)?.Columns is { } columns
+                ? $"{features.Count} features of {Listed(columns, Excerpt.Of)}"
+                : $"features {Listed(features, feature => Excerpt.Of(feature.Input))}");
         }
 
         if (report.LeftOut.Count > 0)
         {
             parts.Add($"left out {Listed(report.LeftOut, column => $"{Excerpt.Of(column.Key)} ({column.Value})")}");
+        }
+
+        if (report.AbsentIgnored is { } absent)
+        {
+            parts.Add($"no column {Listed(absent, Excerpt.Of)} to ignore");
         }
 
         return string.Join("; ", parts);

@@ -17,6 +17,7 @@ internal static class DataOpenness
     public static bool IsOpen(JobSpec job, DatasetSpec dataset, DataReport report) =>
         LacksShape(job)
         || (report.Shape is null && !report.HasNamedFeatures)
+        || report.Window is { IsOfFiles: true }
         || report.Measured?.Any(static label => label.Mean is null) == true
         || (report.Labels is not (LabelKind.Bands or LabelKind.Measured) && report.NamedClasses is null && (report.Labels == LabelKind.Names || report.ClassCount is null) && report.Label is not null)
         || IsPooled(dataset)
@@ -24,7 +25,7 @@ internal static class DataOpenness
 
     // A dataset on board of a device says nothing of itself before it is read.
     private static bool MayBeOpen(DatasetSpec dataset) => dataset.Source is not { } source || IsPooled(dataset)
-        || (source.Format == "csv" && (source.Features.Count == 0 || !HasSettledLabel(source)));
+        || (source.Format == "csv" && (source.Features.Count == 0 || source.Window is not null || !HasSettledLabel(source)));
 
     // Classes that are named or cut, or a scale that is given.
     private static bool HasSettledLabel(SourceSpec source) => source.PredictsNumbers ? source.Numbers.All(static label => label.Mean is not null) : source.Bands.Count > 0 || source.ClassNames.Count > 0;

@@ -2,6 +2,7 @@ using FlameEdge.Data.Csv;
 using FlameEdge.Data.Vibration;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Fairness;
@@ -56,6 +57,7 @@ internal sealed class FairTraining : IDisposable
     public static int ColumnOf(FairnessSpec spec, DatasetSpec dataset)
     {
         List<string> names = dataset.Source is { Format: "vibration" } ? [.. VibrationFeatures.Names] : [.. (dataset.Source?.Features ?? []).SelectMany(FeatureColumn.Names)];
+        names = dataset.Source?.Window is { } window ? [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, []))] : names;
         return names.IndexOf(spec.Feature) is var column and >= 0 ? column
             : throw new TopologyException($"optimizer: fedgft: dataset '{dataset.Id}' names no feature '{spec.Feature}'; {(names.Count == 0 ? "list its features" : $"it has {string.Join(", ", names)}")}");
     }

@@ -31,7 +31,7 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
                 features.Add(column.First().Column);
                 warnings.AddRange(Lacking(column.Key, [.. column.Select(found => found.Source)], reports));
             }
-            else
+            else if (!IgnoredColumns.Has(reports, column.Key))
             {
                 warnings.Add($"column '{column.Key}' is not learned from: only {column.Count()} of {reports.Count} files have it as numbers, the first is {column.First().Source}.");
             }
@@ -42,7 +42,9 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
 
     private static IEnumerable<string> Lacking(string column, HashSet<string> having, IReadOnlyList<SourceReport> reports) => reports
         .Where(report => !having.Contains(report.Report.Source))
-        .Select(report => $"{report.Report.Source} has no numbers in a column '{column}': they count as missing{FaultText.Hint(column, [.. report.Report.Columns.Select(other => other.Column).Concat(report.Report.LeftOut.Keys).Where(other => other != column)])}");
+        .Select(report => IgnoredColumns.Has([report], column)
+            ? $"{report.Report.Source} ignores the column '{column}', but the job learns from it; write the same 'ignore' for all datasets."
+            : $"{report.Report.Source} has no numbers in a column '{column}': they count as missing{FaultText.Hint(column, [.. report.Report.Columns.Select(other => other.Column).Concat(report.Report.LeftOut.Keys).Where(other => other != column)])}");
 
     private static DescribedFeature WithAllValues(DescribedFeature column, IReadOnlyList<SourceReport> reports) => column.Kind != "category" ? column : column with
     {

@@ -67,7 +67,7 @@ public sealed record DataDescription
     /// <summary>Deviation of each value of <see cref="Shape"/>.</summary>
     public IReadOnlyList<double>? Deviation { get; init; }
 
-    /// <summary>How telemetry is cut into rows; null for files.</summary>
+    /// <summary>How samples are cut into rows; null for files without a window, and for windows by time.</summary>
     public DescribedWindow? Window { get; init; }
 
     /// <summary>Number of classes of the model; above the number of names where the job asks for more.</summary>
@@ -98,5 +98,12 @@ public sealed record DataDescription
 
     /// <summary>The same classes, features and scale, with files read as another description reads them.</summary>
     internal DataDescription ReadLike(DataDescription other) =>
-        this with { Rules = other.Rules, Hold = other.Hold, Series = other.Series, Chosen = other.Chosen };
+        this with
+        {
+            Rules = other.Rules,
+            Hold = other.Hold,
+            Series = other.Series,
+            Chosen = other.Chosen,
+            Window = Window is { IsOfFiles: true } && other.Window?.Step is { } step ? Window with { Step = step } : Window,
+        };
 }

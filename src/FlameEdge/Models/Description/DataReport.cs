@@ -65,8 +65,12 @@ public sealed record DataReport
     /// <summary>True where the job names the features.</summary>
     public bool HasNamedFeatures { get; init; }
 
-    /// <summary>Columns that are not learned from, with the reason: <c>time stamp</c>, <c>text</c>, <c>row number</c>, <c>empty</c>.</summary>
+    /// <summary>Columns that are not learned from, with the reason: <c>time stamp</c>, <c>text</c>, <c>row number</c>, <c>empty</c>, <c>ignored</c>.</summary>
     public IReadOnlyDictionary<string, string> LeftOut { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
+    /// <summary>Names under <c>ignore</c> that none of its files has; null for none.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string>? AbsentIgnored { get; init; }
 
     /// <summary>Texts that the dataset names as missing values; null for none.</summary>
     public IReadOnlyList<string>? Missing { get; init; }
@@ -83,7 +87,7 @@ public sealed record DataReport
     /// <summary>Count and exact sums of each value of <see cref="Shape"/>, where images are to be standardized by common figures; null elsewhere.</summary>
     public IReadOnlyList<ExactMoments>? Moments { get; init; }
 
-    /// <summary>How telemetry is cut into rows; null for files.</summary>
+    /// <summary>How samples are cut into rows; null for files without a window, and for windows by time.</summary>
     public DescribedWindow? Window { get; init; }
 
     /// <summary>What a reader should know of the file, a line each: cells that count as missing, with the line of the first; classes that differ in case.</summary>

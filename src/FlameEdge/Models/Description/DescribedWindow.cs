@@ -1,6 +1,19 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>A window of telemetry from which a row's features are made.</summary>
+/// <summary>A window of telemetry, or of the rows of a file, from which a row's features are made.</summary>
 /// <param name="Samples">Samples of a window.</param>
 /// <param name="RateHz">Samples a second; null where the configuration names none.</param>
-public sealed record DescribedWindow(int Samples, double? RateHz = null);
+public sealed record DescribedWindow(int Samples, double? RateHz = null)
+{
+    /// <summary>Rows of a file from the start of one window to the start of the next; null for telemetry.</summary>
+    public int? Step { get; init; }
+
+    /// <summary>The columns of a file that are cut, in the model's order; null for telemetry.</summary>
+    public IReadOnlyList<string>? Columns { get; init; }
+
+    /// <summary>The features of each of these columns, such as <c>rms</c> and <c>spectrum</c>; null for telemetry.</summary>
+    public IReadOnlyList<string>? Features { get; init; }
+
+    /// <summary>True if files are cut.</summary>
+    internal bool IsOfFiles => Step is not null;
+}

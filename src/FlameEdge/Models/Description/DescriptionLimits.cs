@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
 
@@ -27,6 +28,7 @@ internal static class DescriptionLimits
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
         Series(description.Hold, description.Series, description.Chosen);
+        Window(description.Window);
         Figures(description.Mean, description.Deviation, description.Shape is null ? 0 : description.Width, "the image");
     }
 
@@ -49,6 +51,8 @@ internal static class DescriptionLimits
         Bands(report.Bands);
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
         Series(report.Hold, report.Series, report.Chosen);
+        Window(report.Window);
+        Names(report.AbsentIgnored ?? [], DescriptionText.MaxItems, "column");
         Moments(report.Moments, report.Shape?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
         Require(report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems,
             "it names too many columns");
@@ -119,6 +123,18 @@ internal static class DescriptionLimits
             Name(one?.Value, "chosen series");
             Require(columns?.Contains(one?.Column) == true, "it chooses a series by a column that is no series column");
         }
+    }
+
+    private static void Window(DescribedWindow? window)
+    {
+        if (window is null or { Step: null, Columns: null, Features: null })
+        {
+            return;
+        }
+
+        var spec = new WindowSpec { Samples = window.Samples, Step = window.Step, Features = window.Features ?? [] };
+        Require(window is { Step: not null, Columns: not null, Features.Count: > 0 } && spec.Problem is null, "its window is not valid");
+        Names(window.Columns ?? [], DescriptionText.MaxItems, "column");
     }
 
     // The generated reader gives null for a key that the text lacks, whatever the default of its property is.

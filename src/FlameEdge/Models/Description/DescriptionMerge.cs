@@ -19,7 +19,9 @@ internal static class DescriptionMerge
 
         var first = taken[0].Report;
         var classes = ClassMerge.Of(taken);
-        var columns = first.Shape is null ? ColumnMerge.Of(taken) : new ColumnMerge([], []);
+        var (window, columns) = first.Shape is not null ? (first.Window, new ColumnMerge([], []))
+            : WindowMerge.FirstOf(taken) is { } cut ? WindowMerge.Of(cut, taken)
+            : (first.Window, ColumnMerge.Of(taken));
         if (first.Shape is null && columns.Features.Count == 0)
         {
             var leftOut = string.Join(", ", first.LeftOut.Take(8).Select(column => $"{Excerpt.Of(column.Key)}: {column.Value}"));
@@ -48,15 +50,16 @@ internal static class DescriptionMerge
             Rows = taken.Sum(report => report.Report.Rows),
             Features = columns.Features,
             Shape = first.Shape,
-            Window = first.Window,
+            Window = window,
         };
         return new(PooledScale.Of(description, [.. taken.Select(report => report.Report).Where(report => !report.IsScored)]), refused, [.. taken.SelectMany(report => report.Report.Warnings).Concat(classes.Warnings).Concat(columns.Warnings).Distinct(StringComparer.Ordinal)]);
     }
 
-    // The kind of label, and the size of images, that most reports have counts. On a tie there is no telling which is right.
+    // The kind of label, the window and the size of images that most reports have counts. On a tie there is no telling which is right.
     private static Dictionary<string, string> Contradicting(IReadOnlyList<SourceReport> reports)
     {
-        var kinds = reports.GroupBy(report => (report.Report.Labels, Measured: LabelMerge.Text(report.Report), Shape: report.Report.Shape is { } shape ? string.Join(" x ", shape) : string.Empty)).OrderByDescending(kind => kind.Count()).ToList();
+        var cutsFiles = WindowMerge.FirstOf(reports) is not null;
+        var kinds = reports.GroupBy(report => (Window: cutsFiles ? WindowMerge.Text(report.Report) : null, report.Report.Labels, Measured: LabelMerge.Text(report.Report), Shape: report.Report.Shape is { } shape ? string.Join(" x ", shape) : string.Empty)).OrderByDescending(kind => kind.Count()).ToList();
         if (kinds.Count == 1)
         {
             return [];
@@ -66,8 +69,14 @@ internal static class DescriptionMerge
         return kinds
             .SelectMany((kind, index) => kind.Select(report => (report, Other: kinds[index == 0 ? 1 : 0].First(), IsRefused: isTie || index > 0)))
             .Where(found => found.IsRefused)
-            .ToDictionary(found => found.report.From, found => Contradiction(found.report.Report, found.Other.Report), StringComparer.Ordinal);
+            .ToDictionary(found => found.report.From, found => Contradiction(found.report.Report, found.Other.Report, cutsFiles), StringComparer.Ordinal);
     }
+
+    private static string Contradiction(DataReport report, DataReport other, bool cutsFiles) =>
+        cutsFiles && WindowMerge.Text(report) != WindowMerge.Text(other)
+            ? $"{report.Source}: it has {WindowMerge.Text(report)}, {other.Source} has {WindowMerge.Text(other)}. "
+                + "Write the same 'window' for both."
+            : Contradiction(report, other);
 
     private static string Contradiction(DataReport report, DataReport other) => report.Measured is not null && other.Measured is not null
         ? $"{report.Source}: it learns {LabelMerge.Text(report)}, {other.Source} {LabelMerge.Text(other)}. Write the same label and unit for both."

@@ -74,6 +74,12 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             throw new DatasetException($"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; use the same 'classes' and 'label' in the settings of all devices");
         }
 
+        if (description.Window is { IsOfFiles: true } window && WindowBuffer.Described(settings)?.Samples != window.Samples)
+        {
+            throw new DatasetException(
+                $"telemetry '{settings.Name}': the job learns from windows of {window.Samples} samples; write the same 'window' here");
+        }
+
         string[] names = [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)];
         var columns = ColumnPlaces.Of([.. description.Features.Select(static feature => feature.Input)], names);
         int[] classes = [.. settings.Classes.Select(name => IndexOf(description.Classes, name))];

@@ -38,8 +38,7 @@ internal static class TelemetryReports
             DependsOnRules = composes || !classes.SequenceEqual(settings.Classes),
             Columns = [.. columns.Select(column => column with { Column = NameOf(column.Column) })],
             Standardize = dataset.Standardize.Kind,
-            Window = settings.Window.Samples is { } samples ? new(samples, settings.RateHz)
-                : settings is { Window.Seconds: { } seconds, RateHz: { } rate } ? new((int)Math.Round(seconds * rate), rate) : null,
+            Window = WindowBuffer.Described(settings),
         };
         report = !settings.LearnsNumbers ? report : report with
         {

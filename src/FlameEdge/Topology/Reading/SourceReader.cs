@@ -11,6 +11,9 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
 
     private const int MaxRange = 65_536;
 
+    // As in a report on data.
+    private const int LongestName = 200;
+
     /// <summary>The source; null for a dataset that is only named.</summary>
     public SourceSpec? Read()
     {
@@ -25,16 +28,23 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
 
         Require(format is "vibration" || own is not null || paths.Length > 0, "path is missing; name the file");
         Require(format is not "idx" || fields["labelsPath"] is not null, "labelsPath is missing; name the idx file of the labels");
-        Require(format is "csv" || fields["csv"] is null, "csv belongs to files of format csv; remove it");
+        foreach (var key in (string[])["csv", "ignore", "window"])
+        {
+            Require(format is "csv" || fields[key] is null, $"{key} belongs to files of format csv; remove it");
+        }
+
         var label = new LabelReader(fields, predictsNumbers).Read();
         var classes = Classes();
+        FeatureSpec[] features = [.. Features()];
         return new()
         {
             Format = format,
             Own = own,
             Paths = [.. paths.Select(path => Paths.Resolve(path, path.Text, folder, fields.Problems))],
             LabelsPath = fields.Scalar("labelsPath") is { } labels ? Paths.Resolve(labels, labels.Text, folder, fields.Problems) : null,
-            Features = [.. Features()],
+            Features = features,
+            Ignore = Ignored(hasFeatures: features.Length > 0),
+            Window = WindowReader.Read(fields, features),
             Label = label.Label,
             Bands = label.Bands,
             Labels = label.Labels,
@@ -101,7 +111,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
         {
             var features = item switch
             {
-                SpecScalar { IsNull: false } scalar => Columns(scalar),
+                SpecScalar { IsNull: false } scalar => Columns(scalar, "features").Select(static name => new FeatureSpec { Column = name }),
                 SpecMapping mapping => Made(new Fields(mapping, "feature", JobKeys.Feature, fields.Problems)),
                 _ => NoColumn(item),
             };
@@ -112,6 +122,24 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
         }
     }
 
+    private string[] Ignored(bool hasFeatures)
+    {
+        string[] names = [.. fields.Scalars("ignore").SelectMany(scalar => Columns(scalar, "ignore")).Distinct(StringComparer.Ordinal)];
+        if (hasFeatures && names.Length > 0)
+        {
+            fields.Problems.Add(
+                fields["ignore"] ?? fields.Node,
+                $"dataset '{fields.Text("name")}': ignore and features exclude each other; name the columns under only one of them");
+        }
+
+        if (names.Length > MaxRange || Array.Exists(names, static name => name.Length is 0 or > LongestName))
+        {
+            fields.Wrong(fields["ignore"] ?? fields.Node, "ignore", $"at most {MaxRange} names of 1 to {LongestName} characters");
+        }
+
+        return names;
+    }
+
     private FeatureSpec[] NoColumn(SpecNode item)
     {
         fields.Wrong(item, "features", "a list of columns, such as p0..p63 or {cycle: hour, period: 24}");
@@ -119,24 +147,24 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
     }
 
     /// <summary>One column, or a range of numbered ones: <c>p0..p63</c>, <c>sensor_00..sensor_11</c>.</summary>
-    private IEnumerable<FeatureSpec> Columns(SpecScalar scalar)
+    private IEnumerable<string> Columns(SpecScalar scalar, string key)
     {
         var range = Range().Match(scalar.Text);
         if (!range.Success)
         {
-            return [new() { Column = scalar.Text }];
+            return [scalar.Text];
         }
 
         var first = int.Parse(range.Groups["first"].ValueSpan, CultureInfo.InvariantCulture);
         var last = int.Parse(range.Groups["last"].ValueSpan, CultureInfo.InvariantCulture);
         if (last < first || last - first >= MaxRange)
         {
-            fields.Wrong(scalar, "features", $"a rising range of at most {MaxRange} columns");
+            fields.Wrong(scalar, key, $"a rising range of at most {MaxRange} columns");
             return [];
         }
 
         var (stem, width) = (range.Groups["stem"].Value, range.Groups["first"].Length);
-        return Enumerable.Range(first, last - first + 1).Select(number => new FeatureSpec { Column = stem + number.ToString($"D{width}", CultureInfo.InvariantCulture) });
+        return Enumerable.Range(first, last - first + 1).Select(number => stem + number.ToString($"D{width}", CultureInfo.InvariantCulture));
     }
 
     private static IEnumerable<FeatureSpec> Made(Fields feature)

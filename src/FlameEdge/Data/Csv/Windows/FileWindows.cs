@@ -1,0 +1,108 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv.Windows;
+
+/// <summary>The windows of one file. As in telemetry, a window shows one thing without a break, and a shorter rest gives none.</summary>
+/// <remarks>Immutable. A place is an index into the rows that were given.</remarks>
+internal sealed class FileWindows
+{
+    private readonly int[] _rows;
+    private readonly int _samples;
+
+    // The places, with those of one series next to each other; null if there is one series.
+    private readonly int[]? _order;
+
+    // Where each window starts in this order.
+    private readonly List<int> _starts = [];
+
+    /// <summary>Cuts rows.</summary>
+    /// <param name="table">The file.</param>
+    /// <param name="rows">Its rows that count, ascending.</param>
+    /// <param name="window">Length and step.</param>
+    /// <param name="series">The column that tells several signals apart, whose rows may be mixed; null for one signal.</param>
+    /// <param name="follows">True if the row at the second place continues the one at the first.</param>
+    public FileWindows(CsvTable table, int[] rows, WindowSpec window, TextColumn? series, Func<int, int, bool> follows)
+    {
+        (Table, _rows, _samples) = (table, rows, window.Samples);
+        _order = series is null ? null : [.. ChosenRows.All(rows.Length).OrderBy(place => series.Code(rows[place]))];
+        var first = 0;
+        for (var next = 1; next <= rows.Length; next++)
+        {
+            if (next == rows.Length || series?.Code(RowAt(next - 1)) != series?.Code(RowAt(next)) || !follows(Place(next - 1), Place(next)))
+            {
+                AddStretch(first, next, window.Step ?? _samples);
+                first = next;
+            }
+        }
+    }
+
+    /// <summary>The file.</summary>
+    public CsvTable Table { get; }
+
+    /// <summary>Number of windows.</summary>
+    public int Count => _starts.Count;
+
+    /// <summary>The most rows that follow each other without a break.</summary>
+    public int LongestStretch { get; private set; }
+
+    /// <summary>Roughly the memory this holds, without the file.</summary>
+    public long Bytes => sizeof(int) * ((long)_rows.Length + (_order?.Length ?? 0) + _starts.Capacity);
+
+    /// <summary>A line with the number of rows that are in no window; null if there are none.</summary>
+    public DataText? Warning => LeftRows == 0
+        ? null
+        : (DataText)$"{Table.Name:shown}: {LeftRows} of {_rows.Length} rows give no window; one needs {_samples} rows without a break.";
+
+    private int LeftRows { get; set; }
+
+    /// <summary>The error of files without a single window.</summary>
+    public static DatasetException None(string name, int samples, int longest, string remedy) => SourceFile.Fault(
+        name,
+        $"no window is left: one needs {samples} rows without a break, and the longest stretch has {longest}. "
+        + $"A new class, file or part starts a new window. {remedy:shown}");
+
+    /// <summary>Where a window starts. Two windows share rows if their starts are less than a window apart.</summary>
+    public int StartOf(int window) => _starts[window];
+
+    /// <summary>The place of a window's last row.</summary>
+    public int LastPlaceOf(int window) => Place(_starts[window] + _samples - 1);
+
+    /// <summary>The values that a column has in a window; all NaN for a column that the file lacks.</summary>
+    public double[] SamplesOf(int window, NumberValues? column)
+    {
+        var samples = new double[_samples];
+        for (var at = 0; at < samples.Length; at++)
+        {
+            samples[at] = column is null ? double.NaN : column[RowAt(_starts[window] + at)];
+        }
+
+        return samples;
+    }
+
+    /// <summary>Writes a window's values: all features of the first column, then of the next.</summary>
+    public void Write(int window, IReadOnlyList<NumberValues?> columns, WindowRecipe recipe, Span<float> values)
+    {
+        for (var column = 0; column < columns.Count; column++)
+        {
+            recipe.Write(SamplesOf(window, columns[column]), values.Slice(column * recipe.Count, recipe.Count));
+        }
+    }
+
+    private int Place(int ordered) => _order?[ordered] ?? ordered;
+
+    private int RowAt(int ordered) => _rows[Place(ordered)];
+
+    private void AddStretch(int first, int end, int step)
+    {
+        var covered = first;
+        for (var start = first; start + _samples <= end; start += step)
+        {
+            _starts.Add(start);
+            covered = start + _samples;
+        }
+
+        LeftRows += end - covered;
+        LongestStretch = Math.Max(LongestStretch, end - first);
+    }
+}

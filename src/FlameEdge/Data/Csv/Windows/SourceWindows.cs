@@ -1,0 +1,147 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Csv.Windows;
+
+/// <summary>The windows of all files of a source, with their values. These are computed once, for they cost more than reading.</summary>
+/// <remarks>Immutable; safe for many readers.</remarks>
+internal sealed class SourceWindows
+{
+    private readonly SourceSpec _source;
+    private readonly WindowRecipe _recipe;
+    private readonly List<int> _lastRows = [];
+    private readonly List<int> _starts = [];
+    private readonly List<double> _means = [];
+    private readonly List<DataText> _warnings = [];
+    private readonly float[] _values;
+
+    /// <summary>Cuts the rows.</summary>
+    /// <param name="source">What was read.</param>
+    /// <param name="window">Its window.</param>
+    /// <param name="rows">The samples.</param>
+    /// <param name="cuts">The parts that no window may cross.</param>
+    /// <exception cref="DatasetException">No window is left, or they are too large.</exception>
+    public SourceWindows(SourceSpec source, WindowSpec window, CsvRows rows, SignalCuts cuts)
+    {
+        Check(source, window, rows);
+        (_source, Window, Rows, _recipe) = (source, window, rows, new(window.UsedFeatures, []));
+        SeriesColumn = cuts.Column is { } column && rows.Tables.All(table => table.Has(column)) ? column : null;
+        FileWindows[] files = [.. rows.Tables.Select((_, file) => cuts.Of(source, window, rows, file))];
+        _values = Allocate(files);
+        foreach (var (file, windows) in files.Index())
+        {
+            Add(windows, rows.Selected.StartOf(file));
+        }
+
+        if (_lastRows.Count == 0)
+        {
+            throw Array.Exists(files, static file => file.Count > 0)
+                ? SourceFile.Fault(rows.Name, "no window is left: each lacks its label or all values; check 'label' and 'features'")
+                : FileWindows.None(rows.Name, window.Samples, files.Max(static file => file.LongestStretch), "Lower 'window.samples'");
+        }
+    }
+
+    /// <summary>Length, step and features.</summary>
+    public WindowSpec Window { get; }
+
+    /// <summary>The samples.</summary>
+    public CsvRows Rows { get; }
+
+    /// <summary>The column that tells several signals in a file apart; null for none.</summary>
+    public string? SeriesColumn { get; }
+
+    /// <summary>The columns that are cut.</summary>
+    public IReadOnlyList<string> Columns => field ??= [.. Rows.Features.Select(static feature => feature.Column)];
+
+    /// <summary>[windows]: the last of <see cref="Rows"/> in each.</summary>
+    public IReadOnlyList<int> LastRows => _lastRows;
+
+    /// <summary>[windows]: two share rows if these are less than a window apart.</summary>
+    public IReadOnlyList<int> Starts => _starts;
+
+    /// <summary>[windows, labels]: the mean of each measured label; empty for plain classes.</summary>
+    public IReadOnlyList<double> Means => _means;
+
+    /// <summary>What gave no window, a line each.</summary>
+    public IReadOnlyList<DataText> Warnings => _warnings;
+
+    /// <summary>Roughly the memory this holds, without the files.</summary>
+    public long Bytes => (sizeof(float) * _values.LongLength) + (_lastRows.Count * WindowBytes);
+
+    private int Width => Columns.Count * _recipe.Count;
+
+    private long WindowBytes => (2 * sizeof(int)) + (sizeof(double) * Labels.Count);
+
+    private IReadOnlyList<string> Labels => field ??= Rows.Measured is null ? [] : [.. _source.Numbers.Select(static label => label.Column)];
+
+    /// <summary>The values of a window: all features of the first column, then of the next.</summary>
+    public ReadOnlySpan<float> ValuesOf(int window) => _values.AsSpan(window * Width, Width);
+
+    // A program can make a source that no job file gives.
+    private static void Check(SourceSpec source, WindowSpec window, CsvRows rows)
+    {
+        if (window.Problem is var (key, wanted))
+        {
+            throw new DatasetException($"window: {key} must be {wanted}");
+        }
+
+        if (source.Ahead is not null || source.Lags.Count > 0 || rows.Features.Any(static feature => feature.Kind != "value"))
+        {
+            throw new DatasetException("a window takes plain columns of numbers; remove 'ahead', 'lags' and features of other kinds");
+        }
+    }
+
+    private static NumberValues?[] ValuesOf(CsvTable table, IEnumerable<string> columns) =>
+        [.. columns.Select(column => table.Numbers(column)?.Values)];
+
+    private float[] Allocate(FileWindows[] files)
+    {
+        if ((long)Columns.Count * _recipe.Count > DescriptionText.MaxItems)
+        {
+            throw SourceFile.Fault(
+                Rows.Name,
+                $"{Columns.Count} columns with {_recipe.Count} values each are more than {DescriptionText.MaxItems} features; "
+                + $"name fewer columns, or fewer 'window.features'");
+        }
+
+        var count = files.Sum(static file => (long)file.Count);
+        if (count * Width > Array.MaxLength)
+        {
+            throw SourceFile.Fault(Rows.Name, $"{count} windows of {Width} features are too many for one dataset; raise 'window.step'");
+        }
+
+        var (budget, bytes) = (ReadingBudget.Current, count * ((sizeof(float) * Width) + WindowBytes));
+        budget.Hold(Rows.Name, "windows", bytes + files.Sum(static file => file.Bytes));
+        budget.CollectBefore(bytes);
+        return new float[count * Width];
+    }
+
+    private void Add(FileWindows file, int firstRow)
+    {
+        var (columns, labels) = (ValuesOf(file.Table, Columns), ValuesOf(file.Table, Labels));
+        var (budget, empty) = (ReadingBudget.Current, 0);
+        for (var window = 0; window < file.Count; window++)
+        {
+            budget.ThrowIfStopped();
+            var values = _values.AsSpan(_lastRows.Count * Width, Width);
+            file.Write(window, columns, _recipe, values);
+            double[] means = [.. labels.Select(label => WindowRecipe.MeanOf(file.SamplesOf(window, label)))];
+            if (!values.ContainsAnyExcept(float.NaN) || Array.Exists(means, double.IsNaN))
+            {
+                empty++;
+                continue;
+            }
+
+            _lastRows.Add(firstRow + file.LastPlaceOf(window));
+            _starts.Add(firstRow + file.StartOf(window));
+            _means.AddRange(means);
+        }
+
+        _warnings.AddRange(file.Warning is { } rest ? [rest] : []);
+        if (empty > 0)
+        {
+            _warnings.Add($"{file.Table.Name:shown}: {empty} of {file.Count} windows are left out, for they lack the label or all values.");
+        }
+    }
+}

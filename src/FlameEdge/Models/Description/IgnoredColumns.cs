@@ -1,0 +1,48 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Models.Description;
+
+/// <summary>Finds names under <c>ignore</c> that no file of a job has. The column that was meant would be learned from.</summary>
+internal static class IgnoredColumns
+{
+    /// <summary>The reason under <see cref="DataReport.LeftOut"/>.</summary>
+    public const string Reason = "ignored";
+
+    /// <summary>True if some report leaves out a column on purpose.</summary>
+    public static bool Has(IEnumerable<SourceReport> reports, string column) => reports.Any(report =>
+        report.Report.LeftOut.Any(other => other.Value == Reason && other.Key.Equals(column, StringComparison.OrdinalIgnoreCase)));
+
+    /// <summary>Checks the names.</summary>
+    /// <param name="reports">What the datasets hold.</param>
+    /// <param name="areAll">False if some dataset has not reported. Its file may have the column.</param>
+    /// <returns>A warning in that case; null if each name is found.</returns>
+    /// <exception cref="DatasetException">All have reported, and none has the column.</exception>
+    public static string? Check(IReadOnlyList<DataReport> reports, bool areAll)
+    {
+        string[] absent = [.. reports.SelectMany(static report => report.AbsentIgnored ?? [])];
+        if (absent.Length == 0)
+        {
+            return null;
+        }
+
+        string[] known = [.. reports.SelectMany(ColumnsOf).Distinct(StringComparer.Ordinal)];
+        var similar = known.Select(ComposedText.Of).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        if (Array.Find(absent, name => !similar.Contains(ComposedText.Of(name))) is not { } unknown)
+        {
+            return null;
+        }
+
+        var (name, hint) = (FaultText.Short(unknown), FaultText.Hint(unknown, known));
+        return areAll
+            ? throw new DatasetException($"ignore: no file has a column '{name}'{hint}")
+            : $"ignore: no file that was read has a column '{name}'{hint}";
+    }
+
+    private static IEnumerable<string> ColumnsOf(DataReport report) =>
+    [
+        .. report.Window?.Columns ?? report.Columns.Select(static column => column.Column),
+        .. report.LeftOut.Keys,
+        .. report.Label is { } label ? [label] : Array.Empty<string>(),
+    ];
+}

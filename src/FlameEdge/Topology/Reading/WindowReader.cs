@@ -1,0 +1,81 @@
+namespace FlameEdge.Topology.Reading;
+
+/// <summary>Reads how an entry's rows are cut into windows.</summary>
+internal static class WindowReader
+{
+    /// <summary>The entry's window; null if it has none, or a wrong one.</summary>
+    /// <param name="dataset">The entry.</param>
+    /// <param name="features">The columns that it names.</param>
+    public static WindowSpec? Read(Fields dataset, IReadOnlyList<FeatureSpec> features)
+    {
+        if (dataset["window"] is not { } node)
+        {
+            return null;
+        }
+
+        if (node is not SpecMapping mapping)
+        {
+            dataset.Wrong(node, "window", "a mapping such as { samples: 256 }");
+            return null;
+        }
+
+        RefuseOthers(dataset, features);
+        return Read(new Fields(mapping, "window", JobKeys.Window, dataset.Problems));
+    }
+
+    private static WindowSpec? Read(Fields fields)
+    {
+        if (fields.Required("samples", "give the rows of one window, such as samples: 256") is null
+            || fields.Whole("samples", 1, WindowSpec.MostSamples) is not { } samples)
+        {
+            return null;
+        }
+
+        var window = new WindowSpec { Samples = samples, Step = fields.Whole("step", 1, samples), Features = [.. Features(fields)] };
+        if (window.Problem is var (key, wanted))
+        {
+            fields.Problems.Add(fields[key] ?? fields.Node, $"window: {key} must be {wanted}");
+        }
+
+        return window;
+    }
+
+    private static IEnumerable<string> Features(Fields fields)
+    {
+        if (fields["features"] is SpecSequence { Items.Count: 0 } none)
+        {
+            fields.Problems.Add(none, "window: features is empty; name some, or remove the key to get all");
+        }
+
+        foreach (var word in fields.Scalars("features"))
+        {
+            if (WindowSpec.Known.Contains(Fields.Settle(word, WindowSpec.Known).Text))
+            {
+                yield return word.Text;
+                continue;
+            }
+
+            var hint = fields.Problems.Hint(word.Text, WindowSpec.Known);
+            fields.Problems.Add(word, $"window: unknown feature '{word.Text}'; use {string.Join(", ", WindowSpec.Known)}{hint}");
+        }
+    }
+
+    private static void RefuseOthers(Fields dataset, IReadOnlyList<FeatureSpec> features)
+    {
+        var name = $"dataset '{dataset.Text("name")}'";
+        foreach (var key in (string[])["ahead", "lags"])
+        {
+            if (dataset[key] is { } node && !dataset.Is(key, "none"))
+            {
+                dataset.Problems.Add(node, $"{name}: {key} and window exclude each other; remove one of them");
+            }
+        }
+
+        if (features.FirstOrDefault(static feature => feature.Kind != "value") is { } made)
+        {
+            dataset.Problems.Add(
+                dataset["features"] ?? dataset.Node,
+                $"{name}: a window takes plain columns of numbers, not the {made.Kind} '{made.Column}'; remove it from features");
+        }
+    }
+}
