@@ -6,7 +6,7 @@ using FlameEdge.Onnx.Graphs;
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>Uses the <c>predictor.onnx</c> of a job on live data.</summary>
-public sealed class LiveClassifier : IWindowClassifier
+public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
 {
     private readonly Predictor _predictor;
     private readonly int[] _places;
@@ -23,6 +23,9 @@ public sealed class LiveClassifier : IWindowClassifier
 
     /// <inheritdoc/>
     public bool NeedsScale => _predictor.Description.Standardize == "local";
+
+    /// <inheritdoc/>
+    DescribedWindow? IWindowedModel.Window => _predictor.Description.Window;
 
     /// <summary>Opens what a run leaves, of classes or of measured values, or a classifier of the user's own.</summary>
     /// <inheritdoc cref="OpenClassifier"/>
@@ -46,7 +49,7 @@ public sealed class LiveClassifier : IWindowClassifier
             string[] missing = [.. columns.Numbers.Where((_, index) => places[index] < 0), .. columns.Texts];
             return missing.Length == 0
                 ? new LiveClassifier(predictor, places)
-                : throw Missing(name, missing, values);
+                : throw Missing(name, predictor.Description, missing, values);
         }
         catch
         {
@@ -56,8 +59,22 @@ public sealed class LiveClassifier : IWindowClassifier
     }
 
     /// <summary>Says what a model needs and windows do not have.</summary>
-    internal static ModelMismatchException Missing(string name, IEnumerable<string> missing, IReadOnlyList<string> values) =>
-        new($"{name} needs {string.Join(", ", missing)}, which the dataset's windows do not have; they have {string.Join(", ", values)}");
+    internal static ModelMismatchException Missing(string name, DataDescription description, string[] missing, IReadOnlyList<string> values)
+    {
+        if (description.Window is not { Columns: { } columns, Features: { } features } window)
+        {
+            return new($"{name} needs {string.Join(", ", missing)}, which the dataset's windows do not have; "
+                + $"they have {string.Join(", ", values)}");
+        }
+
+        // Such a model has hundreds of inputs, and three settings make them all.
+        var places = ColumnPlaces.Of(columns, WindowNames.FieldsOf(values));
+        var fields = places.Contains(-1) ? $"\"fields\": {Listed(columns)}, " : string.Empty;
+        return new($"{name} needs {missing[0]}, which the dataset's windows do not have; write {fields}"
+            + $"\"window\": {{ \"samples\": {window.Samples} }}, \"features\": {Listed(features)} in the dataset");
+
+        static string Listed(IEnumerable<string> names) => $"[{string.Join(", ", names.Select(static one => $"\"{one}\""))}]";
+    }
 
     /// <inheritdoc/>
     public void ScaleBy(IReadOnlyList<float[]> windows) =>

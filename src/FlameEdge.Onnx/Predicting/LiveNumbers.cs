@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -6,7 +7,7 @@ using FlameEdge.Models.Description;
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>Uses the <c>predictor.onnx</c> of a job that learned measured values on live data.</summary>
-internal sealed class LiveNumbers : INumberModel
+internal sealed class LiveNumbers : INumberModel, IWindowedModel
 {
     private readonly Predictor _predictor;
     private readonly int[] _places;
@@ -23,7 +24,7 @@ internal sealed class LiveNumbers : INumberModel
         string[] missing = [.. columns.Numbers.Where((_, index) => _places[index] < 0), .. columns.Texts];
         if (missing.Length > 0)
         {
-            throw LiveClassifier.Missing(name, missing, values);
+            throw LiveClassifier.Missing(name, description, missing, values);
         }
 
         _predictor = predictor;
@@ -33,6 +34,9 @@ internal sealed class LiveNumbers : INumberModel
 
     /// <inheritdoc/>
     public IReadOnlyList<NumberLabel> Labels => _predictor.Labels;
+
+    /// <inheritdoc/>
+    public DescribedWindow? Window => _predictor.Description.Window;
 
     /// <inheritdoc/>
     public TimeSpan? Ahead => _predictor.Ahead;

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Settings;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
@@ -63,6 +64,9 @@ internal sealed record MonitorTerms
     /// <summary>Classes that raise an alarm at present.</summary>
     public IEnumerable<string> AlarmClasses => ChosenClasses ?? AllClasses.Skip(1);
 
+    /// <summary>Samples and rate of the dataset's windows; null for windows by time.</summary>
+    public DescribedWindow? Sampling { get; init; }
+
     /// <summary>The dataset's features, as its settings name them.</summary>
     public IReadOnlyList<string> Features { get; init; } = [];
 
@@ -104,6 +108,7 @@ internal sealed record MonitorTerms
             Classes = dataset.Classes,
             ChosenClasses = settings.Alarm.Classes,
             Features = [.. dataset.Features],
+            Sampling = WindowBuffer.Described(dataset),
             Window = new() { Samples = dataset.Window.Samples, Seconds = dataset.Window.Seconds, Step = dataset.Window.Step },
             SilentAfter = settings.SilentAfter is { } text ? TimeOf(text) : null,
             RaiseAfter = TimeOf(settings.Alarm.RaiseAfter),

@@ -42,9 +42,12 @@ internal sealed class MonitorModel
         {
             null => null,
             var name when LearnedModelName.Read(name) is { } job && host.Models is { } models =>
-                new LearnerWatch(job.Job, () => host.LearnerOf(terms.Dataset), new JobModelWatch(terms.Dataset, job, models, (content, text) => host.Open(content, text, terms.Values, terms.Classes), JudgeAsync, host.Time), host.Time),
-            var file => new ModelFileWatch(host.DataFolder, file, content => host.Open(content, file, terms.Values, terms.Classes)),
+                new LearnerWatch(job.Job, () => host.LearnerOf(terms.Dataset), new JobModelWatch(terms.Dataset, job, models, Open, JudgeAsync, host.Time), host.Time),
+            var file => new ModelFileWatch(host.DataFolder, file, content => Open(content, file)),
         };
+
+        IWindowClassifier Open(byte[] content, string name) =>
+            WindowFit.Checked(host.Open(content, name, terms.Values, terms.Classes), name, terms.Sampling);
     }
 
     /// <summary>Where the model in use is named.</summary>

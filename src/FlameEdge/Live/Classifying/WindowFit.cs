@@ -1,0 +1,37 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Live.Classifying;
+
+/// <summary>Refuses a model of other windows. Their values have the same names, but another meaning.</summary>
+internal static class WindowFit
+{
+    /// <summary>The model, if it fits.</summary>
+    /// <param name="model">What was opened; closed if it is refused.</param>
+    /// <param name="name">What messages call it.</param>
+    /// <param name="own">The dataset's windows; null for windows by time.</param>
+    /// <exception cref="ModelMismatchException">Its windows have another length.</exception>
+    public static IWindowClassifier Checked(IWindowClassifier model, string name, DescribedWindow? own)
+    {
+        if (model is not IWindowedModel { Window: { } learned } || Fault(learned, own) is not { } fault)
+        {
+            return model;
+        }
+
+        model.Dispose();
+        throw new ModelMismatchException($"{name} has learned from windows of {learned.Samples} samples{fault}, or learn the model again");
+    }
+
+    private static string? Fault(DescribedWindow learned, DescribedWindow? own)
+    {
+        if (own?.Samples != learned.Samples)
+        {
+            var length = own is null ? "a fixed time" : $"{own.Samples}";
+            return $", and the dataset's have {length}; write \"window\": {{ \"samples\": {learned.Samples} }} in the dataset";
+        }
+
+        return learned.RateHz is { } rate && own.RateHz is { } ownRate && rate != ownRate
+            ? $" at {rate} Hz, and the dataset has {ownRate} Hz; sample at the same rate"
+            : null;
+    }
+}
