@@ -60,6 +60,7 @@ public sealed class FlameEdgeModel : IDisposable
     }
 
     /// <summary>Predicts the class or the measured values of each row of a file, in its order.</summary>
+    /// <remarks>A model of windows cuts a file of raw samples as its job did, and gives one prediction for each window.</remarks>
     /// <param name="csvFile">A CSV or JSON file with the columns that the model learned from, in any order.</param>
     /// <param name="cancellationToken">Ends it.</param>
     /// <exception cref="DatasetException">The file is missing or broken, or lacks most of the columns.</exception>

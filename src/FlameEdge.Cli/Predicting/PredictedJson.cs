@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Cli.Output;
+using FlameEdge.Models.Description;
 using FlameEdge.Predicting;
 using FlameEdge.Rounds;
 using FlameEdge.Writing;
@@ -92,8 +93,9 @@ internal static class PredictedJson
     }
 }
 
-/// <summary>JSON of scores, generated ahead of time.</summary>
+/// <summary>JSON of scores and windows, generated ahead of time.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(ConfusionMatrix))]
+[JsonSerializable(typeof(DescribedWindow))]
 [JsonSerializable(typeof(IReadOnlyList<NumberScore>))]
 internal sealed partial class PredictionJson : JsonSerializerContext;

@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Text.Json;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Output;
+using FlameEdge.Cli.Predicting;
 using FlameEdge.Onnx.Inspection;
 using FlameEdge.Writing;
 using Spectre.Console;
@@ -40,6 +42,11 @@ internal static class ModelInspectVerb
         Terminal.Show(output, table);
         output.WriteLine($"{report.Name}: opset {report.Opset}{(report.Producer.Length > 0 ? $", by {report.Producer}" : "")}");
         output.WriteLine($"takes {Values(report.Inputs)}; gives {Values(report.Outputs)}");
+        if (report.Window is { } window)
+        {
+            output.WriteLine(WindowText.Of(window));
+        }
+
         output.WriteLine($"{report.Trainable:N0} values to learn, {report.Buffers:N0} running statistics, {report.Constant:N0} constants");
         output.WriteLine(report.Obstacle ?? report.Notice ?? "it can be trained");
     }
@@ -54,6 +61,12 @@ internal static class ModelInspectVerb
         json.WriteNumber("opset", report.Opset);
         WriteValues("inputs", report.Inputs);
         WriteValues("outputs", report.Outputs);
+        if (report.Window is { } window)
+        {
+            json.WritePropertyName("window");
+            JsonSerializer.Serialize(json, window, PredictionJson.Default.DescribedWindow);
+        }
+
         json.WriteStartArray("nodes");
         foreach (var node in report.Nodes)
         {

@@ -4,6 +4,7 @@ using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Gradients;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
+using FlameEdge.Onnx.Predicting;
 using FlameEdge.Onnx.Training;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
@@ -29,6 +30,7 @@ public static class ModelInspection
             Opset = ModelFile.OpsetOf(path),
             Inputs = [.. graph.Graph.Input.Select(ValueOf)],
             Outputs = [.. graph.Graph.Output.Select(output => types?.Of(output.Name) is { } type ? new ValueReport(output.Name, $"{type.Type}".ToLowerInvariant(), Text(type)) : ValueOf(output))],
+            Window = ModelMetadata.WindowOf(graph.Model),
             Nodes = nodes,
             Trainable = Count(nodes, TensorUse.Trained),
             Buffers = Count(nodes, TensorUse.Buffer),

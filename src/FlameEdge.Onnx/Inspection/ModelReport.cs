@@ -1,3 +1,5 @@
+using FlameEdge.Models.Description;
+
 namespace FlameEdge.Onnx.Inspection;
 
 /// <summary>What an ONNX file contains, and which of it can learn.</summary>
@@ -14,6 +16,9 @@ public sealed record ModelReport
 
     /// <summary>What it takes.</summary>
     public required IReadOnlyList<ValueReport> Inputs { get; init; }
+
+    /// <summary>The windows that a job's model has learned from; null for other models.</summary>
+    public DescribedWindow? Window { get; init; }
 
     /// <summary>What it gives.</summary>
     public required IReadOnlyList<ValueReport> Outputs { get; init; }

@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Unicode;
+using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
 
@@ -44,6 +45,20 @@ internal static class ModelMetadata
 
     /// <summary>The file takes rows that were scaled and standardized as <see cref="Data"/> says.</summary>
     public const string Prepared = "prepared";
+
+    /// <summary>The windows that a job's model has learned from; null for other models, and for a description that cannot be read.</summary>
+    public static DescribedWindow? WindowOf(ModelProto model)
+    {
+        try
+        {
+            var data = model.MetadataProps.FirstOrDefault(static property => property.Key == Data);
+            return data is null ? null : DescriptionText.ReadDescription(Encoding.UTF8.GetBytes(data.Value)).Window;
+        }
+        catch (PayloadException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Writes all properties; others that the file has stay.</summary>
     public static void Write(ModelProto model, DataDescription description, ModelOrigin origin, string rows)

@@ -1,6 +1,7 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Data.Csv.Times;
+using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;
@@ -10,7 +11,10 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Models.Loading.Csv;
 
 /// <summary>A csv or JSON file as a learned model takes it: the job's columns are found by name, nothing is scaled or standardized.</summary>
-/// <remarks>Immutable; safe for many readers. The file must stay as it is while <see cref="Cells"/> are read.</remarks>
+/// <remarks>
+/// Immutable; safe for many readers. The file must stay as it is while <see cref="Cells"/> are read.
+/// For a model of windows, a file of raw samples is cut. Each row is then a window, with the cells and the class of its last sample.
+/// </remarks>
 public sealed class MeasuredFile
 {
     private readonly CsvTable _table;
@@ -23,16 +27,20 @@ public sealed class MeasuredFile
     private readonly FileLabels? _labels;
     private readonly Dictionary<string, (string Column, int[] Places)> _older;
     private readonly List<string> _timeNotes = [];
+    private readonly MeasuredWindows? _windows;
 
-    private MeasuredFile(CsvTable table, CsvForm form, JsonRows? json, DataDescription description)
+    private MeasuredFile(CsvTable table, CsvForm form, JsonRows? json, DataDescription description, ModelWindow? window)
     {
         (_table, _form, _json, _description, _columns) = (table, form, json, description, MeasuredColumns.Of(description));
         _features = description.Features.ToLookup(static feature => feature.Column, StringComparer.Ordinal);
         _others = new(description, table);
         var times = TimesOf(table, description, _others, _timeNotes);
         _older = description.Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input)).ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
-        Measured = description.Measured is null ? null : FileNumbers.Of(table, description, times, _others);
         _labels = description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), description) : null;
+        _windows = window is null ? null : new(table, window, description, _labels);
+        Measured = description.Measured is not { } measured ? null
+            : _windows is null ? FileNumbers.Of(table, description, times, _others)
+            : _windows.MeansOf(measured);
         DecimalMark = _columns.Numbers.Select(Numbers).Any(column => column?.Mark == ',') ? ',' : '.';
         if (_columns.Numbers.Select(Numbers).FirstOrDefault(column => column is { IsSettled: false }) is { } either)
         {
@@ -44,7 +52,7 @@ public sealed class MeasuredFile
     public string Name => _table.Name;
 
     /// <summary>Number of rows.</summary>
-    public int Count => _table.Count;
+    public int Count => _windows?.Count ?? _table.Count;
 
     /// <summary>The measured values that the file itself has for each row, NaN where it has none; null where it lacks them, and for models of classes.</summary>
     public MeasuredLabels? Measured { get; }
@@ -64,6 +72,7 @@ public sealed class MeasuredFile
         .. _table.Notes.Select(note => note.Whole),
         .. _others.Warnings(),
         .. _timeNotes,
+        .. _windows?.Warning is { } rest ? [rest.Whole] : Array.Empty<string>(),
         .. _columns.Numbers.Where(column => Numbers(column) is null).Concat(_columns.Texts.Where(column => Texts(column) is null))
             .Select(column => $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."),
         .. _columns.Numbers.Select(Numbers).OfType<NumberColumn>().SelectMany(column => CsvFaults.Warnings(_table, column)).Select(warning => warning.Whole),
@@ -81,8 +90,10 @@ public sealed class MeasuredFile
         var spec = new CsvSpec { Missing = description.Missing ?? [], DecimalMark = decimalMark };
         var json = JsonRows.IsOne(path) ? JsonRows.Read(path) : null;
         var form = json?.Form ?? CsvTable.FormOf(DataFolder.Everywhere, path, spec);
-        var columns = MeasuredColumns.Of(description);
         var present = new ColumnNames(form.Names);
+        var window = WindowFor(description, present);
+        description = window?.SamplesOf(description) ?? description;
+        var columns = MeasuredColumns.Of(description);
         var asked = description.Features.Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column);
         RequireMostOf([.. asked.Distinct(StringComparer.Ordinal)], form.Names, present, path);
         List<string> numbers = [.. description.Features.Where(static feature => !MeasuredColumns.IsText(feature)).SelectMany(static feature => new[] { feature.Column, feature.Input }), .. (description.Measured ?? []).Select(static label => label.Column), .. description.Time ?? []];
@@ -93,7 +104,7 @@ public sealed class MeasuredFile
         }
 
         var kept = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
-        return new MeasuredFile(json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, spec) : CsvTable.Of(path, json, kept, spec), form, json, description);
+        return new MeasuredFile(json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, spec) : CsvTable.Of(path, json, kept, spec), form, json, description, window);
 
         string[] Own(List<string> names) => [.. names.Select(present.Like)];
     }
@@ -101,6 +112,11 @@ public sealed class MeasuredFile
     /// <summary>Some of the rows. In those of a series that the model is not for, all values are missing.</summary>
     public MeasuredRows Rows(int first, int count)
     {
+        if (_windows is not null)
+        {
+            return _windows.Rows(first, count);
+        }
+
         var width = _columns.Numbers.Count;
         var numbers = new float[checked(count * width)];
         foreach (var (at, name) in _columns.Numbers.Index())
@@ -118,20 +134,34 @@ public sealed class MeasuredFile
     }
 
     /// <summary>The class of a row among the job's, as the file has it; -1 where it has none, or one that the job does not know.</summary>
-    public int LabelOf(int row) => _labels?.Classes[row] ?? -1;
+    public int LabelOf(int row) => _labels?.Classes[RowOf(row)] ?? -1;
 
     /// <summary>The number in a column that the job reads as numbers, NaN where it is missing; null for all other columns.</summary>
-    public double? NumberOf(int row, string column) => _table.Numbers(column) is { IsNumeric: true } numbers ? numbers.Values[row] : null;
+    public double? NumberOf(int row, string column) => _table.Numbers(column) is { IsNumeric: true } numbers ? numbers.Values[RowOf(row)] : null;
 
     /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
-    public string Place(int row) => _table.Place(row);
+    public string Place(int row) => _table.Place(RowOf(row));
 
     /// <summary>The cells of each row as the file has them, without quotes and blanks around them.</summary>
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
-    public IEnumerable<IReadOnlyList<string>> Cells() => _json?.Cells ?? ReadCells();
+    public IEnumerable<IReadOnlyList<string>> Cells()
+    {
+        var cells = _json?.Cells ?? ReadCells();
+        return _windows?.LastCells(cells) ?? cells;
+    }
 
     /// <summary>True for a row of a series that the model is not for.</summary>
-    internal bool IsOfOtherSeries(int row) => _others.Contains(row);
+    internal bool IsOfOtherSeries(int row) => _others.Contains(RowOf(row));
+
+    private int RowOf(int row) => _windows?.RowOf(row) ?? row;
+
+    // A file may also hold finished windows, with a column for each feature.
+    private static ModelWindow? WindowFor(DataDescription description, ColumnNames present)
+    {
+        var isFinished = description.Features.Count(feature => present.Has(feature.Input)) * 2 >= description.Features.Count;
+        var window = isFinished ? null : ModelWindow.Of(description);
+        return description.Window is { IsOfFiles: true } || window?.Columns.Any(present.Has) == true ? window : null;
+    }
 
     private IEnumerable<IReadOnlyList<string>> ReadCells()
     {

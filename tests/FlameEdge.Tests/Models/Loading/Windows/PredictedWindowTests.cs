@@ -1,0 +1,81 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Loading.Csv;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Tests.Models.Loading.Windows;
+
+/// <summary>Files that a model of windows is applied to.</summary>
+public sealed class PredictedWindowTests : SignalFiles
+{
+    private DataDescription Model => ModelOf(Dataset(Source(Counting("aaabbb"), samples: 3, step: 2)));
+
+    [Fact]
+    public void A_window_has_the_cells_and_the_class_of_its_last_row()
+    {
+        var file = MeasuredFile.Read(FileOf(Counting("aaaabbbbb  ccc")), Model);
+
+        Assert.Equal([0f, 2, 4, 6, 6, 8, 11, 13], file.Rows(0, file.Count).Numbers);
+        Assert.Equal(["2 a", "6 b", "8 b", "13 c"], file.Cells().Select(static cells => string.Join(' ', cells)));
+        Assert.Equal([0, 1, 1, -1], Enumerable.Range(0, file.Count).Select(file.LabelOf));
+        Assert.Equal(6, file.NumberOf(1, "x"));
+        Assert.Contains(file.Warnings, static line => line.Contains("3 of 14 rows give no window", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_file_without_labels_is_one_signal()
+    {
+        var file = MeasuredFile.Read(FileOf(Counting("aabbb"), "X,note"), Model);
+
+        Assert.Equal([0f, 2, 2, 4], file.Rows(0, file.Count).Numbers);
+    }
+
+    [Fact]
+    public void A_file_of_finished_windows_is_not_cut() =>
+        Assert.Equal([1f, 7], MeasuredFile.Read(FileOf(["7,1"], "x max,x min"), Model).Rows(0, 1).Numbers);
+
+    [Theory]
+    [InlineData("x,state", "the longest stretch has 2")]
+    [InlineData("y,state", "there is no 'x'")]
+    public void A_file_without_a_window_is_refused(string header, string reason) => Assert.Contains(
+        reason,
+        Assert.Throws<DatasetException>(() => MeasuredFile.Read(FileOf(Counting("aab"), header), Model)).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void The_parts_of_a_column_are_cut_apart_and_keep_the_order_of_the_file()
+    {
+        var rows = Enumerable.Range(0, 8).Select(static row => $"{row},a,{"pq"[row % 2]}");
+        var source = Source(rows, samples: 2, header: "x,state,machine");
+
+        var file = MeasuredFile.Read(source.Paths[0], ModelOf(Dataset(source, new() { Kind = "column", Column = "machine", Value = "p" })));
+
+        Assert.Equal([0f, 2, 1, 3, 4, 6, 5, 7], file.Rows(0, file.Count).Numbers);
+        Assert.Equal(["2", "3", "6", "7"], file.Cells().Select(static cells => cells[0]));
+    }
+
+    [Fact]
+    public void A_measured_label_is_scored_by_its_mean()
+    {
+        var source = Source(["0,1", "1,2", "2,4", "3,8"], samples: 2) with { PredictsNumbers = true };
+
+        Assert.Equal([1.5, 6], MeasuredFile.Read(source.Paths[0], ModelOf(Dataset(source))).Measured!.Values.ToArray());
+    }
+
+    [Fact]
+    public void A_model_of_telemetry_cuts_a_file_with_its_bands()
+    {
+        var settings = new TelemetrySettings { Fields = ["motor x"], Features = ["rms", "envelope"], RateHz = 64, Bands = [0.5, 8, 32] };
+        double[] samples = [.. Enumerable.Range(0, 32).Select(static at => (double)(at * at % 11))];
+        var model = new DataDescription
+        {
+            Classes = ["a"],
+            Window = new(32, 64),
+            Features = [.. WindowFeatures.NamesOf(settings).Select(static name => new DescribedFeature { Column = name })],
+        };
+
+        var file = MeasuredFile.Read(FileOf(samples.Select(static sample => $"{sample},a"), "motor x,note"), model);
+
+        Assert.Equal(WindowFeatures.Of(settings, [samples]), file.Rows(0, file.Count).Numbers);
+    }
+}
