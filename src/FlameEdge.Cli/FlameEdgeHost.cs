@@ -35,7 +35,14 @@ public static class FlameEdgeHost
     /// <summary>What the tool is made of.</summary>
     internal static HostParts PartsOf(Action<RoleCatalog>? roles, IReadOnlyList<IEngine>? engines) => HostParts.Of(roles, engines) with
     {
-        Tool = new() { ReadYaml = YamlSpecReader.Read, Live = LiveProgress.On, ShowRounds = ResultTable.Write, Plots = LearningCurves.Of },
+        Tool = new()
+        {
+            ReadYaml = YamlSpecReader.Read,
+            Live = LiveProgress.On,
+            ShowRounds = ResultTable.Write,
+            ShowWorth = WorthText.Write,
+            Plots = LearningCurves.Of,
+        },
     };
 
     /// <summary>All commands with their options; docs/reference/commands.md is made of them.</summary>

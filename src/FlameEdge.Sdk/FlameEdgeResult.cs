@@ -24,6 +24,12 @@ public sealed class FlameEdgeResult : IDisposable
     /// <summary>Share of held-out rows that the last model classifies correctly, from 0 to 1; null without held-out rows, and for models of measured values.</summary>
     public double? Accuracy => _record is { Rounds: [.., var last] } ? last.Accuracy : null;
 
+    /// <summary>Why the model may be of no use, or why its score means little, such as a class that it never finds. Mostly empty.</summary>
+    public IReadOnlyList<string> Doubts => _record?.Doubts ?? [];
+
+    /// <summary>All features by what boosted trees gained from them, the largest share first. Empty for other models.</summary>
+    public IReadOnlyList<FeatureShare> Importance => _record?.Importance ?? [];
+
     /// <summary>The learned model; disposed with this result.</summary>
     /// <exception cref="ModelMismatchException">The run left none that takes named columns; the message says why.</exception>
     /// <exception cref="InvalidOperationException">The top aggregator ran elsewhere, or the job has none.</exception>

@@ -16,6 +16,9 @@ internal static class Figures
 
     public static string Seconds(double seconds) => Invariant($"{seconds:0.00} s");
 
+    /// <summary>A share from 0 to 1, such as <c>46 %</c> or <c>0.3 %</c>.</summary>
+    public static string Percent(double share) => share < 0.01 ? Invariant($"{share * 100:0.#} %") : Invariant($"{share * 100:0} %");
+
     public static string Score(double? score) => score is { } value ? Invariant($"{value:0.0000}") : "-";
 
     /// <summary>A score with the rows it was measured on, where that is known.</summary>

@@ -82,7 +82,7 @@ internal static class RunVerb
         var results = await new JobRun(request, plan, parts, loggers, talk).RunAsync(show, cancellationToken);
         if (results.Results.Count > 0)
         {
-            Write([.. results.Results.OrderBy(result => result.Server, StringComparer.Ordinal)], results, request, parts, streams.Output);
+            Write(results, request, plan, parts, streams.Output);
         }
         else if (results.HasEvents && !request.IsJson)
         {
@@ -92,8 +92,9 @@ internal static class RunVerb
         return ExitCode.Ok;
     }
 
-    private static void Write(IReadOnlyList<JobResult> all, RunResults results, RunRequest request, HostParts parts, TextWriter output)
+    private static void Write(RunResults results, RunRequest request, JobPlan plan, HostParts parts, TextWriter output)
     {
+        IReadOnlyList<JobResult> all = [.. results.Results.OrderBy(result => result.Server, StringComparer.Ordinal)];
         if (request.IsJson)
         {
             output.WriteLine(all is [var one] ? JsonSerializer.Serialize(one, RoundsJson.Default.JobResult) : JsonSerializer.Serialize(all, RoundsJson.Default.IReadOnlyListJobResult));
@@ -103,6 +104,7 @@ internal static class RunVerb
         foreach (var result in all)
         {
             Show(result, parts, output);
+            parts.Tool?.ShowWorth(output, plan.Job, result);
         }
 
         output.WriteLine($"results in {Path.GetFullPath(request.Out)}: {string.Join(", ", results.Files)}");

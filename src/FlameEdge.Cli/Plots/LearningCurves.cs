@@ -1,29 +1,45 @@
 using FlameEdge.Rounds;
-using FlameEdge.Topology;
+using FlameEdge.Running;
 
 namespace FlameEdge.Cli.Plots;
 
-/// <summary>The pictures of a result: <c>accuracy.png</c>, <c>loss.png</c> and <c>confusion.png</c>, or <c>error.png</c> and <c>predicted.png</c> of measured values, where there are such figures.</summary>
+/// <summary>The pictures of a result: one for each kind of figure that it has.</summary>
 internal static class LearningCurves
 {
     /// <summary>Each picture's file name, and what writes it to a path.</summary>
-    public static IEnumerable<(string Name, Action<string> Write)> Of(JobPlan plan, IReadOnlyList<RoundResult> rounds) =>
+    public static IEnumerable<(string Name, Action<string> Write)> Of(JobResult result) =>
     [
-        .. Curve(plan, rounds, "accuracy.png", "accuracy", round => round.Accuracy, isShare: true),
-        .. Curve(plan, rounds, "loss.png", "loss", round => round.Loss),
-        .. Confusion(plan, rounds),
-        .. NumberPlots.Of(plan.Job.Title, rounds),
+        .. Curve(result, "accuracy", round => round.Accuracy, isShare: true, MostFrequentShare(result.Rounds)),
+        .. Curve(result, "loss", round => round.Loss),
+        .. Confusion(result),
+        .. NumberPlots.Of(result.Title, result.Rounds),
+        .. Importance(result),
     ];
 
-    private static IEnumerable<(string Name, Action<string> Write)> Curve(JobPlan plan, IReadOnlyList<RoundResult> rounds, string name, string what, Func<RoundResult, double?> value, bool isShare = false)
+    private static IEnumerable<(string Name, Action<string> Write)> Curve(
+        JobResult result, string what, Func<RoundResult, double?> value, bool isShare = false, double? mostFrequent = null)
     {
-        var points = rounds.Where(round => value(round) is not null).ToList();
-        if (points.Count > 0)
+        var points = result.Rounds.Where(round => value(round) is not null).ToList();
+        if (points.Count == 0)
         {
-            (string, IReadOnlyList<double>, IReadOnlyList<double>) series = (what, [.. points.Select(round => (double)round.Round)], [.. points.Select(round => value(round)!.Value)]);
-            yield return (name, path => LearningCurvePlot.Write(path, $"{plan.Job.Title}: {what} by round", $"{what}{RowsOf(points)}", [series], "round", isShare));
+            yield break;
         }
+
+        double[] rounds = [.. points.Select(round => (double)round.Round)];
+        double[] values = [.. points.Select(value).OfType<double>()];
+        List<(string, IReadOnlyList<double>, IReadOnlyList<double>)> lines = [("model", rounds, values)];
+        if (mostFrequent is { } level)
+        {
+            lines.Add(("most frequent class", rounds, Array.ConvertAll(rounds, _ => level)));
+        }
+
+        var title = $"{result.Title}: {what} by round";
+        yield return ($"{what}.png", path => LearningCurvePlot.Write(path, title, $"{what}{RowsOf(points)}", lines, "round", isShare));
     }
+
+    // The accuracy of a model that always answers with that class. Only the last round has the rows of each class.
+    private static double? MostFrequentShare(IReadOnlyList<RoundResult> rounds) =>
+        rounds is [.., { Matrix: { Rows: > 0 } matrix }] ? (double)matrix.Classes.Max(static one => one.Rows) / matrix.Rows : null;
 
     // Records of earlier versions do not say it; where devices come and go it changes.
     private static string RowsOf(List<RoundResult> points)
@@ -32,11 +48,19 @@ internal static class LearningCurves
         return rows switch { [] => string.Empty, [var one] => $" on {one} rows", [var least, .., var most] => $" on {least} to {most} rows" };
     }
 
-    private static IEnumerable<(string Name, Action<string> Write)> Confusion(JobPlan plan, IReadOnlyList<RoundResult> rounds)
+    private static IEnumerable<(string Name, Action<string> Write)> Confusion(JobResult result)
     {
-        if (rounds is [.., { Matrix: { HasCounts: true } matrix }])
+        if (result.Rounds is [.., { Matrix: { HasCounts: true } matrix }])
         {
-            yield return ("confusion.png", path => ConfusionPlot.Write(path, $"{plan.Job.Title}: scored on {matrix.Rows} rows", matrix));
+            yield return ("confusion.png", path => ConfusionPlot.Write(path, $"{result.Title}: scored on {matrix.Rows} rows", matrix));
+        }
+    }
+
+    private static IEnumerable<(string Name, Action<string> Write)> Importance(JobResult result)
+    {
+        if (result.Importance is { Count: > 0 } importance)
+        {
+            yield return (RunResults.ImportanceFile, path => ImportancePlot.Write(path, result.Title, importance));
         }
     }
 }

@@ -4,8 +4,10 @@ using FlameEdge.Agent;
 using FlameEdge.Cli.Learning;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
+using FlameEdge.Cli.Plots;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Operating;
+using FlameEdge.Running;
 using FlameEdge.Topology;
 using Spectre.Console;
 
@@ -18,7 +20,11 @@ internal static class JobShowVerb
     {
         var verb = new Command("show", "Show the state of a job. With --out, also write the model of its last checkpoint.");
         var name = JobControlVerbs.Name();
-        var folder = new Option<string?>("--out") { Description = "folder for model.parameters, model.onnx and predictor.onnx", HelpName = "DIR" };
+        var folder = new Option<string?>("--out")
+        {
+            Description = "folder for model.parameters, model.onnx, predictor.onnx, and importance.png of trees",
+            HelpName = "DIR",
+        };
         verb.Add(name);
         var asking = new OperatorArguments(verb);
         verb.Add(folder);
@@ -47,11 +53,13 @@ internal static class JobShowVerb
 
                 NumberTable.Write(output, status.Numbers);
                 WriteWorkers(output, status, await JobWorkers.ReadAsync(session, status, cancellationToken));
+                WorthText.Write(output, status.Matrix, status.Importance);
             }
 
             if (parsed.GetValue(folder) is { } into)
             {
-                foreach (var line in await JobResults.FetchAsync(session, job, into, asking.Timeout(parsed), cancellationToken))
+                var lines = await JobResults.FetchAsync(session, job, into, asking.Timeout(parsed), cancellationToken);
+                foreach (var line in lines.Concat(WritePicture(status, into)))
                 {
                     (asking.IsJson(parsed) ? parsed.InvocationConfiguration.Error : output).WriteLine(line);
                 }
@@ -60,6 +68,20 @@ internal static class JobShowVerb
             return ExitCode.Ok;
         });
         return verb;
+    }
+
+    private static IEnumerable<string> WritePicture(JobStatus status, string folder)
+    {
+        var path = Path.GetFullPath(Path.Combine(folder, RunResults.ImportanceFile));
+        if (status.Importance is not { Count: > 0 } importance)
+        {
+            // A picture of an earlier model would be taken for this one's.
+            File.Delete(path);
+            return [];
+        }
+
+        ImportancePlot.Write(path, status.Job, importance);
+        return [path];
     }
 
     private static void WriteWorkers(TextWriter output, JobStatus status, IReadOnlyList<JobWorker> workers)

@@ -52,6 +52,9 @@ internal sealed record ToolParts
     /// <summary>Shows a result to people.</summary>
     public required Action<TextWriter, JobResult> ShowRounds { get; init; }
 
+    /// <summary>Shows what the model of a result is worth.</summary>
+    public required Action<TextWriter, JobSpec, JobResult> ShowWorth { get; init; }
+
     /// <summary>Pictures of a result: a file's name, and what writes it to a path.</summary>
-    public required Func<JobPlan, IReadOnlyList<RoundResult>, IEnumerable<(string Name, Action<string> Write)>> Plots { get; init; }
+    public required Func<JobResult, IEnumerable<(string Name, Action<string> Write)>> Plots { get; init; }
 }

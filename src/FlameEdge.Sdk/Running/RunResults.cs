@@ -14,10 +14,15 @@ using FlameEdge.Topology;
 namespace FlameEdge.Running;
 
 /// <summary>Keeps how the job ended and writes it: <c>result.json</c>, <c>model.parameters</c>, <c>model.onnx</c>, <c>predictor.onnx</c>, and plots where the program has them; of several experiments each into a folder named after its top aggregator.</summary>
-internal sealed class RunResults(string folder, JobPlan plan, Func<string> runtime, Func<JobPlan, IReadOnlyList<RoundResult>, IEnumerable<(string Name, Action<string> Write)>>? plots) : IJobObserver
+internal sealed class RunResults(
+    string folder, JobPlan plan, Func<string> runtime, Func<JobResult, IEnumerable<(string Name, Action<string> Write)>>? plots)
+    : IJobObserver
 {
     /// <summary>The file of what workers told, an object a line.</summary>
     public const string EventsFile = "events.jsonl";
+
+    /// <summary>The picture of what trees learned from.</summary>
+    public const string ImportanceFile = "importance.png";
 
     private readonly Lock gate = new();
 
@@ -67,11 +72,13 @@ internal sealed class RunResults(string folder, JobPlan plan, Func<string> runti
             Title = plan.Job.Title,
             State = end.State,
             Reason = end.Reason,
+            Doubts = end.Doubts.Count > 0 ? end.Doubts : null,
             Runtime = runtime(),
             Server = experiment is null ? null : worker.Value,
             Workers = experiment?.Count ?? plan.Workers.Count,
             Model = end.Model.ContentHash(),
             Data = end.Data is { } data ? JsonElement.Parse(DescriptionText.Write(data)) : null,
+            Importance = end.Importance,
             Rounds = end.Rounds,
         };
         lock (gate)
@@ -79,7 +86,8 @@ internal sealed class RunResults(string folder, JobPlan plan, Func<string> runti
             var (files, place) = (new List<string>(), experiment is null ? string.Empty : $"{worker}/");
             Directory.CreateDirectory(Path.Combine(folder, place));
             WriteModel(end.Model, end.Exporter, end.Description, end.Rounds.Count > 0 ? end.Rounds[^1].Round : 0, $"{place}model", $"{place}predictor", files);
-            foreach (var (name, write) in plots?.Invoke(plan, end.Rounds) ?? [])
+            WriteOrRemove(place + ImportanceFile, null, files);
+            foreach (var (name, write) in plots?.Invoke(result) ?? [])
             {
                 Produce(place + name, write, files);
             }

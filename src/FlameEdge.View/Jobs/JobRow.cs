@@ -24,6 +24,9 @@ internal sealed record JobRow
     /// <summary>Scores of each class. Only the job's own page gets them.</summary>
     public IReadOnlyList<ClassScore>? Classes { get; init; }
 
+    /// <summary>The features that trees learned most from. Only the job's own page gets them.</summary>
+    public IReadOnlyList<FeatureShare>? Importance { get; init; }
+
     public double? Accuracy { get; init; }
 
     public int? EvaluationRows { get; init; }

@@ -22,7 +22,8 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
         if (!ReferenceEquals(job, _job))
         {
             var row = JobRow.Of(job ?? _job! with { IsGone = true }); // not null: one of them differs from null
-            await page.SendAsync("job", row with { Classes = job?.Status.Matrix?.Classes }, JobJson.Default.JobRow, cancellationToken);
+            row = row with { Classes = job?.Status.Matrix?.Classes, Importance = job?.Status.Importance };
+            await page.SendAsync("job", row, JobJson.Default.JobRow, cancellationToken);
             _job = job;
         }
 

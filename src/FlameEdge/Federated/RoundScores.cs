@@ -12,10 +12,6 @@ internal static class RoundScores
     public static RoundResult With(this RoundResult round, EvaluationResult score, DataDescription? description) =>
         round with { Accuracy = score.Numbers is null ? score.Accuracy : null, Loss = HeldScore.Finite(score.Loss), EvaluationRows = score.Samples, Matrix = score.Matrix?.Named(description?.Classes), Numbers = score.Numbers };
 
-    /// <summary>Says that the last model is no better than a simpler answer; null where it is better.</summary>
-    public static string? DoubtOf(RoundResult? last) =>
-        last?.Numbers?.Select(static number => number.Doubt).OfType<string>().ToArray() is { Length: > 0 } doubts ? string.Join("; ", doubts) : null;
-
     /// <summary>The record with its model's score on the rows that devices hold out.</summary>
     public static RoundResult With(this RoundResult round, HeldScore score, DataDescription? description) => round with
     {

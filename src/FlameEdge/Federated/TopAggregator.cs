@@ -409,14 +409,19 @@ public abstract class TopAggregator : IRole
         var divergence = rounds.Count == 0 ? null : Divergence.Of(rounds[^1], evaluation, context.Description, context.Job.Training.LearningRate);
         var reason = HasFailed ? divergence ?? (IsGivenUp ? $"{failures} rounds in a row ended {Shortage}" : $"no round had a quorum: the last of {rounds.Count} ended {Shortage}")
             : rounds.Count < Rounds.Count ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {context.Job.Privacy?.Epsilon:0.###} after {rounds.Count} of {Rounds.Count}"
-            : divergence ?? (context.Job.Personal?.Kind == PersonalSpec.FedPer ? null : RoundScores.DoubtOf(rounds.Count == 0 ? null : rounds[^1])); // With fedper the shared model is a part of each device's own.
+            : null;
+        IReadOnlyList<string> doubts = HasFailed ? []
+            : divergence is not null ? [divergence]
+            : ModelDoubts.Of(context, rounds.Count == 0 ? null : rounds[^1]);
         var state = HasFailed ? "failed" : "completed";
         trainer!.Load(Model);
         var end = Server.Travel == trainer.Layout ? model! : new ParameterSet(trainer.Layout, Model.ToArray());
-        var ended = new JobEnd(run, state, reason, await rounds.AllAsync(cancellationToken), end, trainer as IModelExporter)
+        var all = await rounds.AllAsync(cancellationToken);
+        var ended = new JobEnd(run, state, ModelDoubts.After(reason, doubts), all, end, trainer as IModelExporter)
         {
             Description = context.Description,
             Data = context.Data,
+            Doubts = doubts,
             Importance = ownUpdates?.ImportanceOf(context.Description),
         };
         context.Observer.JobEnded(context.Worker.Id, ended);

@@ -13,6 +13,10 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 {
     private const int ListedInRound = 20;
     private const int VerdictsPerEvent = 100;
+    private const int ShareDecimals = 4;
+
+    // A character takes up to six bytes as JSON, and a retained notice holds 4 KiB.
+    private const int LongestReason = 600;
 
     // Each round has a notice of its own; "running" need not be said more often than this.
     private const double SecondsBetweenStates = 1;
@@ -90,10 +94,15 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end)
     {
-        if (IsTold(worker))
+        if (!IsTold(worker))
         {
-            State(new StateNotice(end.State, end.Rounds.Count, plan.Job.Rounds.Count, end.Run, end.Reason is { Length: > 500 } ? end.Reason[..500] : end.Reason));
+            return;
         }
+
+        var reason = RetainedForm.Cut(end.Reason, LongestReason);
+        var bare = new StateNotice(end.State, end.Rounds.Count, plan.Job.Rounds.Count, end.Run, reason);
+        var whole = bare with { Importance = end.Importance?.Take(FeatureShare.MostPosted).Select(Short).ToList() };
+        Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(whole), () => Json(bare)]));
     }
 
     /// <summary>Sends what is still to be said, within a bound.</summary>
@@ -102,6 +111,8 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     // People read these; the record of the round has all digits.
     private static WorkerVerdict Short(WorkerVerdict verdict) =>
         verdict.Loss is { } loss && double.IsFinite(loss) ? verdict with { Loss = double.Parse(loss.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture) } : verdict;
+
+    private static FeatureShare Short(FeatureShare feature) => feature with { Share = Math.Round(feature.Share, ShareDecimals) };
 
     private bool IsTold(WorkerId worker) => Only is null || worker == Only;
 
@@ -133,7 +144,9 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         static byte[] Json(RoundNotice form) => JsonSerializer.SerializeToUtf8Bytes(form, NoticeJson.Default.RoundNotice);
     }
 
-    private void State(StateNotice notice) => Post(BulletinKind.State, JsonSerializer.SerializeToUtf8Bytes(notice, NoticeJson.Default.StateNotice));
+    private static byte[] Json(StateNotice notice) => JsonSerializer.SerializeToUtf8Bytes(notice, NoticeJson.Default.StateNotice);
+
+    private void State(StateNotice notice) => Post(BulletinKind.State, Json(notice));
 
     private void Post(BulletinKind kind, byte[] json) => queue.Post(kind, json);
 }
@@ -150,8 +163,12 @@ public sealed record SpecNotice(string Job, string Title, int Rounds, Dictionary
 /// <param name="Round">The last completed round.</param>
 /// <param name="Rounds">Number of rounds of the job.</param>
 /// <param name="Run">Name of the run, once it is over.</param>
-/// <param name="Reason">Why it failed.</param>
-public sealed record StateNotice(string State, int Round, int Rounds, string? Run, string? Reason);
+/// <param name="Reason">Why it failed, or the doubts about its model.</param>
+public sealed record StateNotice(string State, int Round, int Rounds, string? Run, string? Reason)
+{
+    /// <summary>The ten features that boosted trees learned most from, once the run is over. Left out if they do not fit.</summary>
+    public IReadOnlyList<FeatureShare>? Importance { get; init; }
+}
 
 /// <summary>The newest round in brief.</summary>
 /// <param name="Round">Number of the round, from 1.</param>

@@ -17,8 +17,11 @@ public sealed record JobResult
     /// <summary><c>completed</c> or <c>failed</c>.</summary>
     public required string State { get; init; }
 
-    /// <summary>Why it failed.</summary>
+    /// <summary>Why it failed or ended early, followed by the doubts.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>Why the model may be of no use, or why its score means little. Missing if there is no doubt.</summary>
+    public IReadOnlyList<string>? Doubts { get; init; }
 
     /// <summary>Framework, engine and instruction set that computed it. Only the same ones give exactly the same model again.</summary>
     public required string Runtime { get; init; }
@@ -34,6 +37,9 @@ public sealed record JobResult
 
     /// <summary>What the run learned from: <c>description</c> has its classes and features, <c>datasets</c> the rows of each dataset.</summary>
     public JsonElement? Data { get; init; }
+
+    /// <summary>All features by what boosted trees gained from them, the largest share first. Missing for other models.</summary>
+    public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
     /// <summary>All rounds.</summary>
     public required IReadOnlyList<RoundResult> Rounds { get; init; }

@@ -8,7 +8,7 @@ namespace FlameEdge.Tasklets;
 /// <summary>How a job ended.</summary>
 /// <param name="Run">This run's name, kept over resumes.</param>
 /// <param name="State"><c>completed</c> or <c>failed</c>.</param>
-/// <param name="Reason">Why it failed; null where it did not.</param>
+/// <param name="Reason">Why it failed or ended early, followed by <see cref="Doubts"/>; null if there is neither.</param>
 /// <param name="Rounds">Every round, those before a resume included.</param>
 /// <param name="Model">The last model.</param>
 /// <param name="Exporter">Writes the last model for other programs, during the call only; null where the engine cannot.</param>
@@ -19,6 +19,9 @@ public sealed record JobEnd(string Run, string State, string? Reason, IReadOnlyL
 
     /// <summary>The same with what each dataset holds, as far as it was reported; null where the workers agreed on nothing.</summary>
     public DescribedData? Data { get; init; }
+
+    /// <summary>Why the model may be of no use, or why its score means little. Empty for a job that failed.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
 
     /// <summary>All features by what boosted trees gained from them, the largest share first; null for other models.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }

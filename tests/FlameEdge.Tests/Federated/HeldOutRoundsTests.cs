@@ -44,6 +44,28 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
     }
 
     [Theory]
+    [InlineData("flat", false)]
+    [InlineData("flat", true)]
+    [InlineData("tree", true)]
+    [InlineData("ring", false)]
+    [InlineData("hybrid", false)]
+    public async Task A_job_completes_with_a_doubt_about_a_score_on_few_rows(string topology, bool isApart)
+    {
+        var plan = Plan(topology, "local");
+        var datasets = plan.Job.Datasets.ToDictionary(entry => entry.Key, entry => entry.Value with { HoldOut = 0.1 });
+        plan = new(plan.Job with { Datasets = datasets }, plan.Workers);
+
+        var observer = isApart
+            ? await RunApartAsync(plan)
+            : await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
+
+        // Each device holds back 1 of 17 worn rows, and 3 of the other 33.
+        Assert.Equal("completed", observer.End!.State);
+        Assert.Equal("the score is of only 16 rows and may be chance: score at least 30", observer.End.Doubts[0]);
+        Assert.Equal(string.Join("; ", observer.End.Doubts), observer.End.Reason);
+    }
+
+    [Theory]
     [InlineData("flat", "local")]
     [InlineData("tree", "local")]
     [InlineData("flat", "pooled")]
@@ -70,12 +92,13 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         var apart = await RunApartAsync(plan);
 
         Assert.All(apart.End!.Rounds, round => Assert.Null(round.Accuracy));
+        Assert.StartsWith("the model has no score, because devices send none", Assert.Single(apart.End.Doubts), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_score_of_learned_rows_and_a_job_without_any_say_so()
     {
-        var plan = Plan("flat", "none");
+        var plan = Plan("flat", "local");
         var datasets = plan.Job.Datasets.ToDictionary(entry => entry.Key, entry => entry.Value with { HoldOut = 0 });
         var copy = datasets[TestJobs.Data(0)] with { Id = TestJobs.Test };
 
@@ -83,8 +106,15 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         Assert.Contains("the scores are of rows that were learned", await SaidAsync(plan.Job with { Datasets = datasets, Evaluation = TestJobs.Data(1) }), StringComparison.Ordinal);
         Assert.Contains("the scores are of rows that were learned", await SaidAsync(plan.Job with { Datasets = new Dictionary<DatasetId, DatasetSpec>(datasets) { [TestJobs.Test] = copy }, Evaluation = TestJobs.Test }), StringComparison.Ordinal);
 
-        async Task<string> SaidAsync(JobSpec job) =>
-            string.Join('\n', (await new InMemoryJob(new(job, plan.Workers)) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken)).Lines);
+        // The warning at the start comes again at the end.
+        async Task<string> SaidAsync(JobSpec job)
+        {
+            var run = new InMemoryJob(new(job, plan.Workers)) { Datasets = new FileDatasets(new()) };
+            var observer = await run.RunAsync(TestContext.Current.CancellationToken);
+            var doubt = observer.End!.Doubts[0];
+            Assert.Contains(observer.Lines, line => line.Contains(doubt, StringComparison.Ordinal));
+            return doubt;
+        }
     }
 
     [Fact]

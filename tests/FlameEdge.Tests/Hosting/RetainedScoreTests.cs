@@ -5,6 +5,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Hosting;
 using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 
@@ -58,6 +59,33 @@ public sealed class RetainedScoreTests
         NumberScore[] bare = [.. numbers.Select(number => number with { Matrix = null })];
         Assert.Equal(fits ? bare : null, JsonSerializer.Deserialize(posted.Json.Span, NoticeJson.Default.RoundNotice)!.Numbers);
         Assert.Equal(fits ? bare : null, Written(Status with { Numbers = bare, FormerNumbers = bare }).Numbers);
+    }
+
+    [Theory]
+    [InlineData("speed", true)]
+    [InlineData("磨", false)]
+    public async Task The_end_is_posted_with_the_ten_largest_features_if_they_fit(string column, bool fits)
+    {
+        var bulletin = new MemoryBulletin();
+        var plan = TestJobs.Flat(3, new RoundSpec(), new TrainingSpec());
+        var name = fits ? column : string.Concat(Enumerable.Repeat(column, 199));
+        FeatureShare[] shares = [.. Enumerable.Range(0, 3000).Select(index => new FeatureShare($"{name}{index}", 1 / 3000.0))];
+        var reason = string.Concat(Enumerable.Repeat(fits ? "a" : "a🔧", 900));
+        var end = new JobEnd("run", "completed", reason, [], null!, null) { Importance = shares }; // Notices have no model.
+
+        await using (var notices = new JobNotices(bulletin, plan, new AgentId("a")))
+        {
+            notices.JobEnded(new WorkerId("aggregator_0"), end);
+        }
+
+        var topic = BulletinTopic.OfJob(plan.Job.Name, new AgentId("a"), BulletinKind.State);
+        var posted = await bulletin.ReadAsync(topic, TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        Assert.InRange(posted!.Json.Length, 1, BulletinTopic.MaximumRetainedBytes);
+        FeatureShare[] largest = [.. shares.Take(10).Select(static one => one with { Share = 0.0003 })];
+        Assert.Equal(fits ? largest : null, JsonSerializer.Deserialize(posted.Json.Span, NoticeJson.Default.StateNotice)!.Importance);
+        var status = Written(Status with { Matrix = Matrix(300), Importance = largest });
+        Assert.Equal(fits ? largest : null, status.Importance);
+        Assert.Equal(3, status.Workers["running"]);
     }
 
     [Fact]

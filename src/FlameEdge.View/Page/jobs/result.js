@@ -5,10 +5,11 @@ import { saveAs } from "../charts/saving.js";
 import { share, some } from "./figures.js";
 import { redraw, table } from "./table.js";
 
-/** What a job has learned: its recall by class, and its model as a file. */
+/** What a job has learned: its recall by class, the features that mattered, and its model as a file. */
 export class Result {
   #name;
   #content = element("div", {});
+  #importance = element("div", { class: "importance" });
   #report = element("p", { class: "report", role: "status" });
   #button = element("button", { type: "button" },
     element("strong", {}, "Download the model"), element("span", {}, "An ONNX file, for 'flame-edge model predict' and ONNX Runtime."));
@@ -17,7 +18,8 @@ export class Result {
   constructor(name) {
     this.#name = name;
     this.element = element("section", { class: "panel wide result", hidden: "" },
-      element("h3", {}, "What it has learned"), this.#content, element("div", { class: "buttons" }, this.#button), this.#report);
+      element("h3", {}, "What it has learned"), this.#content, this.#importance,
+      element("div", { class: "buttons" }, this.#button), this.#report);
     this.#button.addEventListener("click", () => this.#download());
   }
 
@@ -33,6 +35,16 @@ export class Result {
     redraw(this.#content,
       rows.length === 0 ? null : table("Scores by class", ["Class", "Recall", "Precision", "Test rows"], rows),
       untested.length === 0 ? null : element("p", { class: "untested" }, warning));
+    this.#showImportance((row.importance ?? []).filter(one => one.share > 0));
+  }
+
+  #showImportance(features) {
+    const rows = features.map(one => [one.feature, share(one.share)]);
+    const question = "Are these known when you predict? If not, remove them from the datasets.";
+    redraw(this.#importance, ...rows.length === 0 ? [] : [
+      table("What the trees learned most from", ["The trees learned most from", "Share"], rows),
+      element("p", { class: "note" }, question),
+    ]);
   }
 
   async #download() {

@@ -34,11 +34,17 @@ export class Rounds {
     }
   }
 
-  /** Shows all of it. `problem` says why older rounds are missing; null if they are there. */
-  show(deviceOf, problem) {
+  /** Shows all of it. `problem` says why older rounds are missing; null if they are there. `classes` are the newest scores. */
+  show(deviceOf, problem, classes) {
     const rounds = [...this.#rounds.values()].sort((one, other) => one.round - other.round);
     const line = (name, unit, value) => ({ name, unit, panel: name, points: rounds.map(round => [round.round, value(round) ?? null]) });
     const lines = [line("Accuracy", "%", round => typeof round.accuracy === "number" ? round.accuracy * 100 : null), line("Loss", "", round => round.loss)];
+    const scored = classes.reduce((sum, one) => sum + one.rows, 0);
+    if (scored > 0) {
+      const level = Math.max(...classes.map(one => one.rows)) / scored * 100;
+      lines.splice(1, 0, { ...line("Most frequent class", "%", () => level), panel: "Accuracy" });
+    }
+
     this.chart.show({ x: "number", xName: "Round", lines: lines.filter(({ points }) => points.some(([, y]) => y !== null)) });
     this.#problem.textContent = problem === null ? "" : `Rounds before the start of this page cannot be read: ${problem}`;
 

@@ -149,7 +149,7 @@ export class JobView {
     write(this.note, this.crew.plan !== null ? "" : this.problems.plan ? `The graph cannot be shown: ${this.problems.plan}` : "Reading the graph…");
     this.rounds.progress.hidden = this.rounds.element.hidden = isCanoe && this.rounds.isEmpty;
     if (!this.rounds.progress.hidden) {
-      this.rounds.show(deviceOf, this.problems.rounds ?? null);
+      this.rounds.show(deviceOf, this.problems.rounds ?? null, this.row?.classes ?? []);
     }
 
     this.help.element.hidden = !isCanoe;

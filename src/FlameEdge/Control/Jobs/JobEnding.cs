@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Federated.HeldOut;
 
 namespace FlameEdge.Control.Jobs;
 
@@ -9,7 +10,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     private static readonly TimeSpan s_reportGrace = TimeSpan.FromSeconds(5);
     private TimeSpan? _doneSince;
 
-    /// <summary>The latest report of the top aggregator.</summary>
+    /// <summary>The top aggregator's latest report of the job's state.</summary>
     public TopAggregatorReport? Report { get; set; }
 
     private JobReading Reading => places.Reading;
@@ -79,6 +80,11 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         return record.Submitted + span <= now.World;
     }
 
+    // The aggregator knows most about its model. If it is of an earlier release or its report is lost, the scores must do.
+    private IReadOnlyList<string> Doubts() => Report is { State: "completed", Reason: { Length: > 0 } reason } ? [reason]
+        : Reading.Job is { } job && !ModelDoubts.IsJudged(job) ? []
+        : ModelDoubts.Of(record.EvaluationRows, record.Matrix, record.Numbers);
+
     private void JudgeDone(Moment now, Effects effects)
     {
         var last = Tops.ToList() is { Count: > 0 } tops ? tops : record.Workers;
@@ -95,8 +101,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         }
         else if (Report?.State == "completed" || now.Own - _doneSince >= s_reportGrace)
         {
-            var doubts = (record.Numbers ?? []).Select(static number => number.Doubt).OfType<string>();
-            End(JobPhase.Completed, JobReasons.WithMissing(string.Join("; ", doubts.Prepend($"after round {record.Round}")), record), now);
+            var reason = string.Join("; ", Doubts().Prepend($"after round {record.Round}"));
+            End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }
         else
         {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
@@ -79,7 +80,14 @@ internal sealed class JobLife
         }
 
         _rounds.Take(agent, report);
-        Ending.Report = report;
+        if (report.State is not null)
+        {
+            // After a restart the retained round may arrive later than the retained state.
+            Ending.Report = report;
+            Record.Importance = report.Importance?.Where(static one => one is { Feature: not null, Share: >= 0 and <= 1 })
+                .Take(FeatureShare.MostPosted).ToList();
+        }
+
         Record.Round = Math.Max(Record.Round, Possible(report.Round));
         Record.HasLearned |= report.Outcome == "completed";
         if (report.Accuracy is >= 0 and <= 1)

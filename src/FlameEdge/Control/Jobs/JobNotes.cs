@@ -1,3 +1,4 @@
+using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Repeating;
 
@@ -18,7 +19,7 @@ internal static class JobNotes
                 Job = record.Job,
                 Generation = record.Generation,
                 State = record.Phase,
-                Reason = record.Reason is { Length: > LongestReason } reason ? $"{reason[..LongestReason]}…" : record.Reason,
+                Reason = RetainedForm.Cut(record.Reason, LongestReason),
                 Round = record.Round,
                 Rounds = life.Job?.Rounds.Count ?? 0,
                 IsLive = JobText.IsLive(record.Text) ? true : null,
@@ -26,6 +27,7 @@ internal static class JobNotes
                 EvaluationRows = record.EvaluationRows,
                 Matrix = record.Matrix,
                 Numbers = record.Numbers,
+                Importance = record.Importance,
                 Workers = new SortedDictionary<string, int>(record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal),
                 Missing = life.IsOver ? null : MissingWorkers.Listed(record),
                 MissingCount = !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,

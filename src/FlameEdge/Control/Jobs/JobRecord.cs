@@ -94,6 +94,8 @@ internal sealed class JobRecord
     public ConfusionMatrix? Matrix { get; set; }
 
     public IReadOnlyList<NumberScore>? Numbers { get; set; }
+
+    public IReadOnlyList<FeatureShare>? Importance { get; set; }
 }
 
 /// <summary>What the operator wants of a job.</summary>
@@ -144,6 +146,8 @@ internal sealed record TopAggregatorReport(string? State, int? Round, double? Ac
     public ConfusionMatrix? Matrix { get; init; }
 
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
+
+    public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
     public double? Seconds { get; init; }
 

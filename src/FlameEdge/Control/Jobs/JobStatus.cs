@@ -16,7 +16,7 @@ public sealed record JobStatus
     /// <summary>Its phase.</summary>
     public required JobPhase State { get; init; }
 
-    /// <summary>Why, for people.</summary>
+    /// <summary>Why, for people. A completed job has the doubts about its model here.</summary>
     public string? Reason { get; init; }
 
     /// <summary>The last completed round.</summary>
@@ -39,6 +39,9 @@ public sealed record JobStatus
 
     /// <summary>Errors in each measured value, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
+
+    /// <summary>The ten features that boosted trees learned most from, once the job has ended. Left out if they do not fit.</summary>
+    public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
     /// <summary>Number of workers by phase; <c>unplaced</c> if no agent has them.</summary>
     public IReadOnlyDictionary<string, int> Workers { get; init => field = value ?? new Dictionary<string, int>(StringComparer.Ordinal); } = new Dictionary<string, int>(StringComparer.Ordinal);

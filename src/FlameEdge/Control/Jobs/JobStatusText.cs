@@ -9,7 +9,7 @@ internal static class JobStatusText
     public static byte[] Write(JobStatus status)
     {
         var brief = status with { Missing = status.Missing?.Select(worker => worker with { Reason = null }).ToList() };
-        var bare = brief with { Matrix = null, FormerNumbers = null };
+        var bare = brief with { Matrix = null, FormerNumbers = null, Importance = null };
         var named = bare with { Missing = brief.Missing?.Take(3).ToList() };
         var shortest = bare with { Missing = null, Trial = bare.Trial is { } trial ? trial with { Agents = [] } : null, RefusedModel = null, Workers = new Dictionary<string, int>(StringComparer.Ordinal) };
         var unscored = shortest with { Numbers = null }; // Eight columns may have long names.
@@ -18,6 +18,7 @@ internal static class JobStatusText
             () => Json(status),
             () => Json(brief),
             () => Json(brief with { Matrix = brief.Matrix?.WithoutCounts() }),
+            () => Json(bare with { Importance = status.Importance }),
             () => Json(bare),
             () => Json(named),
             () => Json(shortest),

@@ -165,7 +165,9 @@ internal sealed class RingLearner : IRingWork, IDisposable
     {
         var state = reason is null ? "completed" : "failed";
         Trainer.Load(model.Values);
-        context.Observer.JobEnded(context.Worker.Id, new JobEnd(run, state, reason ?? RoundScores.DoubtOf(rounds.LastOrDefault()), rounds, model, Trainer as IModelExporter) { Description = context.Description, Data = context.Data });
+        var doubts = reason is null ? ModelDoubts.Of(context, rounds.LastOrDefault()) : [];
+        var end = new JobEnd(run, state, ModelDoubts.After(reason, doubts), rounds, model, Trainer as IModelExporter);
+        context.Observer.JobEnded(context.Worker.Id, end with { Description = context.Description, Data = context.Data, Doubts = doubts });
         CrashPoint.Reach("job-ended");
         return new EndHead(run, state, reason);
     }

@@ -1,0 +1,87 @@
+using FlameEdge.Agent.Running;
+using FlameEdge.Cli.Live;
+using FlameEdge.Federated.HeldOut;
+using FlameEdge.Rounds;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.Output;
+
+/// <summary>What a model is worth, in the last lines of a run: a rare class, what trees learned from, and the doubts.</summary>
+internal static class WorthText
+{
+    private const int MostFeatures = 5;
+
+    // A class is rare if it has less than this part of an equal share of the rows.
+    private const double RareShare = 0.5;
+    private const string OnDevices = "Are these known when you predict? If not, remove them from the datasets.";
+
+    /// <summary>Writes the lines for a run on this machine.</summary>
+    public static void Write(TextWriter output, JobSpec job, JobResult result)
+    {
+        WriteRareClass(output, result.Rounds is [.., var last] ? last.Matrix : null);
+        var hasWindows = result.Data?.GetProperty("description").TryGetProperty("window", out _) == true;
+        WriteImportance(output, result.Importance, Advice(job, hasWindows));
+        foreach (var doubt in result.Doubts ?? [])
+        {
+            output.WriteLine($"warning: {PlainText.Of(doubt)}");
+        }
+    }
+
+    /// <summary>Writes the lines for a job on a fleet. Its doubts are in its reason.</summary>
+    public static void Write(TextWriter output, ConfusionMatrix? matrix, IReadOnlyList<FeatureShare>? importance)
+    {
+        WriteRareClass(output, matrix);
+        WriteImportance(output, importance, OnDevices);
+    }
+
+    /// <summary>How a job can leave a feature out; null if its rows have no columns.</summary>
+    internal static string? Advice(JobSpec job, bool hasWindows)
+    {
+        var sources = job.Datasets.Values.Select(static dataset => dataset.Source).OfType<SourceSpec>().ToList();
+        if (sources.Exists(static source => source.Format != "csv"))
+        {
+            return null;
+        }
+
+        var remedy = sources.Count == 0 ? hasWindows ? "remove them from the fields of the telemetry" : "remove them from the datasets"
+            : sources.Exists(static source => source.Features.Count > 0) ? "remove them from features"
+            : "list them under ignore";
+        var question = hasWindows
+            ? "Each name begins with its column. Are these columns known when you predict?"
+            : "Are these known when you predict?";
+        var lags = sources.Exists(static source => source.Lags.Count > 0) ? " To leave out an older value of the label, change lags." : "";
+        return $"{question} If not, {remedy}.{lags}";
+    }
+
+    private static void WriteRareClass(TextWriter output, ConfusionMatrix? matrix)
+    {
+        var scored = matrix?.Classes.Where(static one => one.Rows > 0).ToList() ?? [];
+        var rare = scored.Where(one => one.Rows >= ClassDoubts.LeastRows && one.Rows < RareShare * matrix!.Rows / scored.Count)
+            .MinBy(static one => one.Recall);
+        if (rare is null)
+        {
+            return;
+        }
+
+        var frequent = scored.MaxBy(static one => one.Rows)!; // not null: the rare class is among them
+        var accuracy = Figures.Score((double)frequent.Rows / scored.Sum(static one => one.Rows));
+        output.WriteLine($"Accuracy alone misleads: always answering '{PlainText.Of(frequent.Name)}' gives {accuracy}. "
+            + $"The model finds {rare.Right} of the {rare.Rows} rows of the rare class '{PlainText.Of(rare.Name)}'.");
+    }
+
+    private static void WriteImportance(TextWriter output, IReadOnlyList<FeatureShare>? importance, string? advice)
+    {
+        var largest = (importance ?? []).Where(static one => one.Share > 0).Take(MostFeatures).ToList();
+        if (largest.Count == 0)
+        {
+            return;
+        }
+
+        var shares = largest.Select(static one => $"{PlainText.Of(one.Feature)} {Figures.Percent(one.Share)}");
+        output.WriteLine($"The trees learned most from: {string.Join(", ", shares)}");
+        if (advice is not null)
+        {
+            output.WriteLine(advice);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+using System.Globalization;
+using FlameEdge.Channels;
+using FlameEdge.Models.Description;
+using FlameEdge.Rounds;
+
+namespace FlameEdge.Federated.HeldOut;
+
+/// <summary>What the scores of classes show against a model. Each doubt stays short, however many classes there are.</summary>
+internal static class ClassDoubts
+{
+    /// <summary>Fewest scored rows to judge a class by. A model with a recall of 0.5 misses all five in 3 % of the runs.</summary>
+    public const int LeastRows = 5;
+
+    // A mean recall this near to that of guessing is of no use.
+    private const double Margin = 0.05;
+
+    // The sum of recalls is rounded.
+    private const double Rounding = 1e-9;
+    private const int MostNamed = 3;
+    private const int LongestName = 30;
+    private const string WindowHint = ". If the rows are samples of a signal, add window: { samples: 256 }.";
+
+    /// <summary>Names the classes that the model never finds; null if there is none.</summary>
+    public static string? NeverFound(ConfusionMatrix matrix) =>
+        Listed("the model never finds", matrix.Classes.Where(static one => one is { Rows: >= LeastRows, Right: 0 }));
+
+    /// <summary>Names the classes with too few scored rows; null if there is none.</summary>
+    /// <param name="matrix">The scores.</param>
+    /// <param name="data">What was learned from, if that is known.</param>
+    public static string? HardlyScored(ConfusionMatrix matrix, DescribedData? data)
+    {
+        // Labels that are numbers may leave gaps, such as 0 below the labels 1 and 2. A gap is no class.
+        var labels = data?.Datasets.Values.SelectMany(static dataset => dataset.Classes.Keys).ToHashSet(StringComparer.Ordinal) ?? [];
+        var named = data?.Description is { Labels: LabelKind.Names } description ? description.Classes.Count : 0;
+        var classes = matrix.Classes.Where((one, index) => one.Rows + one.Predicted > 0 || index < named || labels.Contains(one.Name));
+        return Listed("too few rows were scored to judge", classes.Where(static one => one.Rows < LeastRows));
+    }
+
+    /// <summary>Reports a model that guesses; null for a better one, and if only one class was scored.</summary>
+    /// <param name="matrix">The scores.</param>
+    /// <param name="mayBeSamples">True if windows could be made of the rows.</param>
+    public static string? Guessing(ConfusionMatrix matrix, bool mayBeSamples)
+    {
+        double[] recalls = [.. matrix.Classes.Select(static one => one.Recall).OfType<double>()];
+        if (recalls.Length < 2)
+        {
+            return null;
+        }
+
+        var (recall, chance) = (recalls.Average(), 1.0 / recalls.Length);
+        if (recall > chance + Margin + Rounding)
+        {
+            return null;
+        }
+
+        var better = recall > chance + Rounding ? "hardly better" : "no better";
+        var figures = string.Create(CultureInfo.InvariantCulture, $"its mean recall is {recall:0.00#}, and guessing gives {chance:0.00#}");
+        return $"the model is {better} than the most frequent class: {figures}{(mayBeSamples ? WindowHint : string.Empty)}";
+    }
+
+    private static string? Listed(string what, IEnumerable<ClassScore> classes)
+    {
+        var all = classes.OrderByDescending(static one => one.Rows).ToList();
+        var names = all.Take(MostNamed)
+            .Select(static one => $"'{RetainedForm.Cut(one.Name, LongestName)}' ({one.Rows} {(one.Rows == 1 ? "row" : "rows")})");
+        var more = all.Count > MostNamed ? $" and {all.Count - MostNamed} more" : string.Empty;
+        return all.Count == 0 ? null : $"{what} {string.Join(", ", names)}{more}";
+    }
+}

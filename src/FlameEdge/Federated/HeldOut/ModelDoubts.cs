@@ -1,0 +1,74 @@
+using FlameEdge.Models.Description;
+using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.HeldOut;
+
+/// <summary>Why the model of a completed job may be of no use, or why its score means little.</summary>
+internal static class ModelDoubts
+{
+    // On fewer rows an accuracy of 0.9 is uncertain by more than 0.1, at a confidence of 95 %.
+    private const int LeastRows = 30;
+    private const string OnlyOnDevices =
+        "the model has no score, because devices send none with privacy or secureAggregation: see their logs, or name an 'evaluation'";
+
+    private const string NoneArrived =
+        "the last model has no score, because no held-back row was scored: add rows, or name an 'evaluation'";
+
+    /// <summary>The doubts about the model that a run ends with.</summary>
+    /// <param name="context">The worker that reports the end.</param>
+    /// <param name="last">The last round, if there was one.</param>
+    public static IReadOnlyList<string> Of(RoleContext context, RoundResult? last)
+    {
+        if (last is null || !IsJudged(context.Job))
+        {
+            return [];
+        }
+
+        var ofPlan = EvaluationData.Doubt(context.Plan);
+        if (last is { Accuracy: null, Numbers: null })
+        {
+            return [ofPlan ?? (HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices : NoneArrived)];
+        }
+
+        var mayBeSamples = context.Description is { Window: null, Shape: null }
+            && context.Job.Datasets.Values.All(static dataset => dataset.Source is null or { Format: "csv" });
+        var ofScores = Of(last.EvaluationRows, last.Matrix, last.Numbers, context.Data, mayBeSamples);
+        return ofPlan is null ? ofScores : [ofPlan, .. ofScores];
+    }
+
+    /// <summary>The doubts that scores alone show.</summary>
+    /// <param name="rows">Number of scored rows, if it is known.</param>
+    /// <param name="matrix">Scores of classes.</param>
+    /// <param name="numbers">Errors in measured values.</param>
+    /// <param name="data">What was learned from, if that is known.</param>
+    /// <param name="mayBeSamples">True if windows could be made of the rows.</param>
+    public static IReadOnlyList<string> Of(
+        int? rows, ConfusionMatrix? matrix, IReadOnlyList<NumberScore>? numbers, DescribedData? data = null, bool mayBeSamples = false)
+    {
+        List<string?> doubts = [.. (numbers ?? []).Select(static number => number.Doubt)];
+        if (rows < LeastRows)
+        {
+            doubts.Add($"the score is of only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {LeastRows}");
+        }
+        else if (matrix is not null)
+        {
+            doubts.Add(ClassDoubts.HardlyScored(matrix, data));
+        }
+
+        if (matrix is not null)
+        {
+            doubts.AddRange(ClassDoubts.NeverFound(matrix), ClassDoubts.Guessing(matrix, mayBeSamples));
+        }
+
+        return [.. doubts.OfType<string>()];
+    }
+
+    /// <summary>False with <c>fedper</c>: its shared model is only a part of each device's own.</summary>
+    public static bool IsJudged(JobSpec job) => job.Personal?.Kind != PersonalSpec.FedPer;
+
+    /// <summary>The reason of a job's end, followed by the doubts; null if there is neither.</summary>
+    public static string? After(string? reason, IReadOnlyList<string> doubts) =>
+        doubts.Count == 0 ? reason : string.Join("; ", reason is null ? doubts : doubts.Prepend(reason));
+}
