@@ -27,6 +27,27 @@ public sealed class JobTests : IDisposable
     }
 
     [Fact]
+    public async Task A_result_has_the_doubts_about_its_model_and_the_features_of_its_trees()
+    {
+        var token = TestContext.Current.CancellationToken;
+        var rows = Enumerable.Range(0, 100).Select(static row => $"{row % 7},{row % 2},{(row % 2 == 0 ? "worn" : "ok")}");
+        await File.WriteAllLinesAsync(folder["press.csv"], rows.Prepend("level,repair,state"), token);
+        await File.WriteAllTextAsync(folder["job.yaml"], """
+            job: press
+            topology:
+              roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
+              channels: [{ name: param, pair: [trainer, aggregator] }]
+            datasets: [{ name: press, path: press.csv, label: state, holdOut: 20% }]
+            model: { kind: trees, trees: 5, depth: 2 }
+            """, token);
+
+        using var result = await FlameEdgeJob.RunAsync(folder["job.yaml"], cancellationToken: token);
+
+        Assert.Equal(["the score is of only 20 rows and may be chance: score at least 30"], result.Doubts);
+        Assert.Equal(new FeatureShare("repair", 1), result.Importance[0]);
+    }
+
+    [Fact]
     public async Task Rounds_are_reported_in_order_and_a_stopped_run_continues()
     {
         using var stop = new CancellationTokenSource();

@@ -3,6 +3,7 @@ using FlameEdge.Collaborative.Roles;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Mqtt;
+using FlameEdge.Rounds;
 using FlameEdge.Telemetry;
 using FlameEdge.Testing;
 using Microsoft.Extensions.Configuration;
@@ -128,6 +129,34 @@ public sealed class LearningTests(Chromium chromium)
         using var model = FlameEdgeModel.Open(folder["saved.onnx"]);
         Assert.Equal(["bearing", "ok"], model.Classes);
         await host.StopAsync(Token);
+    }
+
+    [Fact]
+    public async Task A_finished_job_shows_its_doubt_its_features_as_text_and_the_level_of_the_most_frequent_class()
+    {
+        await using var fleet = await StartAsync();
+        var controller = await fleet.AddAgentAsync("controller");
+        JobStatus job = new()
+        {
+            Job = "presses", Generation = Generation, State = JobPhase.Completed, Controller = "controller", Epoch = 1,
+            Round = 1, Rounds = 1, Reason = "the model never finds 'worn'",
+            Accuracy = 0.9, Matrix = ConfusionMatrix.Of([90, 0, 10, 0], ["ok", "worn"]),
+            Importance = [new("<b>speed</b>", 0.75), new("a1 spectrum 3/16", 0.25), new("unused", 0)],
+        };
+        var round = """{"round":1,"rounds":1,"outcome":"completed","accuracy":0.9,"seconds":2,"counted":1,"workers":1}"""u8.ToArray();
+        var state = FleetJson.Write(job, FleetJson.Default.JobStatus);
+        await controller.Bulletin.PostAsync(BulletinTopic.OfJob(new(job.Job), controller.Agent, BulletinKind.State), state, Token);
+        var top = await fleet.AddAgentAsync("top");
+        await top.Bulletin.PostAsync(BulletinTopic.OfJob(new(job.Job), top.Agent, BulletinKind.Round), round, Token);
+
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=presses"), Phone);
+
+        await tab.UntilAsync("document.querySelector('#job-view .side')?.textContent.includes('Most frequent class')");
+        Assert.Equal(job.Reason, await tab.ReadAsync("document.querySelector('#job-view > .why').textContent"));
+        Assert.Equal(
+            "<b>speed</b>|75.0 %|a1 spectrum 3/16|25.0 %",
+            await tab.ReadAsync("[...document.querySelectorAll('.importance tbody :is(th, td)')].map(one => one.textContent).join('|')"));
+        Assert.Equal("true", await tab.ReadAsync(FitsWindow));
     }
 
     private static async Task AddGatewayAsync(WatchedFleet fleet, string name)
