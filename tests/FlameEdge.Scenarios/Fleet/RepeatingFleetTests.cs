@@ -49,7 +49,7 @@ public class RepeatingFleetTests
 
         var (first, second) = await TwoRunsAsync(job.ToJsonString());
 
-        Assert.NotEqual(first.Run, second.Run);
+        Assert.NotEqual(first.Rounds.Select(round => round.Seconds), second.Rounds.Select(round => round.Seconds));
         Assert.Equal(first.Rounds.Select(round => (round.Base, round.Model)), second.Rounds.Select(round => (round.Base, round.Model)));
     }
 
