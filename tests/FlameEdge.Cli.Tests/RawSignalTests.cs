@@ -31,7 +31,8 @@ public sealed class RawSignalTests : IDisposable
         _rows = [.. Enumerable.Range(0, 2 * RowsOfClass).Select(row => (
             (Math.Sin(row * (row < RowsOfClass ? 0.8 : 2.2)) + (0.2 * random.NextDouble())).ToString("F4", CultureInfo.InvariantCulture),
             row < RowsOfClass ? "healthy" : "worn"))];
-        _bench.Write("gears.csv", "x,cause,state\n" + string.Concat(_rows.Select(static row => $"{row.X},{row.State.Length},{row.State}\n")));
+        _bench.Write(
+            "gears.csv", "x,cause,state\n" + string.Concat(_rows.Select(static row => $"{row.X},{row.State.Length},{row.State}\n")));
     }
 
     private string Model => Path.Combine(_bench.Out, "predictor.onnx");
@@ -124,7 +125,8 @@ public sealed class RawSignalTests : IDisposable
     {
         var token = TestContext.Current.CancellationToken;
         using var model = FlameEdgeModel.Open(Model);
-        Assert.Equal(["worn", "worn"], await model.PredictAsync(_bench["new.csv"], token).Select(static one => one.Class).ToListAsync(token));
+        Assert.Equal(
+            ["worn", "worn"], await model.PredictAsync(_bench["new.csv"], token).Select(static one => one.Class).ToListAsync(token));
 
         var content = await File.ReadAllBytesAsync(Model, token);
         using var live = LiveClassifier.Open(content, "gears", [.. WindowFeatures.NamesOf(Settings())], []);

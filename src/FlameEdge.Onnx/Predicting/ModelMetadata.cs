@@ -46,7 +46,7 @@ internal static class ModelMetadata
     /// <summary>The file takes rows that were scaled and standardized as <see cref="Data"/> says.</summary>
     public const string Prepared = "prepared";
 
-    /// <summary>The windows that a job's model has learned from; null for other models, and for a description that cannot be read.</summary>
+    /// <summary>The windows that a job's model has learned from; null for other models, and for a damaged description.</summary>
     public static DescribedWindow? WindowOf(ModelProto model)
     {
         try

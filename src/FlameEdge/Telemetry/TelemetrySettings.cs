@@ -73,7 +73,10 @@ public sealed class TelemetrySettings
     /// <summary>How many samples make a row.</summary>
     public TelemetryWindow Window { get; set; } = new();
 
-    /// <summary>Features of each field: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>, <c>kurtosis</c>, <c>spectrum</c> and <c>envelope</c>. The last two need windows of at least 32 samples.</summary>
+    /// <summary>
+    /// Features of each field: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>, <c>kurtosis</c>,
+    /// <c>spectrum</c> and <c>envelope</c>. The last two need windows of at least 32 samples.
+    /// </summary>
     public List<string> Features { get; set; } = ["mean", "std", "rms", "peakToPeak", "kurtosis"];
 
     /// <summary>Rising limits in Hz, such as <c>[10, 50, 200]</c>. Each pair of neighbours gives one more feature of each field: log10 of the power between them.</summary>

@@ -10,7 +10,8 @@ public sealed class WindowKeyTests
     [Fact]
     public void Names_ranges_and_words_in_any_capitals_are_read()
     {
-        var source = SourceOf("""  "ignore": ["note", "p08..p10"], "window": { "samples": 64, "step": 16, "features": ["RMS", "envelope"] }""");
+        var source = SourceOf(
+            """  "ignore": ["note", "p08..p10"], "window": { "samples": 64, "step": 16, "features": ["RMS", "envelope"] }""");
 
         Assert.Equal(["note", "p08", "p09", "p10"], source.Ignore);
         Assert.Equal("64 16 rms envelope", source.Window?.Key);

@@ -153,7 +153,8 @@ internal sealed class CsvRows : RowTable
     /// <inheritdoc/>
     public override RowTable By(DataDescription description) => description.Window is { IsOfFiles: true } window && _source.Window is null
         ? throw SourceFile.Fault(Name, $"the job learns from windows of {window.Samples} samples; write the same 'window' for all datasets")
-        : Make(_source, _tables, _rows, _labels, _found, _numbers, _times, description.Features, description.Scale, Name, (Described(description), Measured));
+        : Make(_source, _tables, _rows, _labels, _found, _numbers, _times, description.Features, description.Scale,
+            Name, (Described(description), Measured));
 
     private DataReport Described(int[] rows) => base.Report(rows) with
     {

@@ -104,7 +104,8 @@ public sealed class MeasuredFile
         }
 
         var kept = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
-        return new MeasuredFile(json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, spec) : CsvTable.Of(path, json, kept, spec), form, json, description, window);
+        var table = json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, spec) : CsvTable.Of(path, json, kept, spec);
+        return new MeasuredFile(table, form, json, description, window);
 
         string[] Own(List<string> names) => [.. names.Select(present.Like)];
     }
@@ -137,7 +138,8 @@ public sealed class MeasuredFile
     public int LabelOf(int row) => _labels?.Classes[RowOf(row)] ?? -1;
 
     /// <summary>The number in a column that the job reads as numbers, NaN where it is missing; null for all other columns.</summary>
-    public double? NumberOf(int row, string column) => _table.Numbers(column) is { IsNumeric: true } numbers ? numbers.Values[RowOf(row)] : null;
+    public double? NumberOf(int row, string column) =>
+        _table.Numbers(column) is { IsNumeric: true } numbers ? numbers.Values[RowOf(row)] : null;
 
     /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
     public string Place(int row) => _table.Place(RowOf(row));
@@ -158,8 +160,9 @@ public sealed class MeasuredFile
     // A file may also hold finished windows, with a column for each feature.
     private static ModelWindow? WindowFor(DataDescription description, ColumnNames present)
     {
-        var isFinished = description.Features.Count(feature => present.Has(feature.Input)) * 2 >= description.Features.Count;
-        var window = isFinished ? null : ModelWindow.Of(description);
+        var isRaw = description.Window?.Columns?.All(present.Has) == true
+            || description.Features.Count(feature => present.Has(feature.Input)) * 2 < description.Features.Count;
+        var window = isRaw ? ModelWindow.Of(description) : null;
         return description.Window is { IsOfFiles: true } || window?.Columns.Any(present.Has) == true ? window : null;
     }
 

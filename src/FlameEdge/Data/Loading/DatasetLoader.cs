@@ -248,7 +248,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         var windows = _cache.Get(
             $"windows {readings} {cuts} {labels} {SourceKey.Of(source, static path => path)}",
             () => new SourceWindows(source, window, rows, cuts),
-            static made => made.Bytes + ((long)made.Rows.Count * ReadingBudget.RowBytes) + made.Rows.Tables.Sum(static table => table.Bytes));
+            made => made.Bytes + ((long)rows.Count * ReadingBudget.RowBytes) + rows.Tables.Sum(static table => table.Bytes));
         ReadingBudget.Current.Hold(rows.Name, "windows", windows.Bytes);
         return windows;
     }
@@ -342,11 +342,12 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             : null;
         var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
         var key = $"pooled {features} {partColumn} {string.Concat(pool.Select(SourceKey.Of))}";
+        var cuts = new SignalCuts(partColumn);
         return _cache.Get(
             key,
             () => description is null
                 ? Pool(pool, partColumn)
-                : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, new SignalCuts(partColumn)).By(description))]),
+                : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, cuts).By(description))]),
             statistics => 16L * statistics.Mean.Length);
     }
 

@@ -208,10 +208,12 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
         }
 
         var merged = BothRules.Merge(reports, group!.Rules); // Only a worker with a group merges.
-        var areAll = !plan.Workers.Select(other => other.Dataset?.Value).OfType<string>().Except(reports.Select(report => report.From)).Any();
+        var areAll = reports.Select(static report => report.From).ToHashSet(StringComparer.Ordinal)
+            .IsSupersetOf(plan.Workers.Select(static other => other.Dataset?.Value).OfType<string>());
         var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(group.Rules).Report)], areAll);
         var description = await CompleteAsync(merged.Description, cancellationToken);
-        foreach (var warning in merged.Warnings.Append(unknown).Append(PooledScale.Fault(description, [.. reports.Select(report => report.Report)])).OfType<string>())
+        var unscaled = PooledScale.Fault(description, [.. reports.Select(report => report.Report)]);
+        foreach (var warning in merged.Warnings.Append(unknown).Append(unscaled).OfType<string>())
         {
             LogData(logger, warning);
         }

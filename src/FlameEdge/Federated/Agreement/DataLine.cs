@@ -13,7 +13,8 @@ internal static class DataLine
     {
         var report = source.Report;
         var rows = report.Window is { IsOfFiles: true } window ? $"windows of {window.Samples} rows" : "rows";
-        List<string> parts = [$"{source.From}: {report.Rows} {rows}{(report.HeldOut > 0 ? $" to learn from, {report.HeldOut} held out" : string.Empty)}"];
+        var held = report.HeldOut > 0 ? $" to learn from, {report.HeldOut} held out" : string.Empty;
+        List<string> parts = [$"{source.From}: {report.Rows} {rows}{held}"];
         if (report.Classes.Any(static found => found.Rows > 0))
         {
             parts.Add(Listed(report.Classes.Where(found => found.Rows > 0), found => $"{Excerpt.Of(found.Name)} {found.Rows}"));

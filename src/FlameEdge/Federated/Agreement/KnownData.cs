@@ -15,7 +15,9 @@ internal static class KnownData
             return label;
         }
 
-        if (known.Label != present.Label || known.Labels != present.Labels || known.Ahead != present.Ahead || !LabelsOf(known).SequenceEqual(LabelsOf(present), StringComparer.Ordinal) || !AreAlike(known.Window, present.Window) || !(known.Shape ?? []).SequenceEqual(present.Shape ?? []))
+        if (known.Label != present.Label || known.Labels != present.Labels || known.Ahead != present.Ahead
+            || !LabelsOf(known).SequenceEqual(LabelsOf(present), StringComparer.Ordinal)
+            || !AreAlike(known.Window, present.Window) || !(known.Shape ?? []).SequenceEqual(present.Shape ?? []))
         {
             return "rows of this form";
         }

@@ -42,7 +42,11 @@ internal sealed class MonitorModel
         {
             null => null,
             var name when LearnedModelName.Read(name) is { } job && host.Models is { } models =>
-                new LearnerWatch(job.Job, () => host.LearnerOf(terms.Dataset), new JobModelWatch(terms.Dataset, job, models, Open, JudgeAsync, host.Time), host.Time),
+                new LearnerWatch(
+                    job.Job,
+                    () => host.LearnerOf(terms.Dataset),
+                    new JobModelWatch(terms.Dataset, job, models, Open, JudgeAsync, host.Time),
+                    host.Time),
             var file => new ModelFileWatch(host.DataFolder, file, content => Open(content, file)),
         };
 

@@ -44,7 +44,10 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
         .Where(report => !having.Contains(report.Report.Source))
         .Select(report => IgnoredColumns.Has([report], column)
             ? $"{report.Report.Source} ignores the column '{column}', but the job learns from it; write the same 'ignore' for all datasets."
-            : $"{report.Report.Source} has no numbers in a column '{column}': they count as missing{FaultText.Hint(column, [.. report.Report.Columns.Select(other => other.Column).Concat(report.Report.LeftOut.Keys).Where(other => other != column)])}");
+            : $"{report.Report.Source} has no numbers in a column '{column}': they count as missing{Hint(column, report.Report)}");
+
+    private static string Hint(string column, DataReport report) => FaultText.Hint(
+        column, [.. report.Columns.Select(other => other.Column).Concat(report.LeftOut.Keys).Where(other => other != column)]);
 
     private static DescribedFeature WithAllValues(DescribedFeature column, IReadOnlyList<SourceReport> reports) => column.Kind != "category" ? column : column with
     {

@@ -65,7 +65,9 @@ public sealed record DataReport
     /// <summary>True where the job names the features.</summary>
     public bool HasNamedFeatures { get; init; }
 
-    /// <summary>Columns that are not learned from, with the reason: <c>time stamp</c>, <c>text</c>, <c>row number</c>, <c>empty</c>, <c>ignored</c>.</summary>
+    /// <summary>
+    /// Columns that are not learned from, with the reason: <c>time stamp</c>, <c>text</c>, <c>row number</c>, <c>empty</c>, <c>ignored</c>.
+    /// </summary>
     public IReadOnlyDictionary<string, string> LeftOut { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Names under <c>ignore</c> that none of its files has; null for none.</summary>

@@ -59,7 +59,13 @@ internal static class DescriptionMerge
     private static Dictionary<string, string> Contradicting(IReadOnlyList<SourceReport> reports)
     {
         var cutsFiles = WindowMerge.FirstOf(reports) is not null;
-        var kinds = reports.GroupBy(report => (Window: cutsFiles ? WindowMerge.Text(report.Report) : null, report.Report.Labels, Measured: LabelMerge.Text(report.Report), Shape: report.Report.Shape is { } shape ? string.Join(" x ", shape) : string.Empty)).OrderByDescending(kind => kind.Count()).ToList();
+        var kinds = reports
+            .GroupBy(report => (
+                Window: cutsFiles ? WindowMerge.Text(report.Report) : null,
+                report.Report.Labels,
+                Measured: LabelMerge.Text(report.Report),
+                Shape: report.Report.Shape is { } shape ? string.Join(" x ", shape) : string.Empty))
+            .OrderByDescending(kind => kind.Count()).ToList();
         if (kinds.Count == 1)
         {
             return [];
@@ -69,7 +75,10 @@ internal static class DescriptionMerge
         return kinds
             .SelectMany((kind, index) => kind.Select(report => (report, Other: kinds[index == 0 ? 1 : 0].First(), IsRefused: isTie || index > 0)))
             .Where(found => found.IsRefused)
-            .ToDictionary(found => found.report.From, found => Contradiction(found.report.Report, found.Other.Report, cutsFiles), StringComparer.Ordinal);
+            .ToDictionary(
+                found => found.report.From,
+                found => Contradiction(found.report.Report, found.Other.Report, cutsFiles),
+                StringComparer.Ordinal);
     }
 
     private static string Contradiction(DataReport report, DataReport other, bool cutsFiles) =>

@@ -164,7 +164,8 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
         }
 
         var (stem, width) = (range.Groups["stem"].Value, range.Groups["first"].Length);
-        return Enumerable.Range(first, last - first + 1).Select(number => stem + number.ToString($"D{width}", CultureInfo.InvariantCulture));
+        return Enumerable.Range(first, last - first + 1)
+            .Select(number => stem + number.ToString($"D{width}", CultureInfo.InvariantCulture));
     }
 
     private static IEnumerable<FeatureSpec> Made(Fields feature)

@@ -38,7 +38,8 @@ public sealed class SpectrumTests
     [InlineData("spectrum", 3)]
     [InlineData("envelope", 4)]
     public void Missing_samples_add_nothing(string feature, double odd) =>
-        Assert.All(Of(feature, 32, at => at < 2 ? double.NaN : at % 2 == 0 ? 3 : odd), static value => Assert.Equal(Nothing, value, Tolerance));
+        Assert.All(
+            Of(feature, 32, at => at < 2 ? double.NaN : at % 2 == 0 ? 3 : odd), static value => Assert.Equal(Nothing, value, Tolerance));
 
     [Fact]
     public void The_values_are_named_in_the_order_of_the_features()
@@ -58,7 +59,8 @@ public sealed class SpectrumTests
     [InlineData(null, 4.0, 8.0, true)]
     public void Telemetry_needs_32_samples_for_them(int? samples, double? seconds, double? rateHz, bool isSound)
     {
-        var settings = new TelemetrySettings { Features = ["envelope"], RateHz = rateHz, Window = new() { Samples = samples, Seconds = seconds } };
+        var settings = new TelemetrySettings { Features = ["envelope"], RateHz = rateHz };
+        settings.Window = new() { Samples = samples, Seconds = seconds };
 
         Assert.Equal(isSound, WindowChecks.Of(settings).All(static check => check.IsSound));
     }

@@ -4,8 +4,8 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv.Windows;
 
-/// <summary>The windows of a file that a model is applied to, in the order of their last rows. Values are computed when asked for.</summary>
-/// <remarks>Immutable; safe for many readers.</remarks>
+/// <summary>The windows of a file that a model is applied to, in the order of their last rows.</summary>
+/// <remarks>Immutable; safe for many readers. Values are computed when they are asked for.</remarks>
 internal sealed class MeasuredWindows
 {
     private readonly ModelWindow _model;

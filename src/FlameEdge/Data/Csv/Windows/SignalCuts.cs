@@ -18,7 +18,8 @@ internal sealed record SignalCuts(string? Column, int Blocks = 1)
         var own = rows.Selected.RowsOf(file);
         var series = Column is null ? null : table.Texts(Column);
         var condition = source.Require.Count == 0 ? null : new RowCondition(source, table);
-        HashSet<int> blocks = [.. Enumerable.Range(0, Math.Min(Blocks, rows.Count)).Select(at => Partition.Span(rows.Count, Blocks, at).Start)];
+        HashSet<int> blocks =
+            [.. Enumerable.Range(0, Math.Min(Blocks, rows.Count)).Select(at => Partition.Span(rows.Count, Blocks, at).Start)];
         return new(table, own, window, series, (before, place) =>
             rows.Labels[first + before] == rows.Labels[first + place]
             && !blocks.Contains(first + place)

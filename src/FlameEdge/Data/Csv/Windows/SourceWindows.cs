@@ -73,7 +73,8 @@ internal sealed class SourceWindows
 
     private long WindowBytes => (2 * sizeof(int)) + (sizeof(double) * Labels.Count);
 
-    private IReadOnlyList<string> Labels => field ??= Rows.Measured is null ? [] : [.. _source.Numbers.Select(static label => label.Column)];
+    private IReadOnlyList<string> Labels =>
+        field ??= Rows.Measured is null ? [] : [.. _source.Numbers.Select(static label => label.Column)];
 
     /// <summary>The values of a window: all features of the first column, then of the next.</summary>
     public ReadOnlySpan<float> ValuesOf(int window) => _values.AsSpan(window * Width, Width);

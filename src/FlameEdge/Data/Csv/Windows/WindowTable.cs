@@ -83,10 +83,11 @@ internal sealed class WindowTable : RowTable
     public override DataReport Report(int[] rows)
     {
         var report = Samples.Report(Array.ConvertAll(rows, row => _windows.LastRows[row]));
+        var step = Window.Step ?? Window.Samples;
         return report with
         {
             Columns = _features,
-            Window = new(Window.Samples) { Step = Window.Step ?? Window.Samples, Columns = _windows.Columns, Features = Window.UsedFeatures },
+            Window = new(Window.Samples) { Step = step, Columns = _windows.Columns, Features = Window.UsedFeatures },
             Series = _windows.SeriesColumn is { } series ? [series] : null,
             Measured = report.Measured?.Select((label, at) => label.Moments is null ? label : label with { Moments = MomentsOf(rows, at) })
                 .ToArray(),
@@ -130,7 +131,7 @@ internal sealed class WindowTable : RowTable
     private int[] WindowsOf(Predicate<int> isOfPart, string part) =>
         Array.FindAll(ChosenRows.All(Count), row => isOfPart(_windows.LastRows[row])) is { Length: > 0 } rows
             ? rows
-            : throw SourceFile.Fault(Name, $"{part:shown} has no window of {Window.Samples} rows; lower 'window.samples', or remove the part");
+            : throw SourceFile.Fault(Name, $"{part:shown} has no window of {Window.Samples} rows; lower 'window.samples'");
 
     private ExactMoments MomentsOf(int[] rows, int label)
     {

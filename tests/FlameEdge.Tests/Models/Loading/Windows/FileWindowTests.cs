@@ -101,7 +101,8 @@ public sealed class FileWindowTests : SignalFiles
     {
         var dataset = Dataset(Source(Counting(new('a', 12)), samples: 8, step: 1)) with { HoldOut = 0.2 };
 
-        Assert.Contains("raise 'window.step'", Assert.Throws<DatasetException>(() => Loader.Load(dataset)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "raise 'window.step'", Assert.Throws<DatasetException>(() => Loader.Load(dataset)).Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -123,7 +124,8 @@ public sealed class FileWindowTests : SignalFiles
     [Fact]
     public void The_scale_multiplies_the_features_as_a_predictor_does()
     {
-        var source = Source(["1,a", "3,a"], samples: 2) with { Scale = 10, Window = new() { Samples = 2, Features = ["mean", "kurtosis"] } };
+        var source = Source(["1,a", "3,a"], samples: 2)
+            with { Scale = 10, Window = new() { Samples = 2, Features = ["mean", "kurtosis"] } };
 
         Assert.Equal([20f, 10], Load(source).Features.ToArray());
     }

@@ -18,7 +18,8 @@ public abstract class SignalFiles : TemporaryFiles
     protected static (int First, int Last)[] Spans(Dataset data) =>
         [.. data.Features.ToArray().Chunk(2).Select(static pair => ((int)pair[0], (int)pair[1]))];
 
-    protected static DatasetSpec Dataset(SourceSpec source, PartSpec? part = null) => new() { Id = new("gears"), Source = source, Part = part };
+    protected static DatasetSpec Dataset(SourceSpec source, PartSpec? part = null) =>
+        new() { Id = new("gears"), Source = source, Part = part };
 
     protected string FileOf(IEnumerable<string> rows, string header = "x,state") =>
         Write($"gears-{_files++}.csv", $"{header}\n{string.Join('\n', rows)}\n");

@@ -27,14 +27,16 @@ public sealed class WindowDescriptionTests : SignalFiles
     [Fact]
     public void Columns_are_matched_by_name_and_one_that_is_missing_gives_one_warning()
     {
-        DatasetSpec[] devices = [Device("x,y,state", "1,5,a", "2,6,a"), Device("Y,x,state", "7,3,a", "8,4,a"), Device("x,state", "1,a", "9,a")];
+        DatasetSpec[] devices =
+            [Device("x,y,state", "1,5,a", "2,6,a"), Device("Y,x,state", "7,3,a", "8,4,a"), Device("x,state", "1,a", "9,a")];
 
         var merged = Merge(devices);
 
         Assert.Equal(["x min", "x max", "Y min", "Y max"], merged.Description.Features.Select(static feature => feature.Column));
         Assert.Equal([3f, 4, 7, 8], Loader.Load(devices[1], merged.Description).Rows.Features.ToArray());
         Assert.Equal([1f, 2, 5, 6], Loader.Load(devices[0], merged.Description).Rows.Features.ToArray());
-        Assert.Single(merged.Warnings, static warning => warning.StartsWith("gears-2.csv has no numbers in a column 'Y'", StringComparison.Ordinal));
+        Assert.Single(
+            merged.Warnings, static warning => warning.StartsWith("gears-2.csv has no numbers in a column 'Y'", StringComparison.Ordinal));
         var local = devices[2] with { Standardize = new() { Kind = "local" } };
         Assert.Equal(4, Loader.Load(local, merged.Description).Rows.Features.Length);
     }
@@ -46,7 +48,8 @@ public sealed class WindowDescriptionTests : SignalFiles
     public void A_device_with_another_window_is_refused(int samples, string feature, string reason)
     {
         var usual = Device("x,state", "1,a", "2,a");
-        var odd = usual with { Source = usual.Source! with { Window = samples == 0 ? null : new() { Samples = samples, Features = [feature, "max"] } } };
+        var window = samples == 0 ? null : new WindowSpec { Samples = samples, Features = [feature, "max"] };
+        var odd = usual with { Source = usual.Source! with { Window = window } };
 
         var merged = Merge([odd, usual, usual]);
 
@@ -100,7 +103,8 @@ public sealed class WindowDescriptionTests : SignalFiles
         Assert.Throws<PayloadException>(() => DescriptionText.ReadDescription(DescriptionText.Write(description)));
     }
 
-    private DatasetSpec Device(string header, params string[] rows) => Dataset(Source(rows, samples: 2, header: header) with { Features = [] });
+    private DatasetSpec Device(string header, params string[] rows) =>
+        Dataset(Source(rows, samples: 2, header: header) with { Features = [] });
 
     private MergedData Merge(DatasetSpec[] devices) =>
         DescriptionMerge.Of([.. devices.Select((device, at) => new SourceReport($"{at}", Loader.Survey(device)))]);
