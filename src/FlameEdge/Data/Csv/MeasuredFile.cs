@@ -146,11 +146,7 @@ public sealed class MeasuredFile
 
     /// <summary>The cells of each row as the file has them, without quotes and blanks around them.</summary>
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
-    public IEnumerable<IReadOnlyList<string>> Cells()
-    {
-        var cells = _json?.Cells ?? ReadCells();
-        return _windows?.LastCells(cells) ?? cells;
-    }
+    public IEnumerable<IReadOnlyList<string>> Cells() => _windows?.LastCells() ?? _json?.Cells ?? ReadCells();
 
     /// <summary>True for a row of a series that the model is not for.</summary>
     internal bool IsOfOtherSeries(int row) => _others.Contains(RowOf(row));

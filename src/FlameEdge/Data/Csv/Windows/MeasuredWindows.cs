@@ -73,19 +73,9 @@ internal sealed class MeasuredWindows
         return new(means, []) { Labels = [.. labels.Select(static label => label.Scaled)] };
     }
 
-    /// <summary>Of the cells of all rows, those of each window's last row.</summary>
-    public IEnumerable<IReadOnlyList<string>> LastCells(IEnumerable<IReadOnlyList<string>> cells)
-    {
-        var window = 0;
-        foreach (var (row, own) in cells.Index().TakeWhile(_ => window < Count))
-        {
-            if (row == RowOf(window))
-            {
-                window++;
-                yield return own;
-            }
-        }
-    }
+    /// <summary>The cells of each window's last row.</summary>
+    public IEnumerable<IReadOnlyList<string>> LastCells() =>
+        _file.Table.CellsOf(_order.Select(_file.LastPlaceOf)).Select(static row => row.Cells);
 
     private static NumberValues? NumbersOf(CsvTable table, string name) =>
         table.Numbers(name) is { IsNumeric: true } column ? column.Values : null;

@@ -31,6 +31,24 @@ public sealed class PredictedWindowTests : SignalFiles
     }
 
     [Fact]
+    public void Objects_of_JSON_are_samples_too()
+    {
+        var file = MeasuredFile.Read(Write("new.json", """[{ "x": 4 }, { "x": 6 }, { "x": 5 }, { "x": 9 }]"""), Model);
+
+        Assert.Equal([4f, 6], file.Rows(0, file.Count).Numbers);
+        Assert.Equal(["5"], Assert.Single(file.Cells()));
+    }
+
+    [Fact]
+    public void A_raw_column_may_have_the_name_of_a_feature()
+    {
+        var source = Source(["1,5,a", "3,7,a"], samples: 2, header: "x,x max,state") with { Features = [] };
+        source = source with { Window = new() { Samples = 2, Features = ["max"] } };
+
+        Assert.Equal([3f, 7], MeasuredFile.Read(source.Paths[0], ModelOf(Dataset(source))).Rows(0, 1).Numbers);
+    }
+
+    [Fact]
     public void A_file_of_finished_windows_is_not_cut() =>
         Assert.Equal([1f, 7], MeasuredFile.Read(FileOf(["7,1"], "x max,x min"), Model).Rows(0, 1).Numbers);
 
