@@ -50,7 +50,8 @@ internal static class WorthText
             ? "Each name begins with its column. Are these columns known when you predict?"
             : "Are these known when you predict?";
         var lags = sources.Exists(static source => source.Lags.Count > 0) ? " To leave out an older value of the label, change lags." : "";
-        return $"{question} If not, {remedy}.{lags}";
+        var ahead = sources.Exists(static source => source.Ahead is not null) ? "The label's name here means its present value. " : "";
+        return $"{ahead}{question} If not, {remedy}.{lags}";
     }
 
     private static void WriteRareClass(TextWriter output, ConfusionMatrix? matrix)

@@ -68,6 +68,7 @@ public sealed class WorthTests : IDisposable
     [InlineData("file", false, "Are these known when you predict? If not, list them under ignore.")]
     [InlineData("file", true, "Are these columns known when you predict? If not, list them under ignore.")]
     [InlineData("lags", false, "list them under ignore. To leave out an older value of the label, change lags.")]
+    [InlineData("ahead", false, "means its present value. Are these known when you predict? If not, list them under ignore.")]
     [InlineData("features", false, "If not, remove them from features.")]
     [InlineData("on board", true, "If not, remove them from the fields of the telemetry.")]
     [InlineData("on board", false, "If not, remove them from the datasets.")]
@@ -77,6 +78,7 @@ public sealed class WorthTests : IDisposable
         {
             "file" => s_file,
             "lags" => s_file with { Lags = [TimeSpan.FromHours(1)] },
+            "ahead" => s_file with { Ahead = TimeSpan.FromHours(1) },
             "features" => s_file with { Features = [new() { Column = "speed" }] },
             _ => null,
         };
