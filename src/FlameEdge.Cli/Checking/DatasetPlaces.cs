@@ -30,9 +30,12 @@ internal sealed partial class DatasetPlaces(SpecNode? text, string path)
     private SpecMapping? EntryOf(DatasetSpec dataset)
     {
         var id = dataset.Id.Value;
-        return _entries.FirstOrDefault(entry => NameOf(entry) == id || Scalars(entry["devices"]).Any(device => SafeName.From(device.Text) == id))
+        return _entries.FirstOrDefault(entry => NameOf(entry) == id || DevicesOf(entry).Any(device => SafeName.From(device.Text) == id))
             ?? _entries.FirstOrDefault(entry => entry["partition"] is not null && id.StartsWith($"{NameOf(entry)}-", StringComparison.Ordinal));
     }
+
+    private static IEnumerable<SpecScalar> DevicesOf(SpecMapping entry) =>
+        entry["devices"] is SpecMapping named ? named.Entries.Select(device => device.Key) : Scalars(entry["devices"]);
 
     private static string? NameOf(SpecMapping entry) => (entry["name"] as SpecScalar)?.Text;
 

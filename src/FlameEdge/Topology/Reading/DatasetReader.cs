@@ -58,7 +58,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
         }
 
         var isMerged = fields.Flag("merge");
-        var devices = isMerged ? [] : fields.Scalars("devices");
+        var devices = isMerged ? [] : Devices(fields);
         var standardize = new StandardizeReader(fields, pools, sources).Read();
         var holdOut = ShareReader.Read(fields, "holdOut");
         var drafts = new List<(string Original, DatasetSpec Dataset)>();
@@ -71,8 +71,8 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
 
             for (var at = 0; at < devices.Count; at++)
             {
-                var device = naming.Loose(devices[at], "device").Value;
-                drafts.Add((devices[at].Text, new() { Id = new(device), Agent = new(device), Source = at < sources.Count ? sources[at] : null }));
+                var device = naming.Loose(devices[at].Key, "device").Value;
+                drafts.Add((devices[at].Key.Text, new() { Id = new(device), Agent = new(device), Source = at < sources.Count ? sources[at] : null }));
             }
         }
         else if (fields.Mapping("partition") is { } cut)
@@ -110,7 +110,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
     private SourceSpec[] Sources(SpecScalar name, Fields fields)
     {
         var source = new SourceReader(fields, folder, predictsNumbers, kinds).Read();
-        var devices = fields.Scalars("devices");
+        var devices = Devices(fields);
         if (source is null || devices.Count == 0)
         {
             return source is null ? [] : [source];
@@ -121,7 +121,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             problems.Add(fields["path"] ?? fields["paths"] ?? name, $"dataset '{name.Text}': {SourceReader.DevicePlace} is missing in its path; write it where the device's name belongs");
         }
 
-        var perDevice = devices.Select((device, index) => SourceReader.OfDevice(source, device.Text, index)).ToArray();
+        var perDevice = devices.Select((device, index) => SourceReader.OfDevice(source, device.Value.Text, index)).ToArray();
         if (!fields.Flag("merge"))
         {
             return perDevice;
@@ -129,6 +129,11 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
 
         return source.Format == "vibration" ? [source] : [source with { Paths = [.. perDevice.SelectMany(one => one.Paths)], FilesPerDevice = source.Paths.Count }];
     }
+
+    // Each device's name, and its text in the path. A list gives one text for both.
+    private static IReadOnlyList<(SpecScalar Key, SpecScalar Value)> Devices(Fields fields) => fields["devices"] is SpecMapping named
+        ? [.. TopologyReader.Texts(fields, "devices", named)]
+        : [.. fields.Scalars("devices").Select(device => (device, device))];
 
     private DatasetId Id(SpecScalar at, string id)
     {
