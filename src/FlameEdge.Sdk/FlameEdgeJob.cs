@@ -28,7 +28,7 @@ public static class FlameEdgeJob
         return Task.Run(() => new PackageRun(options, progress).RunAsync(options.Read(path), cancellationToken), cancellationToken);
     }
 
-    /// <summary>Runs a job that the program has made or changed itself, such as one of <see cref="FromCsv"/>.</summary>
+    /// <summary>Runs a job that the program has made or changed itself, such as one of <c>FromCsv</c>.</summary>
     /// <inheritdoc cref="RunAsync(string, FlameEdgeJobOptions?, IProgress{RoundResult}?, CancellationToken)"/>
     /// <param name="job">The job.</param>
     /// <param name="options">Where results go, a broker, and code of your own; null for a run that leaves nothing behind.</param>
@@ -54,9 +54,30 @@ public static class FlameEdgeJob
         ArgumentNullException.ThrowIfNull(files);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         ArgumentOutOfRangeException.ThrowIfLessThan(rounds, 1);
+        return new CsvJob(PathsOf(files), label, new() { Kind = "softmax" }) { Rounds = rounds }.Read();
+    }
+
+    /// <summary>A job that learns to predict a column of CSV files with a model of your choice. Each file is one device.</summary>
+    /// <remarks>A fifth of the rows is held out to test the model. Trees need no settings; a network learns for 20 rounds.</remarks>
+    /// <param name="files">The files; at least one.</param>
+    /// <param name="label">The column to predict. Its values are classes.</param>
+    /// <param name="model">What learns. <c>new ModelSpec { Kind = "trees" }</c> suits most tables.</param>
+    /// <returns>The job, which can be changed: <c>job with { Seed = 2 }</c>. The files are read when it runs.</returns>
+    /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
+    /// <exception cref="TopologyException">The model's settings do not fit its kind.</exception>
+    public static JobSpec FromCsv(IEnumerable<string> files, string label, ModelSpec model)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        ArgumentException.ThrowIfNullOrWhiteSpace(label);
+        ArgumentNullException.ThrowIfNull(model);
+        return new CsvJob(PathsOf(files), label, model).Read();
+    }
+
+    private static string[] PathsOf(IEnumerable<string> files)
+    {
         string[] paths = [.. files.Select(Path.GetFullPath)];
         return paths is [] ? throw new ArgumentException("There are no files. Check their folder and pattern", nameof(files))
             : Array.Find(paths, static path => !File.Exists(path)) is { } missing ? throw new ArgumentException($"'{missing}' does not exist", nameof(files))
-            : CsvJob.Of(paths, label, rounds);
+            : paths;
     }
 }

@@ -1,6 +1,7 @@
 using FlameEdge.Federated;
 using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Aggregation.Robust;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Sdk.Tests;
 
@@ -10,7 +11,7 @@ public class ShortProgramTests
     [Fact]
     public async Task Seven_lines_learn_from_files_and_predict()
     {
-        var job = FlameEdgeJob.FromCsv(Presses.Files, label: "state");
+        var job = FlameEdgeJob.FromCsv(Presses.Files, label: "state", new ModelSpec { Kind = "trees" });
         using var result = await FlameEdgeJob.RunAsync(job);
         var predicted = new List<string?>();
         await foreach (var row in result.Model.PredictAsync(Path.Combine(Presses.Folder, "today.csv")))

@@ -1,80 +1,121 @@
-using System.Buffers;
-using System.Text.Json;
+using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using FlameEdge.Writing;
 
 namespace FlameEdge.Running;
 
-/// <summary>Writes a job for CSV files and reads it like one from disk, so that it has the same defaults.</summary>
-internal static class CsvJob
+/// <summary>Writes a job for CSV files as a job file has it, so that it gets the same defaults and checks.</summary>
+/// <param name="Paths">Full paths of the files, one for each device.</param>
+/// <param name="Label">The column to predict.</param>
+/// <param name="Model">What learns.</param>
+internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSpec Model)
 {
-    private const string Device = "{device}";
+    /// <summary>The name of the job's only entry under <c>datasets</c>.</summary>
+    public const string Dataset = "files";
 
-    /// <param name="paths">Full paths of the files, a machine for each.</param>
-    /// <param name="label">The column to predict.</param>
-    /// <param name="rounds">Number of rounds.</param>
-    public static JobSpec Of(IReadOnlyList<string> paths, string label, int rounds)
+    /// <summary>Rounds of a network, unless the caller gives others.</summary>
+    public const int NetworkRounds = 20;
+
+    /// <summary>The job's title.</summary>
+    public string Title { get; init; } = $"learn {Label}";
+
+    /// <summary>The name of this job in messages.</summary>
+    public string Origin { get; init; } = "the job of FromCsv";
+
+    /// <summary>Rounds of a network. Trees have their own number.</summary>
+    public int Rounds { get; init; } = NetworkRounds;
+
+    /// <summary>True to learn the label's value, false to learn classes.</summary>
+    public bool PredictsNumbers { get; init; }
+
+    /// <summary>Names of the classes; empty to take them from the files.</summary>
+    public IReadOnlyList<string> Classes { get; init; } = [];
+
+    /// <summary>True to leave out rows without a label.</summary>
+    public bool RequiresLabel { get; init; }
+
+    /// <summary>True to make one dataset of all files, false for a device each.</summary>
+    public bool IsMerged { get; init; }
+
+    /// <summary>Columns that are not learned from.</summary>
+    public IReadOnlyList<string> Ignore { get; init; } = [];
+
+    /// <summary>Rows of a window; null to learn from single rows.</summary>
+    public int? WindowSamples { get; init; }
+
+    private SpecPosition Position => new(Origin);
+
+    /// <summary>The job, ready to run.</summary>
+    /// <exception cref="TopologyException">It cannot run; the message has a line for each reason.</exception>
+    public JobSpec Read()
     {
         var problems = new SpecProblems();
-        var root = JsonSpecReader.Read(Text(paths, label, rounds), "the job of FromCsv", problems);
-        return (root is null ? null : JobReader.Read(root, Path.GetPathRoot(paths[0])!, [], null, problems)) ?? throw new TopologyException(string.Join('\n', problems.All)); // not null: it is a full path
+        return JobReader.Read(Tree(), Directory.GetCurrentDirectory(), [], null, problems)
+            ?? throw new TopologyException(string.Join('\n', problems.All));
     }
 
-    private static ReadOnlySpan<byte> Text(IReadOnlyList<string> paths, string label, int rounds)
+    /// <summary>The job's text as a new tree.</summary>
+    public SpecMapping Tree()
     {
-        var folder = CommonFolder(paths);
-        var extension = ExtensionOf(paths[0]);
-        extension = paths.All(path => ExtensionOf(path) == extension) ? extension : string.Empty;
-        var text = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(text))
-        {
-            json.WriteStartObject();
-            json.WriteString("job", Plain($"learn {label}"));
-            json.WritePropertyName("topology");
-            json.WriteRawValue("""{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }], "channels": [{ "name": "param", "pair": ["trainer", "aggregator"] }] }""");
-            json.WriteStartArray("datasets");
-            json.WriteStartObject();
-            json.WriteString("name", "files");
-            json.WriteStartArray("devices");
-            foreach (var path in paths)
-            {
-                json.WriteStringValue(Plain(Path.GetRelativePath(folder, path)[..^extension.Length]));
-            }
-
-            json.WriteEndArray();
-            json.WriteString("path", Plain(Path.Combine(folder, Device + extension)));
-            json.WriteString("label", Plain(label));
-            json.WriteString("standardize", "pooled");
-            json.WriteString("holdOut", "20%");
-            json.WriteEndObject();
-            json.WriteEndArray();
-            json.WritePropertyName("model");
-            json.WriteRawValue("""{ "kind": "softmax" }""");
-            json.WritePropertyName("training");
-            json.WriteRawValue("""{ "learningRate": 0.5, "epochs": 2 }""");
-            json.WriteStartObject("rounds");
-            json.WriteNumber("count", rounds);
-            json.WriteEndObject();
-            json.WriteEndObject();
-        }
-
-        return text.WrittenSpan;
+        var files = DeviceFiles.Of(Paths);
+        var learningRate = Model.Kind is "softmax" or "linear" ? "0.5" : "0.1";
+        return Map(
+            ("job", Text(Title)),
+            ("parameters", Map(("data", Verbatim(files.Folder)))),
+            ("predict", PredictsNumbers ? Text("number") : null),
+            ("topology", Star()),
+            ("datasets", List([Entry(files)])),
+            ("model", ModelNode()),
+            ("training", Model.IsTrees ? null : Map(("learningRate", Text(learningRate)), ("epochs", Text("2")))),
+            ("rounds", Model.IsTrees ? null : Map(("count", Number(Rounds)))));
     }
 
-    private static string CommonFolder(IReadOnlyList<string> paths)
-    {
-        var folder = Path.GetDirectoryName(paths[0])!; // not null: it is a file's full path
-        while (Path.GetDirectoryName(folder) is { } above && !paths.All(path => path.StartsWith(Path.EndsInDirectorySeparator(folder) ? folder : folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)))
-        {
-            folder = above;
-        }
+    private SpecMapping Star() => Map(
+        ("roles", List([Map(("name", Text("trainer")), ("isDataConsumer", Text("true"))), Map(("name", Text("aggregator")))])),
+        ("channels", List([Map(("name", Text("param")), ("pair", List([Text("trainer"), Text("aggregator")])))])));
 
-        return folder;
-    }
+    private SpecMapping Entry(DeviceFiles files) => Map(
+        ("name", Text(Dataset)),
+        ("devices", Devices(files)),
+        ("path", Verbatim("${data}/" + SpecJson.Escaped(SourceReader.DevicePlace + files.Extension))),
+        ("merge", IsMerged ? Text("true") : null),
+        ("label", Text(Label)),
+        ("classes", List(Classes.Select(Text))),
+        ("require", RequiresLabel ? List([Text(Label)]) : null),
+        ("ignore", List(Ignore.Select(Text))),
+        ("window", WindowSamples is null ? null : Map(("samples", Number(WindowSamples)))),
+        ("standardize", Model.IsTrees ? null : Text("pooled")),
+        ("holdOut", Text("20%")));
 
-    private static string ExtensionOf(string path) => Path.GetExtension(path) is ".gz" and var packed ? Path.GetExtension(path[..^packed.Length]) + packed : Path.GetExtension(path);
+    private SpecNode? Devices(DeviceFiles files) => files.OwnNames() is { } names
+        ? Map([.. names.Zip(files.Devices, (name, device) => (name, (SpecNode?)Text(device)))])
+        : List(files.Devices.Select(Text));
 
-    // ${ begins a parameter.
-    private static string Plain(string text) => text.Replace("${", "$${", StringComparison.Ordinal);
+    private SpecMapping ModelNode() => Map(
+        ("kind", Text(Model.Kind)),
+        ("trees", Number(Model.Trees)),
+        ("depth", Number(Model.Depth)),
+        ("hidden", List(Model.Hidden.Select(width => Number(width)))),
+        ("activation", Model.Activation == "relu" ? null : Text(Model.Activation)),
+        ("input", List((Model.Input ?? []).Select(length => Number(length)))),
+        ("classes", Number(Model.Classes)),
+        ("path", Text(Model.Path)),
+        ("module", Text(Model.Module)),
+        ("freeze", List(Model.Freeze.Select(Text))),
+        ("trainLast", Number(Model.TrainLast)));
+
+    // What is null is left out, and so is an empty list.
+    private SpecMapping Map(params (string Key, SpecNode? Value)[] entries) =>
+        new(Position, entries.Where(entry => entry.Value is not null).Select(entry => new SpecEntry(Verbatim(entry.Key), entry.Value!)));
+
+    private SpecSequence? List(IEnumerable<SpecNode?> items) =>
+        items.OfType<SpecNode>().ToList() is { Count: > 0 } list ? new(Position, list) : null;
+
+    private SpecScalar? Number(int? number) => Text(number?.ToString(CultureInfo.InvariantCulture));
+
+    private SpecScalar? Text(string? text) => text is null ? null : Verbatim(SpecJson.Escaped(text));
+
+    private SpecScalar Verbatim(string text) => new(Position, text);
 }

@@ -10,6 +10,9 @@ internal static partial class SpecJson
     /// <summary>Writes a whole job.</summary>
     public static void Write(JsonText text, SpecNode root) => Write(text, root, isRoot: true);
 
+    /// <summary>A text as a job must write it, so that no part of it is taken for a parameter.</summary>
+    public static string Escaped(string text) => Parameter().Replace(text, match => $"${match.Value}");
+
     private static void Write(JsonText text, SpecNode node, bool isRoot)
     {
         switch (node)
@@ -54,7 +57,7 @@ internal static partial class SpecJson
         else
         {
             // What looks like a parameter by now is meant as it stands, and the next reader must be told so.
-            json.WriteStringValue(Parameter().Replace(scalar.Text, match => $"${match.Value}"));
+            json.WriteStringValue(Escaped(scalar.Text));
         }
     }
 

@@ -1,0 +1,50 @@
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Running;
+
+/// <summary>Files as a job names them: the folder and the extension that they share, and between these a text for each device.</summary>
+internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices, string Extension)
+{
+    /// <summary>Splits full paths.</summary>
+    public static DeviceFiles Of(IReadOnlyList<string> paths)
+    {
+        var folder = CommonFolder(paths);
+        var extension = ExtensionOf(paths[0]);
+        extension = !HasPlace(extension) && paths.All(path => ExtensionOf(path) == extension) ? extension : string.Empty;
+        return new(folder, [.. paths.Select(path => Path.GetRelativePath(folder, path)[..^extension.Length])], extension);
+    }
+
+    /// <summary>A different name for each device. Null if the job can make such names of <see cref="Devices"/> itself.</summary>
+    public IReadOnlyList<string>? OwnNames()
+    {
+        string?[] safe = [.. Devices.Select(SafeName.From)];
+        if (!safe.Contains(null) && safe.Distinct(StringComparer.Ordinal).Count() == Devices.Distinct(StringComparer.Ordinal).Count())
+        {
+            return null;
+        }
+
+        // Each name ends in a number of its own, so no two are equal.
+        var room = SafeName.MaxLength - $"-{Devices.Count}".Length;
+        return [.. safe.Select(name => name ?? "file").Select((name, at) => $"{name[..Math.Min(name.Length, room)].TrimEnd('-')}-{at + 1}")];
+    }
+
+    private static string CommonFolder(IReadOnlyList<string> paths)
+    {
+        var folder = Path.GetDirectoryName(paths[0])!; // not null: it is a file's full path
+        while (Path.GetDirectoryName(folder) is { } above && (HasPlace(folder) || !paths.All(path => IsBelow(path, folder))))
+        {
+            folder = above;
+        }
+
+        return folder;
+    }
+
+    // The job would put the device's name there.
+    private static bool HasPlace(string text) => text.Contains(SourceReader.DevicePlace, StringComparison.Ordinal);
+
+    private static bool IsBelow(string path, string folder) =>
+        path.StartsWith(Path.EndsInDirectorySeparator(folder) ? folder : folder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
+
+    private static string ExtensionOf(string path) =>
+        Path.GetExtension(path) is ".gz" and var packed ? Path.GetExtension(path[..^packed.Length]) + packed : Path.GetExtension(path);
+}
