@@ -2,6 +2,7 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Cli.CsvRunning;
 using FlameEdge.Cli.Metrics;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
@@ -61,7 +62,7 @@ public static class FlameEdgeHost
 
     private static RootCommand Tree(HostParts parts, JobSource jobs) => new("FlameEdge: edge devices learn together over MQTT, and their data stays on them.")
     {
-        RunVerb.Create(parts),
+        RunVerb.Create(parts, new CsvArguments(jobs, parts.Roles.Kinds)),
         CompareVerb.Create(),
         new Command("job", "Check job files, and manage the jobs that a controller runs.")
         {

@@ -46,6 +46,11 @@ internal sealed class JobArguments
 
     public string Path(ParseResult parsed) => parsed.GetValue(path)!;
 
+    public IReadOnlyList<string> Sets(ParseResult parsed) => parsed.GetValue(sets) ?? [];
+
+    /// <summary>Adds to the help text of the path, for a verb that takes more than jobs there.</summary>
+    public void DescribePath(string more) => path.Description += more;
+
     public string Format(ParseResult parsed) => parsed.GetValue(format)!;
 
     /// <summary>Reads the job and reports on standard error; null where it was refused.</summary>
@@ -54,7 +59,7 @@ internal sealed class JobArguments
     /// <summary>The same with all that the reading brought.</summary>
     public JobReading ReadWhole(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null)
     {
-        var reading = source.Read(parsed.GetValue(path) ?? "", parsed.GetValue(sets) ?? [], programs, rolesHere);
+        var reading = source.Read(parsed.GetValue(path) ?? "", Sets(parsed), programs, rolesHere);
         Reports.Write(parsed.InvocationConfiguration.Error, reading.Found);
         return reading;
     }

@@ -6,6 +6,7 @@ using FlameEdge.Agent.Running;
 using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using FlameEdge.Running;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Verbs;
@@ -13,12 +14,13 @@ namespace FlameEdge.Agent.Verbs;
 /// <summary><c>run</c>: the named workers of a job over a broker; with the tool also the whole job in this process, over a broker of its own.</summary>
 internal static class RunVerb
 {
-    public static Command Create(HostParts parts)
+    public static Command Create(HostParts parts, IJobMaker? maker = null)
     {
         var isTool = parts.Tool is not null;
-        var verb = new Command("run", isTool ? "Run a job on this machine: all its workers, or only those that --worker names." : "Run one or more workers of a job. A broker connects them with the others.");
+        var verb = new Command("run", isTool ? "Learn from CSV files, or run a job on this machine: all its workers, or only those that --worker names." : "Run one or more workers of a job. A broker connects them with the others.");
         var arguments = new JobArguments(verb, new JobSource(parts.Tool?.ReadYaml, parts.Roles.Kinds), isTool ? "table" : "text", "json");
-        var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: isTool ? "; without it, this command starts a broker of its own" : "", hasSettings: false);
+        maker?.AddTo(verb, arguments);
+        var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: isTool ? "; without it, this command starts one for a job file" : "", hasSettings: false);
         var port = new Option<int>("--port") { Description = "port of the broker that this command starts; 0 takes a free one", HelpName = "N", DefaultValueFactory = static _ => 0 };
         var worker = new Option<string[]>("--worker") { Description = "run only this worker, such as trainer_0; can be given several times", Required = !isTool, HelpName = "ID" };
         var folder = new Option<string?>("--out") { Description = "folder for the results and the state; by default out/ and the job's name", HelpName = "DIR" };
@@ -42,7 +44,9 @@ internal static class RunVerb
         verb.SetAction(async (parsed, cancellationToken) =>
         {
             var workers = parsed.GetValue(worker) ?? [];
-            if (arguments.Read(parsed, parts.Roles.Names, ChosenWorkers.RolesOf(workers)) is not { } plan)
+            var (programs, roles, streams) = (parts.Roles.Names, ChosenWorkers.RolesOf(workers), parsed.InvocationConfiguration);
+            var made = maker?.Make(parsed, arguments, parsed.GetValue(folder), cancellationToken);
+            if ((made is null ? arguments.Read(parsed, programs, roles) : made.Read(programs, roles, streams.Error)) is not { } plan)
             {
                 return ExitCode.BadJob;
             }
@@ -59,13 +63,18 @@ internal static class RunVerb
                 HasBroker = broker.IsGiven(parsed),
                 Port = isTool ? parsed.GetValue(port) : 0,
                 Workers = workers,
-                Out = parsed.GetValue(folder) ?? Path.Combine("out", plan.Job.Name.Value),
+                Out = made?.Folder ?? parsed.GetValue(folder) ?? Path.Combine("out", plan.Job.Name.Value),
                 IsResume = parsed.GetValue(resume),
                 Replay = parsed.GetValue(replay),
                 Telemetry = parsed.GetValue(telemetry),
                 IsJson = arguments.Format(parsed) == "json",
             };
-            return await RunAsync(request, plan, Preferring(parsed.GetValue(runtime), parts), parsed.InvocationConfiguration, cancellationToken);
+
+            // Files are learned from without a broker, unless an option asks for one.
+            var isAlone = made is not null && request is { HasBroker: false, Workers.Count: 0, Telemetry: null }
+                && parsed.GetResult(port) is not { Implicit: false };
+            var engines = Preferring(parsed.GetValue(runtime), parts);
+            return await RunAsync(request with { IsInProcess = isAlone }, plan, made, engines, streams, cancellationToken);
         });
         return verb;
     }
@@ -74,15 +83,17 @@ internal static class RunVerb
 
     private static HostParts Preferring(string? runtime, HostParts parts) => parts with { Engines = [.. parts.Engines.OrderBy(engine => engine.Name != runtime)] };
 
-    private static async Task<int> RunAsync(RunRequest request, JobPlan plan, HostParts parts, InvocationConfiguration streams, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        RunRequest request, JobPlan plan, IMadeJob? made, HostParts parts, InvocationConfiguration streams, CancellationToken cancellationToken)
     {
         var talk = request.IsJson ? streams.Error : streams.Output;
         using var loggers = Loggers.ToError(streams.Error);
         var show = parts.Tool?.Live(talk, plan) ?? (work => work(new LineProgress(talk, plan)));
-        var results = await new JobRun(request, plan, parts, loggers, talk).RunAsync(show, cancellationToken);
+        var results = await new JobRun(request, plan, parts, loggers, talk).RunAsync(SaveAndShow, cancellationToken);
         if (results.Results.Count > 0)
         {
-            Write(results, request, plan, parts, streams.Output);
+            Write(results, request, plan, made, parts, streams.Output);
+            made?.ShowNextSteps(talk, results.Files);
         }
         else if (results.HasEvents && !request.IsJson)
         {
@@ -90,9 +101,16 @@ internal static class RunVerb
         }
 
         return ExitCode.Ok;
+
+        // The run has got its folder by now. A run that is refused must not replace the job of an unfinished one.
+        Task SaveAndShow(Func<IJobObserver, Task> work)
+        {
+            made?.Save(talk);
+            return show(work);
+        }
     }
 
-    private static void Write(RunResults results, RunRequest request, JobPlan plan, HostParts parts, TextWriter output)
+    private static void Write(RunResults results, RunRequest request, JobPlan plan, IMadeJob? made, HostParts parts, TextWriter output)
     {
         IReadOnlyList<JobResult> all = [.. results.Results.OrderBy(result => result.Server, StringComparer.Ordinal)];
         if (request.IsJson)
@@ -104,7 +122,7 @@ internal static class RunVerb
         foreach (var result in all)
         {
             Show(result, parts, output);
-            parts.Tool?.ShowWorth(output, plan.Job, result);
+            (made is null ? parts.Tool?.ShowWorth : made.ShowWorth)?.Invoke(output, plan.Job, result);
         }
 
         output.WriteLine($"results in {Path.GetFullPath(request.Out)}: {string.Join(", ", results.Files)}");

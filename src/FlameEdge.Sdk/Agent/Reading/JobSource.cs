@@ -128,7 +128,8 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
         _ => bytes.TrimStart(" \t\r\n"u8).StartsWith("{"u8),
     };
 
-    private List<SpecOverride> Overrides(IReadOnlyList<string> sets, SpecProblems found)
+    /// <summary>Reads overrides, each <c>name=value</c>.</summary>
+    internal List<SpecOverride> Overrides(IReadOnlyList<string> sets, SpecProblems found)
     {
         var overrides = new List<SpecOverride>(sets.Count);
         foreach (var set in sets)

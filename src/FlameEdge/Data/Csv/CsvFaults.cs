@@ -7,7 +7,10 @@ namespace FlameEdge.Data.Csv;
 internal static class CsvFaults
 {
     /// <summary>The error of a name that no column has.</summary>
-    public static DatasetException NoColumn(CsvTable table, string name) => SourceFile.Fault(table.Path, table.Columns switch
+    public static DatasetException NoColumn(CsvTable table, string name) => NoColumn(table.Path, table.Columns, name);
+
+    /// <summary>The same for a file of which only the column names are known.</summary>
+    public static DatasetException NoColumn(string path, IReadOnlyList<string> names, string name) => SourceFile.Fault(path, names switch
     {
         [var only] when !only.All(char.IsLetterOrDigit) =>
             (DataText)$"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}",

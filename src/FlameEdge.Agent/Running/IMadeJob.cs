@@ -1,0 +1,25 @@
+using FlameEdge.Rounds;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Agent.Running;
+
+/// <summary>A job that was made from a command line, and has no file yet.</summary>
+internal interface IMadeJob
+{
+    /// <summary>The folder of the results.</summary>
+    string Folder { get; }
+
+    /// <summary>Checks the job, once, and reports to <paramref name="error"/>. Returns null if the job is refused.</summary>
+    JobPlan? Read(IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere, TextWriter error);
+
+    /// <summary>Writes the job into the folder of the results, and shows it. Call it only after the run has got that folder.</summary>
+    void Save(TextWriter output);
+
+    /// <summary>Shows what the model is worth. Its advice names options of the command line, not keys of the job.</summary>
+    void ShowWorth(TextWriter output, JobSpec job, JobResult result);
+
+    /// <summary>Shows what to do after the run.</summary>
+    /// <param name="output">Where the results were shown.</param>
+    /// <param name="files">Names of the files that the run wrote.</param>
+    void ShowNextSteps(TextWriter output, IReadOnlyList<string> files);
+}

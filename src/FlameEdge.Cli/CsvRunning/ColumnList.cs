@@ -1,0 +1,55 @@
+using FlameEdge.Data.Csv;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>Lists the columns of files, to help with the choice of a label.</summary>
+internal static class ColumnList
+{
+    // What fits a screen.
+    private const int MostShown = 40;
+
+    private static readonly string[] s_labelWords =
+        ["label", "class", "target", "state", "status", "fault", "failure", "anomaly", "condition", "zustand", "fehler"];
+
+    /// <summary>Writes a line for each column, and returns what to do.</summary>
+    public static string Write(TextWriter output, FileSurvey survey)
+    {
+        // Of equally likely columns the last one is the label in most files.
+        ColumnValues[] likely = [.. survey.Columns.Reverse().OrderByDescending(Rank)];
+        ColumnValues[] shown = [.. survey.Columns.Intersect(likely.Take(MostShown))];
+        var width = shown.Max(column => FaultText.Short(column.Name).Length);
+        output.WriteLine($"The columns of {(survey.Paths is [var only] ? Path.GetFileName(only) : $"{survey.Paths.Count} files")}:");
+        foreach (var column in shown)
+        {
+            var files = column.Files < survey.Paths.Count ? $" (in {column.Files} of the files)" : string.Empty;
+            output.WriteLine($"  {FaultText.Short(column.Name).PadRight(width)}   {Content(column)}{files}");
+        }
+
+        if (likely.Length > shown.Length)
+        {
+            output.WriteLine($"  … and {likely.Length - shown.Length} more");
+        }
+
+        if (survey.Columns.Count(column => CsvLayout.IsNumber(column.Name)) * 2 > survey.Columns.Count)
+        {
+            output.WriteLine(UsableFiles.ForCommandLine("Most names are numbers. If the files have no names, add csv: { header: none }"));
+        }
+
+        return $"--label is missing: name the column that the model shall predict, such as --label {ShellWord.Of(likely[0].Name)}";
+    }
+
+    private static (bool IsPossible, int Files, bool HasLabelName, bool HasClasses) Rank(ColumnValues column) => (
+        LabelChoice.HoldsClasses(column) || (column.IsMeasured && column.WhyNoFeature is null),
+        column.Files,
+        s_labelWords.Any(word => column.Name.Contains(word, StringComparison.OrdinalIgnoreCase)),
+        LabelChoice.HoldsClasses(column));
+
+    private static string Content(ColumnValues column) => column switch
+    {
+        { WhyNoFeature: ColumnUse.TimeStamp or ColumnUse.RowNumber or ColumnUse.Empty } => column.WhyNoFeature,
+        { IsMeasured: true } => $"numbers {LabelChoice.Range(column)}",
+        { Texts.Count: 1 } => $"always {FaultText.Short(column.Texts.First())}",
+        _ => LabelChoice.HoldsClasses(column) ? LabelChoice.ClassList(column) : "many different texts",
+    };
+}

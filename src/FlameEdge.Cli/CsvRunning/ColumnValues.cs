@@ -1,0 +1,111 @@
+using System.Text.RegularExpressions;
+using FlameEdge.Data.Csv;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>What one column holds in all files, in bounded memory.</summary>
+internal sealed partial class ColumnValues(string name)
+{
+    /// <summary>A column with more whole numbers than this holds measured values.</summary>
+    public const int MostCodes = 20;
+
+    /// <summary>Texts are collected until there are more than this.</summary>
+    public const int MostTexts = 1000;
+
+    // The reader's rule: a column of numbers may have text in one cell of ten.
+    private const int CellsPerText = 10;
+
+    // In a shorter file, a measured whole number may differ in every row by chance.
+    private const int RowsOfIdentifier = 200;
+
+    private readonly HashSet<double> _codes = [];
+    private readonly SortedSet<string> _texts = new(StringComparer.Ordinal);
+    private long _numbers;
+    private long _others;
+    private bool _differsInEachRow = true;
+
+    /// <summary>The name that the first file gives it.</summary>
+    public string Name => name;
+
+    /// <summary>Number of files that have the column.</summary>
+    public int Files { get; private set; }
+
+    /// <summary>Rows of the files that have the column.</summary>
+    public long Rows { get; private set; }
+
+    /// <summary>Rows without a text. Counted only while texts are collected.</summary>
+    public long EmptyRows { get; private set; }
+
+    /// <summary>The smallest number.</summary>
+    public double Least { get; private set; } = double.PositiveInfinity;
+
+    /// <summary>The largest number.</summary>
+    public double Most { get; private set; } = double.NegativeInfinity;
+
+    /// <summary>True if a number is not whole.</summary>
+    public bool HasFractions { get; private set; }
+
+    /// <summary>Why a job does not learn from it, as <see cref="ColumnUse"/> words it; null if it does.</summary>
+    public string? WhyNoFeature { get; private set; }
+
+    /// <summary>The different texts, in ordinal order.</summary>
+    public IReadOnlyCollection<string> Texts => _texts;
+
+    /// <summary>True if nearly all filled cells are numbers.</summary>
+    public bool IsNumeric => _numbers > 0 && _others * CellsPerText <= _numbers + _others;
+
+    /// <summary>False once it is sure that the column holds measured values.</summary>
+    public bool MayHoldClasses => !IsNumeric || (!HasFractions && _codes.Count <= MostCodes);
+
+    /// <summary>True for numbers with fractions, for many different ones, and for a few rows that mostly differ.</summary>
+    public bool IsMeasured => IsNumeric && (!MayHoldClasses || _codes.Count > Math.Max(2, _numbers / 2));
+
+    /// <summary>True for whole numbers that have a name such as <c>order_id</c>, or that never repeat in a file.</summary>
+    public bool LooksLikeIdentifier =>
+        IsNumeric && !HasFractions && (IdentifierName().IsMatch(name) || (_differsInEachRow && _numbers >= RowsOfIdentifier));
+
+    /// <summary>Counts the column of one file.</summary>
+    public void Add(NumberColumn column)
+    {
+        var reason = ColumnUse.WhyNot(column);
+        WhyNoFeature = Rows == 0 || WhyNoFeature == ColumnUse.Empty ? reason : WhyNoFeature ?? (reason == ColumnUse.Empty ? null : reason);
+        (Rows, _numbers, _others) = (Rows + column.Values.Count, _numbers + column.Numbers, _others + column.Odd.Count);
+        Files++;
+        var seen = new HashSet<double>();
+        for (var row = 0; row < column.Values.Count; row++)
+        {
+            if (column.Values[row] is var value && !double.IsNaN(value))
+            {
+                (Least, Most) = (Math.Min(Least, value), Math.Max(Most, value));
+                HasFractions |= !double.IsInteger(value);
+                _differsInEachRow = _differsInEachRow && !HasFractions && (seen.Count >= MostTexts || seen.Add(value));
+                if (_codes.Count <= MostCodes)
+                {
+                    _codes.Add(value);
+                }
+            }
+        }
+    }
+
+    /// <summary>Collects the texts of one file.</summary>
+    public void Add(TextColumn column)
+    {
+        foreach (var (text, rows) in column.Distinct.Zip(column.Counts()))
+        {
+            if (text.Length == 0)
+            {
+                EmptyRows += rows;
+            }
+            else if (_texts.Count <= MostTexts)
+            {
+                _texts.Add(text);
+            }
+        }
+    }
+
+    [GeneratedRegex(
+        @"(?i:(^|[ _.-])(id|uid|udi|nr|index|serial|number)\.?$)|\p{Ll}I[dD]$",
+        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
+        matchTimeoutMilliseconds: 1000)]
+    private static partial Regex IdentifierName();
+}

@@ -1,0 +1,90 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using FlameEdge.Agent.Reading;
+using FlameEdge.Agent.Running;
+using FlameEdge.Agent.Verbs;
+using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>The part of <c>run</c>'s command line that names CSV files in place of a job.</summary>
+internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMaker
+{
+    private readonly Argument<string[]> _more = new("FILE") { Description = "more CSV files", Arity = ArgumentArity.ZeroOrMore };
+
+    private readonly Option<string?> _label = new("--label")
+    {
+        Description = "learn to predict this column of the CSV files, without a job file; each file is one device",
+        HelpName = "COLUMN",
+    };
+
+    private readonly Option<string[]> _ignore = new("--ignore")
+    {
+        Description = "with --label: do not learn from this column; can be given several times",
+        HelpName = "COLUMN",
+    };
+
+    private readonly Option<int?> _window = new("--window")
+    {
+        Description = "with --label: the rows are samples of a signal; learn from windows of so many rows",
+        HelpName = "N",
+    };
+
+    private readonly Option<string?> _predict = new("--predict")
+    {
+        Description = "with --label: learn a class or a number; by default the label's values decide",
+    };
+
+    /// <inheritdoc/>
+    public void AddTo(Command verb, JobArguments job)
+    {
+        job.DescribePath("; or, with --label, a CSV file, a folder of them or a pattern such as press-*.csv");
+        _predict.AcceptOnlyFromAmong("class", "number");
+        _more.Validators.Add(RefuseOptions);
+        verb.Add(_more);
+        foreach (var option in new Option[] { _label, _ignore, _window, _predict })
+        {
+            verb.Add(option);
+        }
+    }
+
+    /// <inheritdoc/>
+    public IMadeJob? Make(ParseResult parsed, JobArguments job, string? folder, CancellationToken cancellationToken)
+    {
+        string[] paths = [job.Path(parsed), .. parsed.GetValue(_more) ?? []];
+        var label = parsed.GetValue(_label);
+        if (label is null && !FileSearch.NamesData(paths[0]))
+        {
+            RequireJobAlone(parsed, paths);
+            return null;
+        }
+
+        var request = new CsvRequest(paths, label, parsed.GetValue(_ignore) ?? [], parsed.GetValue(_window), parsed.GetValue(_predict));
+        var maker = new CsvJobMaker(request, new GivenSettings(source, job.Sets(parsed)), parsed.InvocationConfiguration.Error);
+        return string.IsNullOrWhiteSpace(label) ? throw maker.ListColumns(cancellationToken) : maker.Make(kinds, folder, cancellationToken);
+    }
+
+    // The parser takes every word that it does not know for a file, also a mistyped option.
+    private static void RefuseOptions(ArgumentResult result)
+    {
+        if (result.Tokens.FirstOrDefault(token => token.Value.StartsWith('-') && !Path.Exists(token.Value)) is { } option)
+        {
+            result.AddError($"there is no option '{option.Value.Split('=')[0]}'");
+        }
+    }
+
+    private void RequireJobAlone(ParseResult parsed, string[] paths)
+    {
+        if (Array.Find<Option>([_ignore, _window, _predict], option => parsed.GetResult(option) is { Implicit: false }) is { } given)
+        {
+            throw new TopologyException(
+                $"{given.Name} needs CSV files and --label. For a job file, write the key '{given.Name.TrimStart('-')}' in that file");
+        }
+
+        if (paths is [var job, var surplus, ..])
+        {
+            throw new TopologyException($"'{surplus}' follows the job {job}: give one job, or CSV files with --label COLUMN");
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+using FlameEdge.Running;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>Finds the files of a command line, looks at their values, and makes the job that learns from them.</summary>
+/// <param name="request">The command line.</param>
+/// <param name="settings">Its values of <c>--set</c>.</param>
+/// <param name="error">Gets a line for each file that is left out.</param>
+internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, TextWriter error)
+{
+    // Each device stores its update in each round. With hundreds of devices on one machine, trees would take half an hour.
+    // They grow from sums over all rows, so one dataset of all files gives an equally good model.
+    private const int MostDevices = 20;
+
+    /// <summary>Makes the job for a request with a label.</summary>
+    /// <exception cref="FlameEdgeException">The files or the options allow no job.</exception>
+    public MadeJob Make(KindCatalog kinds, string? folder, CancellationToken cancellationToken)
+    {
+        var label = request.Label!.Trim(); // not null: without it the columns are listed
+        var paths = FileSearch.Find(request.Paths, error);
+        var (csv, predict, model) = settings.Basics(paths);
+        predict ??= request.Predict;
+        var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), label, predict == "class", csv, error, cancellationToken);
+        var choice = LabelChoice.Of(survey.Column(label)!, predict); // not null: each usable file has it
+        var job = new CsvJob(survey.Paths, label, model)
+        {
+            Title = SafeName.From($"learn {label}")!, // not null: 'learn' remains
+            Origin = "the job for the CSV files",
+            PredictsNumbers = choice.IsNumber,
+            IsMerged = model.IsTrees && survey.Paths.Count > MostDevices,
+            Classes = choice.NamedClasses,
+            RequiresLabel = choice.UnlabelledRows > 0,
+            Ignore = [.. request.Ignore.SelectMany(text => Ignored(text.Trim(), label, survey)).Distinct(StringComparer.Ordinal)],
+            WindowSamples = request.Window,
+        };
+        var tree = settings.TreeOf(job);
+        return new(tree, kinds, folder, [.. choice.Lines, .. Merged(job, tree), .. Identifiers(survey, job)]);
+    }
+
+    /// <summary>Lists the columns for a request without a label, and returns the refusal that ends the command.</summary>
+    public TopologyException ListColumns(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var paths = FileSearch.Find(request.Paths, error);
+            var csv = settings.Basics(paths).Csv;
+            var survey = FileSurvey.Of(UsableFiles.Among(paths, null, csv, error), null, needsTexts: false, csv, error, cancellationToken);
+            return new(ColumnList.Write(error, survey));
+        }
+        catch (DatasetException fault)
+        {
+            return new(fault.Message, fault);
+        }
+    }
+
+    // People also write several names with commas between them. A range, such as p0..p9, is checked when the job runs.
+    private static IEnumerable<string> Ignored(string text, string label, FileSurvey survey)
+    {
+        var names = survey.Column(text) is null ? text.Split(',', StringSplitOptions.TrimEntries) : [text];
+        foreach (var name in names.Where(name => !name.Contains("..", StringComparison.Ordinal)))
+        {
+            if (survey.Column(name) is not { } column)
+            {
+                var hint = FaultText.Hint(name, [.. survey.Columns.Select(other => other.Name)]);
+                throw new DatasetException($"--ignore {text}: no file has a column '{name}'{hint}");
+            }
+
+            if (column == survey.Column(label))
+            {
+                throw new TopologyException($"--ignore {text}: '{name}' is the label, which is never a feature; leave it out here");
+            }
+        }
+
+        return names;
+    }
+
+    private static string[] Merged(CsvJob job, SpecMapping tree) =>
+        job.IsMerged && GivenSettings.EntryOf(tree)?["merge"] is SpecScalar { Text: "true" }
+            ? [$"The {job.Paths.Count} files are one dataset, which is much faster. "
+                + $"For a device each, add --set datasets.{CsvJob.Dataset}.merge=false"]
+            : [];
+
+    // Row numbers and time stamps need no line here: the job leaves them out and reports it.
+    private static IEnumerable<string> Identifiers(FileSurvey survey, CsvJob job) => survey.Columns
+        .Where(column => column.LooksLikeIdentifier && column.WhyNoFeature is null or ColumnUse.Empty)
+        .Except(job.Ignore.Append(job.Label).Select(survey.Column).OfType<ColumnValues>())
+        .Select(column => $"'{column.Name}' looks like an identifier or a counter, and the model learns from it. "
+            + $"If it measures nothing, add --ignore {ShellWord.Of(column.Name)}");
+}

@@ -1,0 +1,9 @@
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>What a command line asks to be learned.</summary>
+/// <param name="Paths">Files, folders and patterns, as they were typed.</param>
+/// <param name="Label">The column to predict; null if none is named.</param>
+/// <param name="Ignore">Columns that are not learned from.</param>
+/// <param name="Window">Rows of a window; null for single rows.</param>
+/// <param name="Predict"><c>class</c> or <c>number</c>; null to decide by the label's values.</param>
+internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IReadOnlyList<string> Ignore, int? Window, string? Predict);

@@ -1,0 +1,96 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Csv;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>What the columns of all files hold. The job's own reader reads the files, one at a time.</summary>
+internal sealed class FileSurvey
+{
+    private readonly OrderedDictionary<string, ColumnValues> _columns = new(StringComparer.OrdinalIgnoreCase);
+    private readonly List<string> _paths = [];
+
+    /// <summary>The files that have rows.</summary>
+    public IReadOnlyList<string> Paths => _paths;
+
+    /// <summary>The columns, in the order in which the files have them.</summary>
+    public IReadOnlyList<ColumnValues> Columns => _columns.Values;
+
+    /// <summary>Reads the files.</summary>
+    /// <param name="paths">Files that have the label.</param>
+    /// <param name="label">The column whose texts are collected; null for all columns.</param>
+    /// <param name="needsTexts">True to collect them even if they are measured values.</param>
+    /// <param name="csv">How the files are written.</param>
+    /// <param name="notes">Gets a line for each file without rows.</param>
+    /// <param name="cancellationToken">Stops the reading.</param>
+    /// <exception cref="DatasetException">A file is broken, or none has rows.</exception>
+    public static FileSurvey Of(
+        IReadOnlyList<string> paths, string? label, bool needsTexts, CsvSpec csv, TextWriter notes, CancellationToken cancellationToken)
+    {
+        var survey = new FileSurvey();
+        foreach (var path in paths)
+        {
+            try
+            {
+                if (!ReadingBudget.Within(null, () => survey.Add(path, label, needsTexts, csv), cancellationToken))
+                {
+                    notes.WriteLine($"left out {path}: it has no rows");
+                }
+            }
+            catch (DatasetException error) when (label is null && (survey._paths.Count > 0 || path != paths[^1]))
+            {
+                // It may be a text for people. A broken file that has the label must be corrected.
+                notes.WriteLine($"left out {error.Message}");
+            }
+        }
+
+        return survey._paths.Count > 0 ? survey : throw new DatasetException("no file has rows below its column names; name other files");
+    }
+
+    /// <summary>The column of this name, in any capitals; null if no file has it.</summary>
+    public ColumnValues? Column(string name) => _columns.GetValueOrDefault(ComposedText.Of(name));
+
+    private static CsvTable Read(string path, CsvColumns columns, CsvSpec csv)
+    {
+        try
+        {
+            return CsvTable.Read(DataFolder.Everywhere, path, columns, csv);
+        }
+        catch (DatasetException error)
+        {
+            throw new DatasetException(UsableFiles.ForCommandLine(error.Message), error);
+        }
+    }
+
+    private bool Add(string path, string? label, bool needsTexts, CsvSpec csv)
+    {
+        var table = Read(path, new([], [], [], FindNumbers: true), csv);
+        if (table.Count == 0)
+        {
+            return false;
+        }
+
+        // Of two columns that differ only in capitals, the label counts.
+        var own = label is null ? null : table.NameLike(label);
+        string[] names = [.. table.Columns.Where(name => name.Length > 0 && (name == own || !_columns.Comparer.Equals(name, own)))];
+        foreach (var name in names)
+        {
+            _columns.TryAdd(ComposedText.Of(name), new(name));
+            Column(name)!.Add(table.Numbers(name)!); // not null: the table has kept every column
+        }
+
+        // Texts of measured values would need much memory, so only a second reading takes texts.
+        string[] texts = [.. names.Where(name => (own is null || name == own) && (needsTexts || Column(name)!.MayHoldClasses))];
+        var second = texts.Length == 0 ? table : Read(path, new([], texts, [], FindNumbers: false), csv);
+        foreach (var name in texts)
+        {
+            Column(name)!.Add(second.Texts(name)!); // not null: they were asked for
+        }
+
+        _paths.Add(path);
+        return true;
+    }
+}

@@ -1,0 +1,39 @@
+using FlameEdge.Agent.Reading;
+using FlameEdge.Diagnostics;
+using FlameEdge.Running;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>The values of <c>--set</c>. They become part of the job that is saved, and some decide how it is made.</summary>
+internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets)
+{
+    /// <summary>The job's tree with these values.</summary>
+    /// <exception cref="TopologyException">One of them names no key of the job.</exception>
+    public SpecMapping TreeOf(CsvJob job)
+    {
+        var (tree, problems) = (job.Tree(), new SpecProblems());
+        SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
+        return Unless(problems, tree);
+    }
+
+    /// <summary>The settings that must be known before the files are read: their form, what is predicted, and the model's kind.</summary>
+    /// <inheritdoc cref="TreeOf" path="/exception"/>
+    public (CsvSpec Csv, string? Predict, ModelSpec Model) Basics(IReadOnlyList<string> paths)
+    {
+        var (tree, problems) = (TreeOf(new CsvJob(paths, string.Empty, new() { Kind = ModelSpec.TreesKind })), new SpecProblems());
+        var csv = EntryOf(tree) is { } entry
+            ? new CsvFormReader(new Fields(entry, "dataset", JobKeys.Dataset, problems)).Read()
+            : new CsvSpec();
+        var kind = ((tree["model"] as SpecMapping)?["kind"] as SpecScalar)?.Text ?? ModelSpec.TreesKind;
+        return Unless(problems, (csv, (tree["predict"] as SpecScalar)?.Text, new ModelSpec { Kind = kind }));
+    }
+
+    /// <summary>The job's entry under <c>datasets</c>; null if a setting has removed it.</summary>
+    public static SpecMapping? EntryOf(SpecMapping tree) =>
+        tree["datasets"] is SpecSequence { Items: [SpecMapping entry, ..] } ? entry : null;
+
+    private static T Unless<T>(SpecProblems problems, T value) =>
+        problems.IsEmpty ? value : throw new TopologyException(string.Join('\n', problems.All));
+}

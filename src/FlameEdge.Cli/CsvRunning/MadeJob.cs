@@ -1,0 +1,78 @@
+using FlameEdge.Agent.Output;
+using FlameEdge.Agent.Running;
+using FlameEdge.Cli.Output;
+using FlameEdge.Rounds;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>The job for the CSV files of a command line: its check, its file, and what is shown before and after the run.</summary>
+/// <param name="tree">The job.</param>
+/// <param name="kinds">The program's own kinds.</param>
+/// <param name="folder">The folder for the results; null for the default.</param>
+/// <param name="decisions">What was found in the files, a line each.</param>
+internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folder, IReadOnlyList<string> decisions) : IMadeJob
+{
+    private const string Predictor = "predictor.onnx";
+
+    // Only a long list of devices needs more.
+    private const int ShownLines = 40;
+
+    // Written first: the reader replaces the parameters in the tree.
+    private readonly string _text = SpecYaml.Of(tree);
+    private string _file = string.Empty;
+
+    /// <inheritdoc/>
+    public string Folder { get; } = folder ?? Path.Combine("out", SafeName.From((tree["job"] as SpecScalar)?.Text ?? "") ?? "job");
+
+    /// <inheritdoc/>
+    public JobPlan? Read(IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere, TextWriter error)
+    {
+        var found = new SpecProblems();
+        var job = JobReader.Read(tree, Path.GetFullPath(Folder), [], programs, kinds, found, rolesHere);
+        Reports.Write(error, found);
+        return job is null ? null : Expansion.Expand(job);
+    }
+
+    /// <inheritdoc/>
+    public void Save(TextWriter output)
+    {
+        _file = SavedJob.Write(Folder, _text, output);
+        foreach (var line in decisions)
+        {
+            output.WriteLine(line);
+        }
+
+        output.WriteLine($"This job is saved as {_file}:");
+        output.WriteLine();
+        var lines = _text.TrimEnd().Split('\n');
+        foreach (var line in lines.Length <= ShownLines ? lines : [.. lines[..(ShownLines / 2)], "      …", .. lines[^(ShownLines / 2)..]])
+        {
+            output.WriteLine($"  {line}");
+        }
+
+        output.WriteLine();
+    }
+
+    /// <inheritdoc/>
+    public void ShowWorth(TextWriter output, JobSpec job, JobResult result)
+    {
+        using var worth = new StringWriter();
+        WorthText.Write(worth, job, result);
+        output.Write(worth.GetStringBuilder()
+            .Replace("list them under ignore", "add --ignore COLUMN for each")
+            .Replace("add window: { samples: 256 }", "add --window 256"));
+    }
+
+    /// <inheritdoc/>
+    public void ShowNextSteps(TextWriter output, IReadOnlyList<string> files)
+    {
+        output.WriteLine();
+        output.WriteLine($"To change the job, edit it and run it: flame-edge run {ShellWord.Of(_file)}");
+        if (files.Contains(Predictor))
+        {
+            output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, Predictor))} NEW.csv");
+        }
+    }
+}

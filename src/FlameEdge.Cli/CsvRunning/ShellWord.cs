@@ -1,0 +1,11 @@
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>Writes a name so that it can be copied into a command line.</summary>
+internal static class ShellWord
+{
+    /// <summary>The text, in quotes if a shell needs them. Double quotes are preferred, because they also work on Windows.</summary>
+    public static string Of(string text) =>
+        text.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.' or '/' || letter == Path.DirectorySeparatorChar) ? text
+        : OperatingSystem.IsWindows() || !text.AsSpan().ContainsAny("\"$`\\!") ? $"\"{text}\""
+        : $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+}
