@@ -3,7 +3,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Packages.Tests;
 
-/// <summary>The job of the README, copied out of the checkout.</summary>
+/// <summary>The job of samples/three-machines, copied out of the checkout.</summary>
 internal static class MainJob
 {
     // Rounds of samples/three-machines/job.yaml.

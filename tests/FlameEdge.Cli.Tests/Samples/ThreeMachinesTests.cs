@@ -3,7 +3,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Samples;
 
-/// <summary>The first sample that a newcomer runs: its two commands, and what its README shows of them.</summary>
+/// <summary>The first sample that a newcomer runs: its job file learns a model that predicts new rows.</summary>
 public class ThreeMachinesTests : Tool
 {
     [Fact]
