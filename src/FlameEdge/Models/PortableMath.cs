@@ -70,7 +70,7 @@ internal static class PortableMath
         return sum * BitConverter.Int64BitsToDouble(((long)power + 1023) << 52);
     }
 
-    /// <summary>Exponential of each value from −700 to 700, with a relative error below 1e-11. Every width of vector gives the same bits.</summary>
+    /// <summary>Exponential of values within ±700, with a relative error below 1e-11 and the same bits for every width.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vector<double> Exp(Vector<double> values)
     {

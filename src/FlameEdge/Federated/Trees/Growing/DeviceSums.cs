@@ -109,7 +109,8 @@ internal sealed class DeviceSums
     }
 
     // One of the sums or values: that of item i is at i × Lanes.
-    private static Span<double> Lane(Memory<double> strips, int sum, int items) => strips.Span[((sum / Lanes * items * Lanes) + (sum % Lanes))..];
+    private static Span<double> Lane(Memory<double> strips, int sum, int items) =>
+        strips.Span[((sum / Lanes * items * Lanes) + (sum % Lanes))..];
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void WriteRowValues(RowSlopes slopes, int count)

@@ -28,7 +28,7 @@ internal readonly ref struct PooledSums(TreeShape shape, ReadOnlySpan<float> mea
         return Math.Clamp(slope / Damped(curvature), -LongestStep, LongestStep);
     }
 
-    /// <summary>The split of a node with the largest gain, the first of equal ones. Without a positive gain the node has no split.</summary>
+    /// <summary>A node's split with the largest gain, the first of equal ones. Without a positive gain it has no split.</summary>
     public (int Feature, int Bin, double Gain) BestSplit(TreeModel model, int level, int node)
     {
         var best = (Feature: 0, Bin: TreeBins.NoSplit, Gain: 0.0);

@@ -27,13 +27,10 @@ internal sealed class RowBlock
         Padded = (Count + Padding - 1) / Padding * Padding;
         _bins = new byte[data.FeatureCount * Padded];
         _outputs = new double[outputs * Padded];
-        for (var row = 0; row < Count; row++)
+        var rows = data.Features.Span.Slice(first * data.FeatureCount, Count * data.FeatureCount);
+        for (var feature = 0; feature < data.FeatureCount; feature++)
         {
-            var values = data.Features.Span.Slice((first + row) * data.FeatureCount, data.FeatureCount);
-            for (var feature = 0; feature < values.Length; feature++)
-            {
-                _bins[(feature * Padded) + row] = (byte)TreeBins.Of(values[feature]);
-            }
+            WriteBins(rows[feature..], data.FeatureCount, _bins.AsSpan(feature * Padded, Count));
         }
     }
 
@@ -112,6 +109,15 @@ internal sealed class RowBlock
                 nodes[i] += nodes[i] + (goesRight[i] & Vector<byte>.One);
                 goesRight[i] = Vector<byte>.Zero;
             }
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void WriteBins(ReadOnlySpan<float> values, int step, Span<byte> bins)
+    {
+        for (var row = 0; row < bins.Length; row++)
+        {
+            bins[row] = (byte)TreeBins.Of(values[row * step]);
         }
     }
 }

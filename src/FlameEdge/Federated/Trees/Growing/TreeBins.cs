@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlameEdge.Federated.Trees.Growing;
 
 /// <summary>The bins of a standardized value. All features have the same limits, so devices need not agree on any.</summary>
@@ -17,7 +19,13 @@ internal static class TreeBins
     /// <summary>Cells of a feature. A row's cell is (bin + shift) / <see cref="CellWidth"/>, so the shift adds one.</summary>
     public const int Cells = (Count / CellWidth) + 1;
 
-    /// <summary>The inclusive upper limit of each bin but the last, in deviations: 0.5 sinh(2.8 (i − 63.5) / 64) for i = 1…127.</summary>
+    // Values that differ only in these last bits are at most 1/32 apart, so at most one limit lies between them.
+    private const int IgnoredBits = 18;
+
+    // The lowest bin of each such range of values, or the last bin with a limit. It saves a search for each value.
+    private static readonly byte[] LowestBins = FindLowestBins();
+
+    /// <summary>The inclusive upper limits of the bins, in deviations: 0.5 sinh(2.8 (i − 63.5) / 64) for i = 1…127.</summary>
     /// <remarks>They are literals because sinh differs in its last bit between systems. Stored models depend on them.</remarks>
     public static ReadOnlySpan<float> Limits =>
     [
@@ -39,20 +47,29 @@ internal static class TreeBins
     ];
 
     /// <summary>The bin of a value. A missing value counts as the mean, which is zero.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int Of(float value)
     {
         var known = float.IsNaN(value) ? 0 : value;
-        var limits = Limits;
-        var bin = 0;
-        for (var step = Count / 2; step > 0; step >>= 1)
-        {
-            // A product needs no branch, which the processor would guess wrong half of the time.
-            bin += step * (known > limits[bin + step - 1] ? 1 : 0);
-        }
-
-        return bin;
+        var lowest = LowestBins[BitConverter.SingleToUInt32Bits(known) >> IgnoredBits];
+        return lowest + (known > Limits[lowest] ? 1 : 0);
     }
 
     /// <summary>True if rows can lie on both sides of a split after this bin.</summary>
     public static bool Splits(int bin) => bin < Count - 1;
+
+    private static byte[] FindLowestBins()
+    {
+        var bins = new byte[1 << (32 - IgnoredBits)];
+        for (var range = 0; range < bins.Length; range++)
+        {
+            // The lowest value of a negative range has all ignored bits set. For −∞ that is NaN, which sorts below all limits.
+            var first = BitConverter.Int32BitsToSingle(range << IgnoredBits);
+            var lowest = float.IsNegative(first) ? BitConverter.Int32BitsToSingle(((range + 1) << IgnoredBits) - 1) : first;
+            var found = Limits.BinarySearch(lowest);
+            bins[range] = (byte)Math.Min(found < 0 ? ~found : found, Limits.Length - 1);
+        }
+
+        return bins;
+    }
 }

@@ -28,7 +28,7 @@ internal sealed class TreeGrower(TreeShape shape, double learningRate, ulong see
     public ReadOnlySpan<float> Gains => _gains;
 
     /// <inheritdoc/>
-    /// <remarks>The round's mean has the layout <see cref="TreeShape.Sums"/>, and its rows must be known. A full model stays as it is.</remarks>
+    /// <remarks>It needs the round's rows, and a mean of the layout <see cref="TreeShape.Sums"/>. A full model stays as it is.</remarks>
     /// <exception cref="PayloadException">The model is damaged; nothing was changed.</exception>
     public void Step(in RoundChange round, Span<float> model)
     {

@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Federated.Trees.Growing;
 
-/// <summary>The tensors of <see cref="TreeShape.Model"/> in their buffer. Call <see cref="Check"/> before you use a received model.</summary>
+/// <summary>The tensors of <see cref="TreeShape.Model"/> in their buffer. A received model needs <see cref="Check"/> first.</summary>
 /// <remarks>Each round starts one tree, adds a level to the growing trees, and writes the leaves of the oldest.</remarks>
 internal readonly ref struct TreeModel(TreeShape shape, ReadOnlySpan<float> values)
 {

@@ -28,7 +28,7 @@ internal static class MadeRows
     public static Dataset WithNumbers(float[] values, int features, double[] measured, int labels = 1) =>
         new("made", [features], labels, values, new int[values.Length / features])
         {
-            Measured = new(measured, []) { Labels = [.. Enumerable.Range(0, labels).Select(label => new NumberLabel($"y{label}", null, 0, 1))] },
+            Measured = new(measured, []) { Labels = [.. Enumerable.Range(0, labels).Select(i => new NumberLabel($"y{i}", null, 0, 1))] },
         };
 
     private static float[] Normal(int count, ulong seed)

@@ -71,8 +71,8 @@ internal sealed class PlainSums(TreeShape shape, float[] model, double delta)
         var outputs = new double[shape.Outputs];
         for (var tree = 0; tree < Grown - shape.Depth; tree++)
         {
-            var leaf = (2 * shape.Trees * shape.Nodes) + (((tree * shape.Leaves) + Node(bins, tree, shape.Depth) - shape.Nodes) * shape.Outputs);
-            outputs = [.. outputs.Select((sum, output) => sum + model[leaf + output])];
+            var leaf = (tree * shape.Leaves) + Node(bins, tree, shape.Depth) - shape.Nodes;
+            outputs = [.. outputs.Select((sum, output) => sum + model[(2 * shape.Trees * shape.Nodes) + (leaf * shape.Outputs) + output])];
         }
 
         return outputs;

@@ -41,7 +41,8 @@ public sealed class TreeGrowerTests
     public void Devices_that_each_see_one_class_learn_all_classes(string format)
     {
         var all = MadeRows.Classes(3000, 12, 3, 1);
-        var devices = Enumerable.Range(0, 3).Select(label => all.Of([.. Enumerable.Range(0, 3000).Where(row => all.Labels.Span[row] == label)]));
+        var devices = Enumerable.Range(0, 3).Select(label => Enumerable.Range(0, 3000).Where(row => all.Labels.Span[row] == label))
+            .Select(rows => all.Of([.. rows]));
         ValueFormat[] formats = [new Float32Values(), new BFloat16Values(), new Int8Values()];
         using var run = new GrowingRun(40, 4, 1, [.. devices]) { Codec = new(formats.Single(known => known.Name == format)) };
 
@@ -90,7 +91,8 @@ public sealed class TreeGrowerTests
     [InlineData(30, 5, 6)]
     public void The_largest_changes_of_each_round_give_a_device_the_exact_model(int trees, int depth, int outputs)
     {
-        using var run = new GrowingRun(trees, depth, 1, outputs == 1 ? MadeRows.Numbers(900, 90, 1, 1) : MadeRows.Classes(900, 90, outputs, 1));
+        var rows = outputs == 1 ? MadeRows.Numbers(900, 90, 1, 1) : MadeRows.Classes(900, 90, outputs, 1);
+        using var run = new GrowingRun(trees, depth, 1, rows);
         var codec = new UpdateCodec(new Float32Values(), TreeShape.MostChanged(trees, depth), isDelta: true);
         var held = run.Model.ToArray();
         for (var round = 0; round < run.Shape.Rounds; round++)

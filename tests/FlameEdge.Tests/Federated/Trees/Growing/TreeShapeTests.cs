@@ -35,7 +35,9 @@ public sealed class TreeShapeTests
     [InlineData(2000, 8, 4, 31, "at most 30 classes")]
     public void Sizes_that_cannot_work_are_refused_with_their_limit(int trees, int depth, int features, int outputs, string message)
     {
-        var error = Assert.Throws<ModelMismatchException>(() => TreeShape.Of(Usual with { Trees = trees, Depth = depth }, [features], outputs));
+        var spec = Usual with { Trees = trees, Depth = depth };
+
+        var error = Assert.Throws<ModelMismatchException>(() => TreeShape.Of(spec, [features], outputs));
 
         Assert.Contains(message, error.Message, StringComparison.Ordinal);
     }

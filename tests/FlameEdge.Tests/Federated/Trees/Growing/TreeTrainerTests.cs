@@ -1,3 +1,4 @@
+using System.Numerics;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Models;
@@ -20,6 +21,26 @@ public sealed class TreeTrainerTests
         }
 
         Assert.Equal([0, 63, 63, 127], new[] { float.NegativeInfinity, 0, float.NaN, float.PositiveInfinity }.Select(TreeBins.Of));
+    }
+
+    [Fact]
+    public void The_bin_of_any_value_is_the_number_of_limits_below_it()
+    {
+        // The table of bins has one entry for 2¹⁸ neighbouring values. These are both ends of each quarter of them.
+        var limits = TreeBins.Limits.ToArray();
+        var values = Enumerable.Range(0, 1 << 16).SelectMany(high => new[] { high << 16, (high << 16) | 0xFFFF })
+            .Select(BitConverter.Int32BitsToSingle);
+
+        Assert.DoesNotContain(values, value => TreeBins.Of(value) != limits.Count(limit => limit < (float.IsNaN(value) ? 0 : value)));
+    }
+
+    [Fact]
+    public void The_exponential_of_vectors_is_that_of_the_library()
+    {
+        foreach (var x in Enumerable.Range(-7000, 14001).Select(tenths => tenths / 10.0))
+        {
+            Assert.Equal(1, PortableMath.Exp(new Vector<double>(x))[0] / Math.Exp(x), 1e-11);
+        }
     }
 
     [Theory]
