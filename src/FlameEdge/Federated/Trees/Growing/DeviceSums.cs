@@ -6,18 +6,21 @@ namespace FlameEdge.Federated.Trees.Growing;
 
 /// <summary>Adds up the slopes, curvatures and rows of one device for each cell and leaf. Not thread-safe.</summary>
 /// <remarks>
-/// A cell has outputs + 2 sums: the slopes, the rows and the mean curvature. They are cut into strips as wide as a vector, so one
-/// instruction adds a row to several of them. Each sum adds its rows in their order, which gives the same bits for every width.
+/// A cell has outputs + 2 sums: the slopes, the rows and the mean curvature. They are padded to whole vectors, so one instruction
+/// adds a row to several of them. Each sum adds its rows in their order, which gives the same bits for every width of vector.
 /// </remarks>
 internal sealed class DeviceSums
 {
     private const int Rows = RowBlock.MostRows;
     private const int CacheLineBytes = 64;
 
-    private readonly TreeShape _shape;
-    private readonly int _strips;
+    // The addresses of this many cells stay in the processor's registers.
+    private const int CellsAtOnce = 4;
 
-    // [strips, cells, lanes] and [strips, rows, lanes].
+    private readonly TreeShape _shape;
+    private readonly int _width;
+
+    // [cells, width] and [rows, width].
     private readonly Memory<double> _cellSums;
     private readonly Memory<double> _rowValues;
 
@@ -31,9 +34,9 @@ internal sealed class DeviceSums
     public DeviceSums(TreeShape shape)
     {
         _shape = shape;
-        _strips = (shape.Outputs + 2 + Lanes - 1) / Lanes;
-        _cellSums = Aligned(_strips * shape.Cells * Lanes);
-        _rowValues = Aligned(_strips * Rows * Lanes);
+        _width = (shape.Outputs + 2 + Lanes - 1) / Lanes * Lanes;
+        _cellSums = Aligned(shape.Cells * _width);
+        _rowValues = Aligned(Rows * _width);
         _leafSums = new double[2 * shape.Leaves * shape.Outputs];
     }
 
@@ -50,8 +53,6 @@ internal sealed class DeviceSums
     public void Add(TreeModel model, RowBlock block, RowSlopes slopes)
     {
         WriteRowValues(slopes, block.Count);
-        var sums = MemoryMarshal.Cast<double, Vector<double>>(_cellSums.Span);
-        var values = MemoryMarshal.Cast<double, Vector<double>>(_rowValues.Span);
         for (var level = 0; level < _shape.Depth; level++)
         {
             if (model.GrowingAt(level) is not { } tree)
@@ -61,11 +62,7 @@ internal sealed class DeviceSums
 
             block.Walk(model, tree, level, _nodes);
             WriteCells(model, block, level);
-            for (var strip = 0; strip < _strips; strip++)
-            {
-                var first = (strip * _shape.Cells) + (((1 << level) - 1) * TreeShape.CellsOfNode);
-                AddToCells(values.Slice(strip * Rows, block.Count), sums.Slice(first, TreeShape.CellsOfNode << level));
-            }
+            AddToCells(level, block.Count);
         }
 
         if (model.GrowingAt(_shape.Depth) is { } oldest)
@@ -83,10 +80,10 @@ internal sealed class DeviceSums
         {
             // The update has the rows and the curvatures behind the slopes, too.
             var cells = update.Slice(places.CellSlopes(sum), _shape.Cells);
-            var sums = Lane(_cellSums, sum, _shape.Cells);
+            var sums = _cellSums.Span[sum..];
             for (var cell = 0; cell < cells.Length; cell++)
             {
-                cells[cell] = (float)(sums[cell * Lanes] / rows);
+                cells[cell] = (float)(sums[cell * _width] / rows);
             }
         }
 
@@ -108,31 +105,26 @@ internal sealed class DeviceSums
         }
     }
 
-    // One of the sums or values: that of item i is at i × Lanes.
-    private static Span<double> Lane(Memory<double> strips, int sum, int items) =>
-        strips.Span[((sum / Lanes * items * Lanes) + (sum % Lanes))..];
-
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void WriteRowValues(RowSlopes slopes, int count)
     {
-        var ones = Lane(_rowValues, _shape.Outputs, Rows);
-        var means = Lane(_rowValues, _shape.Outputs + 1, Rows);
+        var values = _rowValues.Span;
+        var (width, outputs) = (_width, _shape.Outputs);
         for (var row = 0; row < count; row++)
         {
-            ones[row * Lanes] = 1;
-            means[row * Lanes] = 0;
+            values[(row * width) + outputs] = 1;
+            values[(row * width) + outputs + 1] = 0;
         }
 
-        var share = 1.0 / _shape.Outputs;
-        for (var output = 0; output < _shape.Outputs; output++)
+        var share = 1.0 / outputs;
+        for (var output = 0; output < outputs; output++)
         {
-            var lane = Lane(_rowValues, output, Rows);
             var slope = slopes.Slopes(output)[..count];
             var curvature = slopes.Curvatures(output)[..count];
             for (var row = 0; row < count; row++)
             {
-                lane[row * Lanes] = slope[row];
-                means[row * Lanes] += curvature[row] * share;
+                values[(row * width) + output] = slope[row];
+                values[(row * width) + outputs + 1] += curvature[row] * share;
             }
         }
     }
@@ -154,29 +146,38 @@ internal sealed class DeviceSums
         }
     }
 
-    // Most of a round's time is spent here. The slice checks the node, and a checked shift keeps each cell below CellsOfNode.
+    // Most of a round's time is spent here, so it checks no index. A walk gives nodes below 2^level, and the model's check
+    // of the shifts keeps each cell below CellsOfNode.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddToCells(ReadOnlySpan<Vector<double>> values, Span<Vector<double>> sums)
+    private unsafe void AddToCells(int level, int count)
     {
-        var nodes = _nodes.AsSpan(0, values.Length);
-        var cells = _cells.AsSpan(0, values.Length);
-        for (var row = 0; row < values.Length; row++)
+        var stride = (nuint)_width;
+        var first = ((1 << level) - 1) * TreeShape.CellsOfNode;
+        fixed (double* sums = _cellSums.Span[(first * _width)..], values = _rowValues.Span)
+        fixed (byte* nodes = _nodes, cells = _cells)
         {
-            var value = values[row];
-            ref var node = ref MemoryMarshal.GetReference(sums.Slice(nodes[row] * TreeShape.CellsOfNode, TreeShape.CellsOfNode));
-            ref var cell = ref cells[row];
-            AddTo(ref Unsafe.Add(ref node, (nuint)cell), value);
-            AddTo(ref Unsafe.Add(ref node, (nuint)Unsafe.Add(ref cell, Rows)), value);
-            AddTo(ref Unsafe.Add(ref node, (nuint)Unsafe.Add(ref cell, 2 * Rows)), value);
-            AddTo(ref Unsafe.Add(ref node, (nuint)Unsafe.Add(ref cell, 3 * Rows)), value);
-            AddTo(ref Unsafe.Add(ref node, (nuint)Unsafe.Add(ref cell, 4 * Rows)), value);
-            AddTo(ref Unsafe.Add(ref node, (nuint)Unsafe.Add(ref cell, 5 * Rows)), value);
-            AddTo(ref Unsafe.Add(ref node, (nuint)Unsafe.Add(ref cell, 6 * Rows)), value);
-            AddTo(ref Unsafe.Add(ref node, (nuint)Unsafe.Add(ref cell, 7 * Rows)), value);
+            for (nuint row = 0; row < (nuint)count; row++)
+            {
+                var node = sums + (nodes[row] * stride * TreeShape.CellsOfNode);
+                var value = values + (row * stride);
+                for (var place = 0; place < TreeShape.Planned; place += CellsAtOnce)
+                {
+                    var cell = cells + row + (place * Rows);
+                    var a = node + (cell[0] * stride);
+                    var b = node + (cell[Rows] * stride);
+                    var c = node + (cell[2 * Rows] * stride);
+                    var d = node + (cell[3 * Rows] * stride);
+                    for (nuint i = 0; i < stride; i += (nuint)Lanes)
+                    {
+                        var added = Vector.Load(value + i);
+                        (Vector.Load(a + i) + added).Store(a + i);
+                        (Vector.Load(b + i) + added).Store(b + i);
+                        (Vector.Load(c + i) + added).Store(c + i);
+                        (Vector.Load(d + i) + added).Store(d + i);
+                    }
+                }
+            }
         }
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        static void AddTo(ref Vector<double> sum, Vector<double> value) => sum += value;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
