@@ -6,25 +6,13 @@ namespace FlameEdge.Federated.Trees.Growing;
 
 /// <summary>The sizes of boosted trees, and the layouts of their model and of an update.</summary>
 /// <param name="Trees">Number of trees.</param>
-/// <param name="Depth">Levels of splits in each tree.</param>
+/// <param name="Depth">Levels of splits in each tree; at most 8, so that the number of a leaf fits in a byte.</param>
 /// <param name="Features">Values of a row.</param>
 /// <param name="Outputs">Number of classes or of measured values.</param>
 internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs)
 {
-    /// <summary>With the default depth, a job has 200 rounds.</summary>
-    public const int DefaultTrees = 195;
-
-    public const int DefaultDepth = 5;
-
-    public const int MostTrees = 2000;
-
-    public const int LeastDepth = 2;
-
-    /// <summary>The number of a leaf fits in a byte.</summary>
-    public const int MostDepth = 8;
-
     /// <summary>Features that a round tries for each level.</summary>
-    public const int Planned = 8;
+    public const int Planned = TreeSettings.PlannedFeatures;
 
     /// <summary>Cells of one node: those of all planned features.</summary>
     public const int CellsOfNode = Planned * TreeBins.Cells;
@@ -72,12 +60,13 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
     /// <exception cref="ModelMismatchException">Trees of these sizes cannot work.</exception>
     public static TreeShape Of(ModelSpec spec, IReadOnlyList<int> sampleShape, int outputs)
     {
-        var (trees, depth) = (spec.Trees ?? DefaultTrees, spec.Depth ?? DefaultDepth);
-        if (trees is < 1 or > MostTrees || depth is < LeastDepth or > MostDepth)
+        var (trees, depth) = (spec.Trees ?? TreeSettings.UsualTrees, spec.Depth ?? TreeSettings.UsualDepth);
+        if (trees is < 1 or > TreeSettings.MostTrees || depth is < TreeSettings.LeastDepth or > TreeSettings.MostDepth)
         {
             throw new ModelMismatchException(
                 $"the model has {trees} trees of depth {depth}. "
-                + $"Set model.trees from 1 to {MostTrees}, and model.depth from {LeastDepth} to {MostDepth}");
+                + $"Set model.trees from 1 to {TreeSettings.MostTrees}, "
+                + $"and model.depth from {TreeSettings.LeastDepth} to {TreeSettings.MostDepth}");
         }
 
         var features = sampleShape.Aggregate(1.0, (product, size) => product * Math.Max(size, 0));
@@ -94,17 +83,6 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
             : throw new ModelMismatchException(
                 $"{trees} trees of depth {depth} can learn at most {shape.MostOutputs()} classes or labels, but the data have {outputs}. "
                 + "If the label is a measured value, set predict: number. Otherwise lower model.depth or model.trees, or use kind: mlp");
-    }
-
-    /// <summary>The largest share of the model's values that one round changes, for any number of outputs.</summary>
-    public static double MostChanged(int trees, int depth)
-    {
-        // A round writes one level of each growing tree and the leaves of one: together one tree. The share is largest for one output.
-        var tree = (2.0 * ((1 << depth) - 1)) + (1 << depth);
-        var planAndGrown = (2 * depth * Planned) + 1;
-
-        // Half a value more keeps the codec's rounding from dropping one.
-        return Math.Min(1, (tree + planAndGrown + 0.5) / ((trees * tree) + planAndGrown));
     }
 
     private int MostOutputs()

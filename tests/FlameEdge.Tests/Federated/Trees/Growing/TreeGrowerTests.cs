@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Models;
 using FlameEdge.Parameters.Codecs;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Trees.Growing;
 
@@ -93,7 +94,8 @@ public sealed class TreeGrowerTests
     {
         var rows = outputs == 1 ? MadeRows.Numbers(900, 90, 1, 1) : MadeRows.Classes(900, 90, outputs, 1);
         using var run = new GrowingRun(trees, depth, 1, rows);
-        var codec = new UpdateCodec(new Float32Values(), TreeShape.MostChanged(trees, depth), isDelta: true);
+        var share = TreeSettings.ChangedShare(new() { Kind = "trees", Trees = trees, Depth = depth });
+        var codec = new UpdateCodec(new Float32Values(), share, isDelta: true);
         var held = run.Model.ToArray();
         for (var round = 0; round < run.Shape.Rounds; round++)
         {
