@@ -26,8 +26,9 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var (csv, predict, model) = settings.Basics(paths);
         predict ??= request.Predict;
         var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), label, predict == "class", csv, error, cancellationToken);
-        var choice = LabelChoice.Of(survey.Column(label)!, predict); // not null: each usable file has it
-        var job = new CsvJob(survey.Paths, label, model)
+        var column = survey.Column(label)!; // not null: each usable file has it
+        var choice = LabelChoice.Of(column, predict);
+        var job = new CsvJob(survey.Paths, column.Name, model)
         {
             Title = SafeName.From($"learn {label}")!, // not null: 'learn' remains
             Origin = "the job for the CSV files",

@@ -49,8 +49,8 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
             throw Refusal(label, "has the same value in all rows, so there is nothing to learn. Add files, or name another column");
         }
 
-        var other = isFound ? " For classes, add --predict class" : string.Empty;
-        return new(true, [], 0, [$"'{label.Name}' has values {Range(label)}: the model learns a number.{other}"]);
+        var other = isFound ? " (for classes, add --predict class)" : string.Empty;
+        return new(true, [], 0, [$"'{label.Name}' has values {Range(label)}: the model learns a number{other}"]);
     }
 
     private static LabelChoice Classes(ColumnValues label, bool isFound)
@@ -73,7 +73,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
                 + "Name another column, or add --predict class if these are classes");
         }
 
-        var other = isFound && label.IsNumeric && classes.Length > 2 ? ". For a number, add --predict number" : string.Empty;
+        var other = isFound && label.IsNumeric && classes.Length > 2 ? " (for a number, add --predict number)" : string.Empty;
         List<string> lines = [$"'{label.Name}' has {ClassList(label)}{other}"];
         if (label.EmptyRows > 0)
         {

@@ -31,8 +31,19 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     {
         var found = new SpecProblems();
         var job = JobReader.Read(tree, Path.GetFullPath(Folder), [], programs, kinds, found, rolesHere);
-        Reports.Write(error, found);
-        return job is null ? null : Expansion.Expand(job);
+        if (job is null)
+        {
+            Reports.Write(error, found);
+            return null;
+        }
+
+        // The user has named files, not devices, and needs no line for each name that is made of them.
+        foreach (var note in found.Notes.Where(note => !note.EndsWith(" (device)", StringComparison.Ordinal)))
+        {
+            error.WriteLine(note);
+        }
+
+        return Expansion.Expand(job);
     }
 
     /// <inheritdoc/>

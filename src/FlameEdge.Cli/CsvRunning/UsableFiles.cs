@@ -22,7 +22,9 @@ internal static partial class UsableFiles
         Header[] usable = [.. headers.Where(header => header.Fault is null)];
         if (usable.Length == 0)
         {
-            throw new DatasetException(headers.MaxBy(header => header.Columns.Count)!.Fault!); // not null: there are files, all with faults
+            var widest = headers.MaxBy(header => header.Columns.Count)!; // not null: there are files
+            var listing = widest.Columns.Count > 1 ? " (without --label, the command lists the columns)" : string.Empty;
+            throw new DatasetException(widest.Fault + listing);
         }
 
         foreach (var header in headers.Except(usable))

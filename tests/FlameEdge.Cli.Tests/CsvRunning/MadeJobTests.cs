@@ -12,7 +12,7 @@ public sealed class MadeJobTests : IDisposable
     [Fact]
     public async Task One_command_learns_trees_and_saves_a_job_that_gives_the_same_model()
     {
-        var run = await _files.LearnAsync(_files.Press("b.csv"), _files.Press("a.csv"), "--label", "state", "--set", "seed=7");
+        var run = await _files.LearnAsync(_files.Press("b.csv"), _files.Press("A.csv"), "--label", "State", "--set", "seed=7");
 
         var saved = await File.ReadAllLinesAsync(_files.Job, TestContext.Current.CancellationToken);
         Assert.Equal(
@@ -25,7 +25,7 @@ public sealed class MadeJobTests : IDisposable
                 - { name: param, pair: [trainer, aggregator] }
             datasets:
               - name: files
-                devices: [a, b]
+                devices: [A, b]
                 path: "${data}/{device}.csv"
                 label: state
                 holdOut: 20%
@@ -33,6 +33,7 @@ public sealed class MadeJobTests : IDisposable
             seed: 7
             """.ReplaceLineEndings("\n"),
             string.Join('\n', saved.SkipWhile(line => line != "topology:").SkipLast(1)));
+        Assert.Empty(run.Error);
         Assert.All(saved.SkipLast(1), line => Assert.Contains(line, run.Output, StringComparison.Ordinal));
         Assert.Contains("learn-state: completed after 8 rounds, accuracy 1.0000 on 24 rows", run.Output, StringComparison.Ordinal);
         Assert.Contains("If not, add --ignore COLUMN", run.Output, StringComparison.Ordinal);
