@@ -17,10 +17,13 @@ internal static class RunVerb
     public static Command Create(HostParts parts, IJobMaker? maker = null)
     {
         var isTool = parts.Tool is not null;
-        var verb = new Command("run", isTool ? "Learn from CSV files, or run a job on this machine: all its workers, or only those that --worker names." : "Run one or more workers of a job. A broker connects them with the others.");
+        var verb = new Command("run", isTool
+            ? "Learn from CSV files, or run a job on this machine: all its workers, or only those that --worker names."
+            : "Run one or more workers of a job. A broker connects them with the others.");
         var arguments = new JobArguments(verb, new JobSource(parts.Tool?.ReadYaml, parts.Roles.Kinds), isTool ? "table" : "text", "json");
         maker?.AddTo(verb, arguments);
-        var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: isTool ? "; without it, this command starts one for a job file" : "", hasSettings: false);
+        var otherwise = isTool ? "; without it, this command starts one for a job file" : "";
+        var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: otherwise, hasSettings: false);
         var port = new Option<int>("--port") { Description = "port of the broker that this command starts; 0 takes a free one", HelpName = "N", DefaultValueFactory = static _ => 0 };
         var worker = new Option<string[]>("--worker") { Description = "run only this worker, such as trainer_0; can be given several times", Required = !isTool, HelpName = "ID" };
         var folder = new Option<string?>("--out") { Description = "folder for the results and the state; by default out/ and the job's name", HelpName = "DIR" };
@@ -84,7 +87,12 @@ internal static class RunVerb
     private static HostParts Preferring(string? runtime, HostParts parts) => parts with { Engines = [.. parts.Engines.OrderBy(engine => engine.Name != runtime)] };
 
     private static async Task<int> RunAsync(
-        RunRequest request, JobPlan plan, IMadeJob? made, HostParts parts, InvocationConfiguration streams, CancellationToken cancellationToken)
+        RunRequest request,
+        JobPlan plan,
+        IMadeJob? made,
+        HostParts parts,
+        InvocationConfiguration streams,
+        CancellationToken cancellationToken)
     {
         var talk = request.IsJson ? streams.Error : streams.Output;
         using var loggers = Loggers.ToError(streams.Error);

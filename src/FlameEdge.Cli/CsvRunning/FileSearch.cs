@@ -107,7 +107,8 @@ internal static partial class FileSearch
 
     private static bool IsData(string path) => Has(Has(path, [".gz"]) ? Path.GetFileNameWithoutExtension(path) : path, s_data);
 
-    private static bool Has(string path, string[] extensions) => extensions.Contains(Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);
+    private static bool Has(string path, string[] extensions) =>
+        extensions.Contains(Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);
 
     private static bool HoldsJob(string path)
     {

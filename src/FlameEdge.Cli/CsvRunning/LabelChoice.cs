@@ -59,7 +59,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
         if (classes.Length < 2)
         {
             var held = classes is [var only] ? $"holds only '{FaultText.Short(only)}'" : "is empty";
-            throw Refusal(label, $"{held} in all files, so there is nothing to learn. Add files with other classes, or name another column");
+            throw Refusal(label, $"{held} in all files, so there is nothing to learn. Add other files, or name another column");
         }
 
         if (classes.Length > ColumnValues.MostTexts)

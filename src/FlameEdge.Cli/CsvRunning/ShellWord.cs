@@ -5,7 +5,7 @@ internal static class ShellWord
 {
     /// <summary>The text, in quotes if a shell needs them. Double quotes are preferred, because they also work on Windows.</summary>
     public static string Of(string text) =>
-        text.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.' or '/' || letter == Path.DirectorySeparatorChar) ? text
+        text.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.' or '/') ? text
         : OperatingSystem.IsWindows() || !text.AsSpan().ContainsAny("\"$`\\!") ? $"\"{text}\""
         : $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

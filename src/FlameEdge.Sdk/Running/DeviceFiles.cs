@@ -25,7 +25,8 @@ internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices,
 
         // Each name ends in a number of its own, so no two are equal.
         var room = SafeName.MaxLength - $"-{Devices.Count}".Length;
-        return [.. safe.Select(name => name ?? "file").Select((name, at) => $"{name[..Math.Min(name.Length, room)].TrimEnd('-')}-{at + 1}")];
+        var stems = safe.Select(name => name ?? "file");
+        return [.. stems.Select((name, at) => $"{name[..Math.Min(name.Length, room)].TrimEnd('-')}-{at + 1}")];
     }
 
     private static string CommonFolder(IReadOnlyList<string> paths)

@@ -37,7 +37,8 @@ public sealed class MadeJobTests : IDisposable
         Assert.All(saved.SkipLast(1), line => Assert.Contains(line, run.Output, StringComparison.Ordinal));
         Assert.Contains("learn-state: completed after 8 rounds, accuracy 1.0000 on 24 rows", run.Output, StringComparison.Ordinal);
         Assert.Contains("If not, add --ignore COLUMN", run.Output, StringComparison.Ordinal);
-        Assert.EndsWith($"model predict {Path.Combine(_files.Out, "predictor.onnx")} NEW.csv", run.Output.TrimEnd(), StringComparison.Ordinal);
+        var predictor = Path.Combine(_files.Out, "predictor.onnx");
+        Assert.EndsWith($"model predict {predictor} NEW.csv", run.Output.TrimEnd(), StringComparison.Ordinal);
         await _files.AssertJobRepeatsAsync();
     }
 
@@ -61,7 +62,8 @@ public sealed class MadeJobTests : IDisposable
     public async Task A_signal_is_learned_from_windows_and_the_warning_without_them_names_the_option()
     {
         // Both states have the values 1 and -1 equally often. Only their order differs.
-        var file = _files.Table("motor.csv", "x,state", row => row < 1600 ? $"{1 - (row % 2 * 2)},fast" : $"{1 - (row / 8 % 2 * 2)},slow", 3200);
+        var file = _files.Table(
+            "motor.csv", "x,state", row => row < 1600 ? $"{1 - (row % 2 * 2)},fast" : $"{1 - (row / 8 % 2 * 2)},slow", 3200);
 
         var rows = await _files.LearnAsync(file, "--label", "state");
         var windows = await _files.LearnAsync(file, "--label", "state", "--window", "32");

@@ -22,7 +22,8 @@ internal sealed class OwnFiles : IDisposable
 
     public IEnumerable<string?> Classes => Description.GetProperty("classes").EnumerateArray().Select(name => name.GetString());
 
-    public IEnumerable<string?> Features => Description.GetProperty("features").EnumerateArray().Select(one => one.GetProperty("column").GetString());
+    public IEnumerable<string?> Features =>
+        Description.GetProperty("features").EnumerateArray().Select(one => one.GetProperty("column").GetString());
 
     public string this[string name] => _folder[name];
 
@@ -46,7 +47,8 @@ internal sealed class OwnFiles : IDisposable
     {
         Directory.CreateDirectory(Path.GetDirectoryName(this[name])!);
         using var file = File.Create(this[name]);
-        using Stream content = name.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new GZipStream(file, CompressionLevel.Fastest) : file;
+        var isPacked = name.EndsWith(".gz", StringComparison.OrdinalIgnoreCase);
+        using Stream content = isPacked ? new GZipStream(file, CompressionLevel.Fastest) : file;
         content.Write(Encoding.UTF8.GetBytes(text));
         return this[name];
     }

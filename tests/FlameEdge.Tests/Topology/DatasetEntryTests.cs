@@ -43,7 +43,8 @@ public class DatasetEntryTests
     [Fact]
     public void A_mapping_gives_each_device_another_text_for_its_path()
     {
-        var job = Read("""{ "name": "x", "devices": { "a": "Presse Ä", "b": "Presse Ö" }, "path": "{device}.csv", "standardize": "pooled" }""");
+        var job = Read(
+            """{ "name": "x", "devices": { "a": "Presse Ä", "b": "Presse Ö" }, "path": "{device}.csv", "standardize": "pooled" }""");
 
         Assert.Equal(["a", "b"], job.Datasets.Values.Select(dataset => dataset.Agent?.Value));
         Assert.Equal(["/jobs/Presse Ö.csv"], job.Datasets[new("b")].Source!.Paths);
