@@ -60,7 +60,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
     }
 
     // People also write several names with commas between them. A range, such as p0..p9, is checked when the job runs.
-    private static IEnumerable<string> Ignored(string text, string label, FileSurvey survey)
+    private static string[] Ignored(string text, string label, FileSurvey survey)
     {
         var names = survey.Column(text) is null ? text.Split(',', StringSplitOptions.TrimEntries) : [text];
         foreach (var name in names.Where(name => !name.Contains("..", StringComparison.Ordinal)))

@@ -48,7 +48,8 @@ public class ModeKillTests
         await using var fleet = new FleetOfProcesses(mode.Job, broker.Port);
 
         await KillCycle.AtPointsAsync(
-            fleet, [("trainer_1", ["update-kept:4"]), ("middle_1", ["middle-aggregated:7"]), (KillJob.Aggregator, ["round-aggregated:10"])]);
+            fleet,
+            [("trainer_1", ["update-kept:4"]), ("middle_1", ["middle-aggregated:7"]), (KillJob.Aggregator, ["round-aggregated:10"])]);
 
         await mode.RequireAsync(fleet);
     }

@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
@@ -26,16 +26,17 @@ internal sealed record PlantRun(JobResult Result, double Figure, int Outputs, do
     {
         using var folder = new TemporaryFolder();
         var before = Environment.CpuUsage.TotalTime;
-        await CallAsync("run", set.WriteJob(folder), "--out", folder["out"], "--set", $"seed={seed.ToString(CultureInfo.InvariantCulture)}");
+        await CallAsync("run", set.WriteJob(folder), "--out", folder["out"], "--set", $"seed={seed}");
         var cpu = Environment.CpuUsage.TotalTime - before;
         var result = JobResult.Read(folder["out", "result.json"]);
-        var predicted = JsonNode.Parse(await CallAsync("model", "predict", folder["out", "predictor.onnx"], set.TestFile, "--format", "json"))!;
+        var predictor = folder["out", "predictor.onnx"];
+        var predicted = JsonNode.Parse(await CallAsync("model", "predict", predictor, set.TestFile, "--format", "json"))!;
         if (set.IsNumber)
         {
             return new(result, (double)predicted["numbers"]![0]!["mae"]!, 1, 0, cpu);
         }
 
-        var matrix = System.Text.Json.JsonSerializer.Deserialize(predicted["matrix"], RoundsJson.Default.ConfusionMatrix)!;
+        var matrix = JsonSerializer.Deserialize(predicted["matrix"], RoundsJson.Default.ConfusionMatrix)!;
         var unsure = predicted["rows"]!.AsArray().Average(row => (double?)row!["confidence"] <= Sure ? 1.0 : 0);
         return new(result, MacroF1(matrix), matrix.Classes.Count, unsure, cpu);
     }

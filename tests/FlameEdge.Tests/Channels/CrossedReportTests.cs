@@ -21,7 +21,7 @@ public sealed class CrossedReportTests
         var options = new TransferOptions { StallAfter = TimeSpan.FromSeconds(1) };
         var update = new Message { Kind = MessageKind.Update, Body = new ReadOnlySequence<byte>(new byte[300]) };
         var peer = new Peer(Fleet.Aggregator, 1, new PeerCard(0));
-        var message = new Outgoing(1, update, 0, chunkBytes: 100, [peer], isBroadcast: false, quorum: 1, options.RepeatAfter, options, _time);
+        var message = new Outgoing(1, update, 0, 100, [peer], isBroadcast: false, quorum: 1, options.RepeatAfter, options, _time);
         var receiver = message.Targets[Fleet.Aggregator];
         message.Request(receiver, credit: 1, isRepair: false, []);
         Assert.True(message.TryTakeChunk(out var index, out var to));

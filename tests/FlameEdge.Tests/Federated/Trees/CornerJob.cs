@@ -22,7 +22,10 @@ internal static class CornerJob
     public static JobPlan Tiers(string job = "", string middle = "", string lower = "", string roles = "", string channels = "") => Plan(
         job,
         $$"""{ "name": "middle"{{middle}} }, { "name": "aggregator" }{{roles}}""",
-        $$"""{ "name": "param", "pair": ["trainer", "middle"]{{lower}} }, { "name": "up", "pair": ["middle", "aggregator"] }{{channels}}""");
+        $$"""
+        { "name": "param", "pair": ["trainer", "middle"]{{lower}} },
+        { "name": "up", "pair": ["middle", "aggregator"] }{{channels}}
+        """);
 
     /// <summary>Standardized rows, different for each dataset.</summary>
     public static Dataset Rows(DatasetSpec dataset)
