@@ -13,6 +13,7 @@ using FlameEdge.Benchmarks.Live.Detector;
 using FlameEdge.Benchmarks.Numbers;
 using FlameEdge.Benchmarks.Reading;
 using FlameEdge.Benchmarks.Rounds;
+using FlameEdge.Benchmarks.Trees;
 using FlameEdge.Benchmarks.Uneven;
 using FlameEdge.Collaborative.Bench;
 using FlameEdge.LiteDb;
@@ -44,6 +45,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md); reading loader|library FILE: one of their processes
 //   rounds …, rounds-killed …                    whole rounds without training (round-figures)
 //   storm BROKER AGENTS                          the connections of many agents (line-figures)
+//   tree-speed [ROWS…]                           what a round of boosted trees costs a device (docs/performance.md)
 //   uneven DATA REPEATS [CASE…]                  time to 90 % on fleets of unlike devices (uneven-figures)
 if ((await LearningAsync(args) ?? await SpeedAsync(args) ?? await LiveAsync(args) ?? Canoe(args)) is { } exitCode)
 {
@@ -81,6 +83,9 @@ static async Task<int?> SpeedAsync(string[] args)
             return EngineComparison.Run(Console.Out, Number(rest, 0, 5), Number(rest, 1, 2), Number(rest, 2, 100_000)) ? 0 : 1;
         case ["kernels", .. var rest]:
             return KernelFigures.Run(Console.Out, Number(rest, 0, 15)) ? 0 : 1;
+        case ["tree-speed", .. var rest]:
+            TreeSpeed.Run(Console.Out, rest is [] ? [100_000, 1_000_000] : [.. rest.Select(rows => Number([rows], 0, 0))]);
+            return 0;
         case ["reading", ("loader" or "library") and var how, var path]:
             ReadingFigures.RunOne(how, path);
             return 0;
