@@ -41,6 +41,9 @@ internal sealed class FeedQueue
         }
     }
 
+    /// <summary>Ends the queue. Its reader gets the waiting messages, and then the error.</summary>
+    public void Fail(Exception error) => _messages.Writer.TryComplete(error);
+
     /// <summary>A message that was read, with the number of those that were dropped before it.</summary>
     public TopicMessage Taken(TopicMessage message)
     {

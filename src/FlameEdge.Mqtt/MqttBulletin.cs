@@ -67,7 +67,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
             token => session.Control.RenewAsync(filter, token), () => topic.IsRetained && watcher.Looks++ < Looks, time, session.Logger);
         try
         {
-            await session.Control.SubscribeAsync(filter, cancellationToken);
+            await session.Control.SubscribeOrRetryAsync(filter, cancellationToken);
             look.Start();
             await foreach (var notice in watcher.Notices.Reader.ReadAllAsync(cancellationToken))
             {

@@ -100,10 +100,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         if (!isJoined)
         {
             // Subscribe before announcing, so that no packet is sent to a worker that cannot receive it.
-            session.Listen(this);
-            isJoined = true;
-            await session.Bulk.SubscribeAsync(dataFilters, cancellationToken);
-            await session.Control.SubscribeAsync(presenceFilters, cancellationToken);
+            await ListenAsync(cancellationToken);
         }
 
         var note = new HereNote(session.SessionId, Endpoint.Incarnation, card.Samples)
@@ -123,13 +120,15 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             return;
         }
 
-        isJoined = false;
-        session.Unlisten(this);
-        presence.Clear();
-        exchange.Leave();
-        await session.ClearAsync(hereTopic, cancellationToken);
-        await session.Control.UnsubscribeAsync(presenceFilters, cancellationToken);
-        await session.Bulk.UnsubscribeAsync(dataFilters, cancellationToken);
+        Unlisten();
+        try
+        {
+            await session.ClearAsync(hereTopic, cancellationToken);
+        }
+        finally
+        {
+            await ReleaseAsync(presenceFilters, cancellationToken);
+        }
     }
 
     public async Task PlaceAsync(IReadOnlyDictionary<WorkerId, AgentId> placement, CancellationToken cancellationToken)
@@ -141,8 +140,14 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         if (isJoined)
         {
             // All filters, so that retained notes come again: a new worker's note is ignored while it has no place.
-            await session.Control.SubscribeAsync(presenceFilters, cancellationToken);
-            await session.Control.UnsubscribeAsync(former, cancellationToken);
+            try
+            {
+                await session.Control.SubscribeOrRetryAsync(presenceFilters, cancellationToken);
+            }
+            finally
+            {
+                await session.Control.UnsubscribeAsync(former, cancellationToken);
+            }
         }
     }
 
@@ -181,6 +186,9 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             await session.LinkFor(isBulk).PublishOnceAsync(session.Topics.Data(Endpoint, addressee), packet, cancellationToken);
         }
     }
+
+    /// <summary>True if packets or presence come through this filter.</summary>
+    internal bool Needs(string filter) => dataFilters.Concat(presenceFilters).Contains(filter, StringComparer.Ordinal);
 
     /// <summary>True where the plan puts a worker that may be met here on this agent.</summary>
     internal bool Places(AgentId agent) => placement.Values.Contains(agent);
@@ -228,6 +236,37 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
 
     /// <summary>One of the connections may be used again.</summary>
     internal void Reconnected() => exchange.Reconnected();
+
+    // A link holds its filters from the call on, also if the broker refuses one. After a failure the channel can join again.
+    private async Task ListenAsync(CancellationToken cancellationToken)
+    {
+        session.Listen(this);
+        isJoined = true;
+        string[] held = [];
+        try
+        {
+            await session.Bulk.SubscribeAsync(dataFilters, cancellationToken);
+            held = presenceFilters;
+            await session.Control.SubscribeAsync(held, cancellationToken);
+        }
+        catch
+        {
+            Unlisten();
+            await ReleaseAsync(held, cancellationToken);
+            throw;
+        }
+    }
+
+    private void Unlisten()
+    {
+        isJoined = false;
+        session.Unlisten(this);
+        presence.Clear();
+        exchange.Leave();
+    }
+
+    private Task ReleaseAsync(string[] ofPresence, CancellationToken cancellationToken) => Task.WhenAll(
+        session.Control.UnsubscribeAsync(ofPresence, cancellationToken), session.Bulk.UnsubscribeAsync(dataFilters, cancellationToken));
 
     private void ToldOfPresence()
     {

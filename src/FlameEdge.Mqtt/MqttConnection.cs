@@ -32,6 +32,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     private readonly LineSpeed speed;
     private readonly TaskGroup tasks;
     private SemaphoreSlim underWay = new(1);
+    private Task asking = Task.CompletedTask;
     private ConnectionEnd? end;
     private long? refusedAt;
     private long largestSent;
@@ -78,6 +79,9 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     /// <summary>How long the last large packet took to come, once it had begun.</summary>
     public TimeSpan PacketTime => watch.PacketTime;
+
+    /// <inheritdoc cref="ConnectionWatch.HeardAt"/>
+    public long HeardAt => watch.HeardAt;
 
     /// <summary>When it was begun, on the clock.</summary>
     public long Opened { get; }
@@ -148,16 +152,16 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <exception cref="MqttRefusedException">The broker refuses one of them.</exception>
     public async Task SubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
     {
-        if (await TrySubscribeAsync(filters, cancellationToken) is [var (filter, code), ..])
+        if ((await TrySubscribeAsync(filters, cancellationToken)).MinBy(static refusal => refusal.IsTemporary) is { } gravest)
         {
-            throw new MqttRefusedException($"a subscription to {filter} ({code})");
+            throw gravest.ToException();
         }
     }
 
     /// <summary>Subscribes to what the broker allows, and returns what it refuses and why.</summary>
-    public async Task<IReadOnlyList<(string Filter, string Code)>> TrySubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<RefusedFilter>> TrySubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
     {
-        List<(string, string)> refused = [];
+        List<RefusedFilter> refused = [];
         foreach (var batch in filters.Chunk(FiltersPerSubscribe))
         {
             var subscribe = new MqttClientSubscribeOptionsBuilder();
@@ -167,7 +171,9 @@ internal sealed class MqttConnection : IAsyncDisposable
             }
 
             var answer = await AnswerAsync(client.SubscribeAsync(subscribe.Build(), cancellationToken));
-            refused.AddRange(answer.Items.Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2).Select(item => (item.TopicFilter.Topic, item.ResultCode.ToString())));
+            refused.AddRange(answer.Items
+                .Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2)
+                .Select(item => new RefusedFilter(item.TopicFilter.Topic, item.ResultCode)));
         }
 
         return refused;
@@ -228,6 +234,9 @@ internal sealed class MqttConnection : IAsyncDisposable
             underWay.Release();
         }
     }
+
+    /// <summary>Asks the broker for a sign of life. It does not wait: on a stalled line the ping is behind other packets.</summary>
+    public void Ping() => asking = asking.IsCompleted ? tasks.Start(AskAsync) : asking;
 
     /// <summary>Says good-bye, so that the broker keeps the will to itself.</summary>
     public async Task CloseAsync(TimeSpan bound)
@@ -322,17 +331,15 @@ internal sealed class MqttConnection : IAsyncDisposable
     private async Task WatchAsync(CancellationToken stopping)
     {
         using var looks = new PeriodicTimer(watch.LookEvery, time);
-        var asking = Task.CompletedTask;
         while (await looks.WaitForNextTickAsync(stopping))
         {
             if (watch.Look(out var mustAsk) is { } fault)
             {
                 await EndAsync(new(LossKind.Line, fault));
             }
-            else if (mustAsk && asking.IsCompleted)
+            else if (mustAsk)
             {
-                // Not awaited here: on a stalled line the ping waits behind other packets.
-                asking = tasks.Start(AskAsync);
+                Ping();
             }
         }
     }

@@ -29,7 +29,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private readonly Action connected;
     private readonly ILogger logger;
     private readonly TimeProvider time;
-    private readonly CurrentConnection current = new();
+    private readonly CurrentConnection current;
     private readonly Subscriptions subscriptions;
     private readonly ConnectionKeeper keeper;
     private readonly MqttTrafficCounter traffic = new();
@@ -70,6 +70,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         this.connected = connected;
         this.time = time;
         this.logger = logger;
+        current = new(time);
         lastWord = time.GetTimestamp();
         Speed = new LineSpeed(time);
         tasks = new TaskGroup(FailureLog.Of(logger, $"The broker connection {clientId}"));
@@ -89,6 +90,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>The last time a connection was lost; null for never.</summary>
     public ConnectionLoss? LastLoss => keeper.LastLoss;
 
+    /// <inheritdoc cref="ConnectionKeeper.LastFailure"/>
+    public string? LastFailure => keeper.LastFailure;
+
     /// <summary>The broker's bound on a packet, as it announced it or showed it by a refusal.</summary>
     public int MaximumPacketBytes => Math.Min(announcedBytes, limit.Bytes);
 
@@ -100,6 +104,12 @@ internal sealed partial class MqttLink : IAsyncDisposable
 
     /// <summary>True while there is a connection that may be used.</summary>
     public bool IsConnected => current.Live is not null;
+
+    /// <summary>How long there has been a connection, or how long there has been none.</summary>
+    public TimeSpan Lasted => time.GetElapsedTime(current.ChangedAt);
+
+    /// <summary>Time since any byte came from the broker, an answer to a ping included.</summary>
+    public TimeSpan Quiet => current.Last is { } connection ? time.GetElapsedTime(connection.HeardAt) : TimeSpan.Zero;
 
     /// <summary>Bytes of messages so far, over all connections.</summary>
     public MqttTraffic Traffic => traffic.Total;
@@ -125,7 +135,32 @@ internal sealed partial class MqttLink : IAsyncDisposable
     {
         subscriptions.Hold(added);
         await UntilDoneAsync(connection => connection.SubscribeAsync(added, cancellationToken), cancellationToken);
+        subscriptions.EndRetries(added);
     }
+
+    /// <summary>The same, but a program that stays connected retries in the background what the broker refuses for now.</summary>
+    public async Task SubscribeOrRetryAsync(IReadOnlyCollection<string> added, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await SubscribeAsync(added, cancellationToken);
+        }
+        catch (ChannelException exception) when (exception.IsTemporary && !options.IsVisit && options.SessionExpiry > TimeSpan.Zero)
+        {
+            await UntilDoneAsync(connection => subscriptions.SubscribeAsync(connection, added, cancellationToken), cancellationToken);
+        }
+    }
+
+    /// <summary>Why no messages come for some held filter, and what to do; null if the broker has refused none for so long.</summary>
+    public string? RefusalOf(TimeSpan lasting, Func<string, bool> matters) =>
+        subscriptions.FindRefused(lasting, matters) is { } refusal ? ErrorOf(refusal.ToException()).Message : null;
+
+    /// <summary>Reports each held filter that the broker begins to refuse after a reconnect.</summary>
+    public void OnRefusal(Action<string, ChannelException> report) =>
+        subscriptions.Refused = refusal => report(refusal.Filter, ErrorOf(refusal.ToException()));
+
+    /// <inheritdoc cref="MqttConnection.Ping"/>
+    public void Ping() => current.Live?.Ping();
 
     /// <summary>Subscribes again to those of <paramref name="held"/> that are still held, so that the messages retained there come again.</summary>
     public Task RenewAsync(IReadOnlyCollection<string> held, CancellationToken cancellationToken)
@@ -170,7 +205,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             await UntilDoneAsync(connection => connection.PublishAsync(ToMessage(topic, new(payload), retain)), cancellationToken);
             return true;
         }
-        catch (ChannelException exception) when (exception.InnerException is MqttRefusedException { IsTemporary: true })
+        catch (ChannelException exception) when (exception.IsTemporary)
         {
             return false;
         }
@@ -259,9 +294,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
                     TellOfRefusal(exception);
                 }
 
-                throw new ChannelException(
-                    $"the broker at {options.Host}:{options.Port} refuses client {clientId} {exception.Message}; {exception.Remedy}",
-                    exception);
+                throw ErrorOf(exception);
             }
             catch (Exception exception) when (either.IsCancellationRequested && ConnectionTrouble.Is(exception))
             {
@@ -274,6 +307,12 @@ internal sealed partial class MqttLink : IAsyncDisposable
             }
         }
     }
+
+    private ChannelException ErrorOf(MqttRefusedException refusal) =>
+        new($"the broker at {options.Host}:{options.Port} refuses client {clientId} {refusal.Message}; {refusal.Remedy}", refusal)
+        {
+            IsTemporary = refusal.IsTemporary,
+        };
 
     /// <summary>Once: an agent that has lost its rights goes on trying for days.</summary>
     private void TellOfRefusal(MqttRefusedException exception)

@@ -13,8 +13,12 @@ internal sealed class MqttRefusedException(string message) : Exception(message)
     /// <summary>True if the message is larger than the broker accepts.</summary>
     public bool IsTooLarge { get; init; }
 
+    /// <summary>True if the broker gave no reason, so that missing rights are possible too.</summary>
+    public bool HasNoReason { get; init; }
+
     /// <summary>What a person can do about a refused request.</summary>
     public string Remedy => IsTooLarge ? "raise the broker's limit for the size of a message"
+        : HasNoReason ? "check its access rights, and the broker's log"
         : IsTemporary ? "check the broker's log and its quotas, and try again"
         : "check its access rights";
 

@@ -36,6 +36,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     private readonly StateWill? stateWill;
     private readonly CredentialsWatch watch;
     private readonly MqttTopicFeed feed;
+    private readonly SessionObstacles obstacles;
     private readonly MqttLiveBoard live;
     private readonly NoticeSigner signer;
     private PeerNode? direct;
@@ -96,6 +97,8 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         signer = new NoticeSigner(connects.Credentials, time, logger);
         Board = new MqttBulletin(this, signer, time);
         feed = new MqttTopicFeed(Bulk);
+        Bulk.OnRefusal(feed.Fail);
+        obstacles = new(Control, Bulk, channels);
         Own = new MqttTopicFeed(Bulk, "notices");
         live = new MqttLiveBoard(this);
         former = new FormerRuns(Control, Topics, aliveTopic, book, options, time);
@@ -138,7 +141,12 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     /// <inheritdoc/>
     /// <summary>What a person must do, such as renaming one of two agents; null for nothing.</summary>
-    public string? Alert => name.IsDisputed ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one" : null;
+    public string? Alert => name.IsDisputed
+        ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one"
+        : obstacles.Any;
+
+    /// <inheritdoc/>
+    public string? Obstacle => obstacles.OfWorkers;
 
     /// <summary>Bytes over the broker since the session began.</summary>
     public MqttTraffic Traffic => new(Control.Traffic.Sent + Bulk.Traffic.Sent, Control.Traffic.Received + Bulk.Traffic.Received);
@@ -218,7 +226,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             await session.Bulk.StartAsync(cancellationToken);
             session.poster.Start();
             session.watch.Start(session.tasks);
-            await session.Control.SubscribeAsync([session.aliveTopic], cancellationToken);
+            await session.Control.SubscribeOrRetryAsync([session.aliveTopic], cancellationToken);
             session.StartRenewal();
             return session;
         }

@@ -63,6 +63,15 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         }
     }
 
+    /// <summary>Ends the readers of a filter with an error, so that they do not take a refusal for silence.</summary>
+    public void Fail(string filter, Exception error)
+    {
+        foreach (var (_, queue) in readers.Where(reader => reader.Filters.Contains(filter, StringComparer.Ordinal)))
+        {
+            queue.Fail(error);
+        }
+    }
+
     private static bool MatchesAny(string[] filters, string topic)
     {
         foreach (var filter in filters)

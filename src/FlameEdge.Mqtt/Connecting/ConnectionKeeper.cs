@@ -29,11 +29,18 @@ internal sealed partial class ConnectionKeeper(
     ILogger logger,
     TaskGroup tasks)
 {
+    private const int LoggedFactor = 10;
+
     private readonly ReconnectPolicy policy = options.NewReconnectPolicy();
     private bool hasToldOfName;
+    private long failures;
+    private long nextLogged = 1;
 
     /// <summary>The last time a connection was lost; null for never.</summary>
     public ConnectionLoss? LastLoss { get; private set; }
+
+    /// <summary>Why the last attempt to connect again failed; null if it succeeded.</summary>
+    public string? LastFailure { get; private set; }
 
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached within the start's bound, or refuses this client.</exception>
@@ -105,6 +112,7 @@ internal sealed partial class ConnectionKeeper(
             }
 
             connection = await retries.ExecuteAsync(async token => await ReconnectAsync(token), stopping);
+            (failures, nextLogged, LastFailure) = (0, 1, null);
             LogBack(clientId, connection.Number);
         }
     }
@@ -113,7 +121,7 @@ internal sealed partial class ConnectionKeeper(
     {
         try
         {
-            return await connector.ConnectAsync(static _ => { }, cancellationToken);
+            return await connector.ConnectAsync(failure => LastFailure = failure.Message.TrimEnd('.'), cancellationToken);
         }
         catch (Exception exception)
         {
@@ -124,7 +132,18 @@ internal sealed partial class ConnectionKeeper(
 
             // The group takes only a cancellation for a normal end.
             tasks.Stopping.ThrowIfCancellationRequested();
+            CountFailure();
             throw;
+        }
+    }
+
+    // The 1st, the 10th, the 100th and so on: a broker may be away for days.
+    private void CountFailure()
+    {
+        if (++failures == nextLogged)
+        {
+            nextLogged *= LoggedFactor;
+            LogFailure(clientId, failures, LastFailure, nextLogged);
         }
     }
 
@@ -167,6 +186,11 @@ internal sealed partial class ConnectionKeeper(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The broker connection {Client} was lost ({Reason}). Connecting again in {Seconds:0.#} s.")]
     private partial void LogLost(string client, string reason, double seconds);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Attempt {Attempt} to connect {Client} again has failed ({Reason}). It keeps trying, and logs attempt {Next} next.")]
+    private partial void LogFailure(string client, long attempt, string? reason, long next);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "The broker ended the connection {Client} over a message that it refused. Connecting again.")]
     private partial void LogEndedOverRefusal(string client);

@@ -20,6 +20,7 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
 
     private readonly Lock gate = new();
     private readonly Dictionary<ushort, int> unanswered = [];
+    private long heardAt = time.GetTimestamp();
     private long largeSince;
     private int looksSinceHeard;
     private int looksSinceSent;
@@ -33,11 +34,18 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <summary>How long the last large packet took to come, once it had begun.</summary>
     public TimeSpan PacketTime { get; private set; }
 
+    /// <summary>When bytes last came from the broker, answers to pings included (a timestamp).</summary>
+    public long HeardAt => Interlocked.Read(ref heardAt);
+
     /// <summary>Time between two looks.</summary>
     public TimeSpan LookEvery => (KeepAlive > TimeSpan.Zero ? KeepAlive : WithoutKeepAlive) / LooksPerPeriod;
 
     /// <summary>Bytes have come from the broker.</summary>
-    public void Heard() => Volatile.Write(ref looksSinceHeard, 0);
+    public void Heard()
+    {
+        Volatile.Write(ref looksSinceHeard, 0);
+        Interlocked.Exchange(ref heardAt, time.GetTimestamp());
+    }
 
     /// <summary>A large packet begins.</summary>
     public void BeginsLarge() => (largeSince, IsReceiving) = (time.GetTimestamp(), true);

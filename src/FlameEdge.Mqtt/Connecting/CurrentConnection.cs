@@ -1,7 +1,7 @@
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>The connection that may be used at present. Who needs one while there is none waits for the next.</summary>
-internal sealed class CurrentConnection
+internal sealed class CurrentConnection(TimeProvider time)
 {
     private readonly Lock gate = new();
     private TaskCompletionSource<MqttConnection> next = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -19,6 +19,12 @@ internal sealed class CurrentConnection
         }
     }
 
+    /// <summary>The connection, or the last one while there is none; null before the first.</summary>
+    public MqttConnection? Last { get; private set; }
+
+    /// <summary>When a connection last came or went (a timestamp).</summary>
+    public long ChangedAt { get; private set; } = time.GetTimestamp();
+
     /// <summary>Waits until there is one.</summary>
     public Task<MqttConnection> WaitAsync(CancellationToken cancellationToken)
     {
@@ -33,7 +39,8 @@ internal sealed class CurrentConnection
     {
         lock (gate)
         {
-            live = connection;
+            Last = live = connection;
+            ChangedAt = time.GetTimestamp();
             next.TrySetResult(connection);
         }
     }
@@ -46,6 +53,7 @@ internal sealed class CurrentConnection
             if (live == connection)
             {
                 live = null;
+                ChangedAt = time.GetTimestamp();
                 next = new TaskCompletionSource<MqttConnection>(TaskCreationOptions.RunContinuationsAsynchronously);
             }
         }

@@ -1,20 +1,26 @@
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
+using MQTTnet;
 
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>The subscriptions of one client, renewed on every new connection. What the broker refuses then is tried again later.</summary>
 internal sealed partial class Subscriptions
 {
-    // A filter that is refused needs a person who changes rights.
+    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
+
+    // Missing rights need a person who changes them. Pauses after other refusals grow to this length.
     private static readonly TimeSpan FilterAgain = TimeSpan.FromMinutes(5);
 
     private readonly string clientId;
     private readonly CurrentConnection current;
+    private readonly TimeProvider time;
     private readonly ILogger logger;
     private readonly Lock gate = new();
     private readonly FilterBook filters = new();
-    private readonly RetryLater refused;
+    private readonly Dictionary<string, (RefusedFilter Refusal, long Since)> refused = new(StringComparer.Ordinal);
+    private readonly RetryLater soon;
+    private readonly RetryLater seldom;
 
     /// <param name="clientId">The MQTT client id.</param>
     /// <param name="current">The connection in use.</param>
@@ -25,9 +31,14 @@ internal sealed partial class Subscriptions
     {
         this.clientId = clientId;
         this.current = current;
+        this.time = time;
         this.logger = logger;
-        refused = new RetryLater(FilterAgain, FilterAgain, SubscribeRefusedAsync, time, tasks);
+        soon = new RetryLater(FirstPause, FilterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: true, token), time, tasks);
+        seldom = new RetryLater(FilterAgain, FilterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: false, token), time, tasks);
     }
+
+    /// <summary>Called when the broker begins to refuse a held filter.</summary>
+    public Action<RefusedFilter>? Refused { get; set; }
 
     /// <summary>One more holds each of these.</summary>
     public void Hold(IReadOnlyCollection<string> added)
@@ -43,7 +54,9 @@ internal sealed partial class Subscriptions
     {
         lock (gate)
         {
-            return filters.Release(removed);
+            var unused = filters.Release(removed);
+            EndRetries(unused);
+            return unused;
         }
     }
 
@@ -93,36 +106,112 @@ internal sealed partial class Subscriptions
         }
     }
 
-    /// <summary>A filter that is refused keeps neither the connection nor the other filters away.</summary>
-    private async Task SubscribeAsync(MqttConnection connection, string[] held, CancellationToken cancellationToken)
+    /// <summary>Subscribes to held filters. One that is refused keeps neither the connection nor the other filters away.</summary>
+    public async Task SubscribeAsync(MqttConnection connection, IReadOnlyCollection<string> held, CancellationToken cancellationToken)
     {
-        foreach (var (filter, code) in await connection.TrySubscribeAsync(held, cancellationToken))
+        var refusals = await connection.TrySubscribeAsync(held, cancellationToken);
+        EndRetries(held.Except(refusals.Select(static refusal => refusal.Filter), StringComparer.Ordinal));
+        foreach (var refusal in refusals)
         {
-            if (refused.Add(filter))
+            Retry(refusal);
+        }
+    }
+
+    /// <summary>Ends the retries of filters that the broker has accepted, or that are no longer held.</summary>
+    public void EndRetries(IEnumerable<string> settled)
+    {
+        lock (gate)
+        {
+            foreach (var filter in settled)
             {
-                LogFilterRefused(clientId, filter, code, FilterAgain.TotalMinutes);
+                refused.Remove(filter);
             }
         }
     }
 
-    private async Task<bool> SubscribeRefusedAsync(string filter, CancellationToken cancellationToken)
+    /// <summary>A held filter that the broker has refused for at least this long; null if there is none.</summary>
+    /// <param name="lasting">Shorter refusals do not count.</param>
+    /// <param name="matters">Chooses the filters that count.</param>
+    public RefusedFilter? FindRefused(TimeSpan lasting, Func<string, bool> matters)
     {
-        if (StillHeld([filter]) is [])
+        List<RefusedFilter> found;
+        lock (gate)
         {
-            return true;
+            found = [.. refused.Values.Where(one => time.GetElapsedTime(one.Since) >= lasting).Select(static one => one.Refusal)];
         }
 
-        try
+        return found.Find(refusal => matters(refusal.Filter));
+    }
+
+    private void Retry(RefusedFilter refusal)
+    {
+        bool isNew;
+        lock (gate)
         {
-            // While disconnected there is nothing to do: the next connection tries it too.
-            return current.Live is { } connection && await connection.TrySubscribeAsync([filter], cancellationToken) is [];
+            if (!filters.Holds(refusal.Filter))
+            {
+                return;
+            }
+
+            isNew = !refused.TryGetValue(refusal.Filter, out var known);
+            refused[refusal.Filter] = (refusal, isNew ? time.GetTimestamp() : known.Since);
         }
-        catch (Exception exception) when (ConnectionTrouble.Is(exception))
+
+        (refusal.IsTemporary ? soon : seldom).Add(refusal.Filter);
+        if (isNew)
         {
-            return false;
+            Log(refusal);
+            Refused?.Invoke(refusal);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The broker refuses client {Client} a subscription to {Filter} ({Code}). Check its access rights. Everything else goes on; trying again every {Minutes:0} min.")]
-    private partial void LogFilterRefused(string client, string filter, string code, double minutes);
+    private void Log(RefusedFilter refusal)
+    {
+        if (refusal.IsTemporary)
+        {
+            LogRefusedForNow(clientId, refusal.Filter, refusal.Code, refusal.ToException().Remedy);
+            return;
+        }
+
+        LogFilterRefused(clientId, refusal.Filter, refusal.Code, FilterAgain.TotalMinutes);
+    }
+
+    // True if these retries are done with the filter.
+    private async Task<bool> TryAgainAsync(string filter, bool isTemporary, CancellationToken cancellationToken)
+    {
+        try
+        {
+            // While disconnected there is nothing to do: the next connection tries it too.
+            if (IsWaiting(filter, isTemporary) && current.Live is { } connection)
+            {
+                await SubscribeAsync(connection, [filter], cancellationToken);
+            }
+        }
+        catch (Exception exception) when (ConnectionTrouble.Is(exception))
+        {
+            // The connection has ended meanwhile.
+        }
+
+        return !IsWaiting(filter, isTemporary);
+    }
+
+    private bool IsWaiting(string filter, bool isTemporary)
+    {
+        lock (gate)
+        {
+            return refused.TryGetValue(filter, out var known) && known.Refusal.IsTemporary == isTemporary;
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The broker refuses client {Client} a subscription to {Filter} ({Code}). Trying again after 1 s, then less often. "
+            + "If this lasts, {Remedy}.")]
+    private partial void LogRefusedForNow(string client, string filter, MqttClientSubscribeResultCode code, string remedy);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The broker refuses client {Client} a subscription to {Filter} ({Code}). Check its access rights. "
+            + "Everything else goes on; trying again every {Minutes:0} min.")]
+    private partial void LogFilterRefused(string client, string filter, MqttClientSubscribeResultCode code, double minutes);
 }

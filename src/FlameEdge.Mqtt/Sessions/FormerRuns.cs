@@ -45,9 +45,10 @@ internal sealed class FormerRuns(MqttLink control, TopicScheme topics, string ow
             {
                 looking = [.. looking.Where(other => other != look)];
             }
+
+            await control.UnsubscribeAsync([.. notes, ownSign], cancellationToken);
         }
 
-        await control.UnsubscribeAsync([.. notes, ownSign], cancellationToken);
         return look.Incarnation;
     }
 

@@ -14,4 +14,7 @@ public interface IContact
 
     /// <summary>What a person must do so that the connection lasts; null for nothing.</summary>
     string? Alert => null;
+
+    /// <summary>Why workers cannot exchange models although the broker is connected; null if they can.</summary>
+    string? Obstacle => null;
 }

@@ -32,6 +32,9 @@ public sealed class ChannelException(string message, Exception? inner = null) : 
 {
     /// <summary>What failed, for who must tell the cases apart: an exit code, a retry.</summary>
     public ChannelFault Fault { get; init; }
+
+    /// <summary>True if the broker refused a request that it may accept later.</summary>
+    internal bool IsTemporary { get; init; }
 }
 
 /// <summary>What a <see cref="ChannelException"/> is about.</summary>

@@ -67,6 +67,12 @@ public sealed class LineProxy : IAsyncDisposable
         }
     }
 
+    /// <summary>Ends one connection, counted from 0 in the order in which they were made.</summary>
+    public void EndOne(int number) => Cables()[number].End(withReset: false);
+
+    /// <summary>Lets all further packets pass unchanged.</summary>
+    public void ClearRules() => rules = [];
+
     /// <summary>Carries nothing more on the present connections and leaves them open.</summary>
     public void Stall()
     {

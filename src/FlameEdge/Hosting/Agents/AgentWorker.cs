@@ -23,11 +23,13 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan DiskPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan DiskPatience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan LongestBrokerPause = TimeSpan.FromMinutes(5);
     private readonly AgentCore core;
     private readonly AgentJob job;
     private readonly WorkJudge judge;
     private readonly IStateStore state;
     private readonly ILogger logger;
+    private (TimeSpan Pause, long EndedAt)? brokerWait;
     private readonly CancellationTokenSource stopping = new();
     private readonly Signal pulse = new();
     private readonly Task running;
@@ -167,6 +169,11 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             await GuardAsync(run, runner, plan, stop);
             return await OutcomeAsync(run, watch, stop.Token);
         }
+        catch (ChannelException exception) when (exception.IsTemporary)
+        {
+            await WaitForBrokerAsync(exception.Message);
+            return false;
+        }
         catch (ChannelException exception) when (handover is null && exception.Fault is ChannelFault.TimedOut or ChannelFault.PeerLeft or ChannelFault.Refused && (started.Checkpoint ?? started.Start) is not null && report.Phase == WorkPhase.Starting)
         {
             // Without it the worker would begin at the beginning; the controller comes back.
@@ -194,6 +201,23 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 await backend.DisposeAsync();
             }
         }
+    }
+
+    // 1, 2, 4 … 300 s. After a run that lasted, the pauses start anew.
+    private async Task WaitForBrokerAsync(string refusal)
+    {
+        var time = core.Setup.Time;
+        var pause = brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < Soon ? last * 2 : Look;
+        pause = pause < LongestBrokerPause ? pause : LongestBrokerPause;
+        if (pause == Look)
+        {
+            LogWaits(Id.Value, refusal);
+        }
+
+        var changed = pulse.Next;
+        Tell(WorkPhase.Waiting, refusal);
+        await Signal.AnyAsync(pause, time, stopping.Token, changed);
+        brokerWait = (pause, time.GetTimestamp());
     }
 
     // A worker without data of its own is given to another device when it has failed.
@@ -281,7 +305,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             LogWaits(Id.Value, exception.Message);
             return false;
         }
-        catch (Exception exception) when (exception is not StateException)
+        catch (Exception exception) when (exception is not (StateException or ChannelException { IsTemporary: true }))
         {
             LogFailed(Id.Value, exception.Message);
             await EndAsync(WorkPhase.Failed, ReasonOf(exception));

@@ -43,7 +43,7 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
             return new(WorkPhase.Starting, "the job's document does not place it here");
         }
 
-        return Refusal(plan, own, data) ?? Silence() ?? Gate(plan.Job, own);
+        return Refusal(plan, own, data) ?? Silence() ?? Obstacle() ?? Gate(plan.Job, own);
     }
 
     private WorkHeld? Refusal(JobPlan plan, WorkerPlan own, DataAccess data)
@@ -102,6 +102,8 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
 
         return core.TaskReads == readsAtLoss ? new(WorkPhase.Waiting, "reading its task again after a silence of the broker") : null;
     }
+
+    private WorkHeld? Obstacle() => core.Setup.Contact.Obstacle is { } obstacle ? new(WorkPhase.Waiting, obstacle) : null;
 
     private WorkHeld? Gate(JobSpec job, WorkerPlan own)
     {

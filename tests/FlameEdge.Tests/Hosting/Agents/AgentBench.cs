@@ -224,6 +224,8 @@ internal sealed class AgentBench : IAsyncDisposable
 
         public string? Alert { get; set; }
 
+        public string? Obstacle { get; set; }
+
         public void Break() => silentSince = time.GetTimestamp();
 
         public void Mend() => silentSince = null;
