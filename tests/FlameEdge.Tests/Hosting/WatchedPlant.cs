@@ -28,6 +28,7 @@ internal sealed class WatchedPlant : IAsyncDisposable
     private readonly LiveMonitors _monitors;
     private Task _running = Task.CompletedTask;
     private int _turns;
+    private int _pings;
     private long _sent;
 
     public WatchedPlant()
@@ -40,7 +41,9 @@ internal sealed class WatchedPlant : IAsyncDisposable
             State = Disk,
             DataFolder = ".",
             Open = static (_, _, _, _) => throw new NotSupportedException(),
-            IsListening = () => Interlocked.Increment(ref _turns) > 0,
+            IsListening = () => Interlocked.Increment(ref _turns) > 0 && IsListening,
+            BrokerQuiet = () => BrokerHeardAt is { } heardAt ? Time.GetElapsedTime(heardAt) : TimeSpan.Zero,
+            Ping = () => Interlocked.Increment(ref _pings),
             Refuse = static (_, _, _) => Task.CompletedTask,
             Tell = Log.Enqueue,
             Time = Time,
@@ -58,6 +61,13 @@ internal sealed class WatchedPlant : IAsyncDisposable
     public ConcurrentQueue<string> Log { get; } = [];
 
     public ConcurrentQueue<LiveTopic> Alarms { get; } = [];
+
+    public bool IsListening { get; set; } = true;
+
+    /// <summary>The timestamp of the broker's last byte; null while it sends all the time.</summary>
+    public long? BrokerHeardAt { get; set; }
+
+    public int Pings => Volatile.Read(ref _pings);
 
     public async Task StartAsync()
     {

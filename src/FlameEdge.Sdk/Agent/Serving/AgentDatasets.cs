@@ -66,6 +66,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Models = Models,
             Open = LiveClassifier.Open,
             IsListening = () => session.IsListening,
+            BrokerQuiet = () => session.Bulk.Quiet,
+            Ping = session.Bulk.Ping,
             Refuse = new RefusalEvents((json, token) => session.Bulletin.PostAsync(events, json, token), time).ReportAsync,
             FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
             LastActive = lastActive,

@@ -205,11 +205,24 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <summary>The agent could not listen after the last turn, so this time does not count as silence.</summary>
-    public void Excuse()
+    /// <param name="quiet">Time since the last byte of a connection that has ended. It does not count either.</param>
+    public void Excuse(TimeSpan quiet = default)
     {
         lock (gate)
         {
+            turns.ExcuseSince(Now - quiet);
             turns.Excuse(Now);
+        }
+    }
+
+    /// <inheritdoc cref="DeviceTurns.WaitsForBroker"/>
+    /// <param name="quiet">Time since the broker's last byte.</param>
+    public bool WaitsForBroker(TimeSpan quiet)
+    {
+        lock (gate)
+        {
+            var now = Now;
+            return turns.WaitsForBroker(now, now - quiet);
         }
     }
 

@@ -15,6 +15,11 @@ internal sealed class DeviceTurns(
     private static readonly TimeSpan LongestDelay = TimeSpan.FromSeconds(2);
     private TimeSpan _savedAt;
     private TimeSpan _turnedAt;
+    private TimeSpan? _askedAt;
+    private bool _isExcused;
+
+    // The last stretch of time that has counted as silence.
+    private (TimeSpan From, TimeSpan To) _counted;
 
     /// <inheritdoc cref="MonitorTerms.IsReplayed"/>
     public bool IsReplayed { get; init; }
@@ -27,12 +32,48 @@ internal sealed class DeviceTurns(
             device.Excuse(_turnedAt, now);
         }
 
+        _isExcused = true;
         _turnedAt = now;
+    }
+
+    /// <summary>The connection has ended. It may have been dead since the broker's last byte, so that time was no silence either.</summary>
+    public void ExcuseSince(TimeSpan heardAt)
+    {
+        var from = heardAt > _counted.From ? heardAt : _counted.From;
+        if (from >= _counted.To)
+        {
+            return;
+        }
+
+        foreach (var device in devices.All)
+        {
+            device.ExcuseSilence(from, _counted.To);
+        }
+
+        _counted.To = from;
+    }
+
+    /// <summary>True while a device would become silent, but the broker has sent nothing since its limit. That time is excused.</summary>
+    public bool WaitsForBroker(TimeSpan now, TimeSpan heardAt)
+    {
+        if (_askedAt is { } askedAt ? heardAt >= askedAt : !devices.All.Any(IsUnproven))
+        {
+            _askedAt = null;
+            return false;
+        }
+
+        _askedAt ??= now;
+        Excuse(now);
+        return true;
+
+        bool IsUnproven(WatchedDevice device) => device.UntilSilent(now) is var left && left < TimeSpan.Zero && now + left > heardAt;
     }
 
     /// <summary>Takes a turn. The last one stores all devices.</summary>
     public LiveOutput Take(TimeSpan now, DateTimeOffset utc, bool isLast)
     {
+        _counted = _isExcused ? _counted : (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
+        _isExcused = false;
         _turnedAt = now;
         var rows = new List<(string, HistoryRow)>();
         var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();

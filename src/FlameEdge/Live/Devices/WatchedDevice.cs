@@ -113,6 +113,9 @@ internal sealed class WatchedDevice
     /// <summary>How long the agent has listened since its last value, earlier runs included.</summary>
     public TimeSpan SilentFor(TimeSpan now) => silence.Lasted(now);
 
+    /// <inheritdoc cref="SilenceWatch.Left"/>
+    public TimeSpan UntilSilent(TimeSpan now) => silence.Left(now);
+
     /// <inheritdoc cref="DeviceGlance.UntilDue"/>
     public TimeSpan UntilDue(TimeSpan now)
     {
@@ -298,6 +301,9 @@ internal sealed class WatchedDevice
         silence.Excuse(from, now);
         clock.Excuse(from, now);
     }
+
+    /// <summary>A time that has already counted was no silence.</summary>
+    public void ExcuseSilence(TimeSpan from, TimeSpan to) => silence.Excuse(from, to);
 
     /// <summary>Holds alarms and learning until then.</summary>
     public void Pause(TimeSpan until) => pausedUntil = until;

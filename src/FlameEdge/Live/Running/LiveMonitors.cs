@@ -167,7 +167,22 @@ public sealed class LiveMonitors : IAsyncDisposable
 
     private DatasetMonitor? Of(string dataset) => Array.Find(monitors, run => run.Monitor.Terms.Dataset == dataset)?.Monitor;
 
-    private bool IsListening(MonitorRun run) => host.IsListening() && collector.IsReading(run.Monitor.Terms.Dataset);
+    // A device is silent only if its messages could have come.
+    private void ExcuseDeafness(DatasetMonitor monitor, bool hasStalled)
+    {
+        if (!host.IsListening())
+        {
+            monitor.Excuse(host.BrokerQuiet());
+        }
+        else if (hasStalled || !collector.IsReading(monitor.Terms.Dataset))
+        {
+            monitor.Excuse();
+        }
+        else if (monitor.WaitsForBroker(host.BrokerQuiet()))
+        {
+            host.Ping();
+        }
+    }
 
     private async Task TurnAsync(CancellationToken cancellationToken)
     {
@@ -186,11 +201,7 @@ public sealed class LiveMonitors : IAsyncDisposable
                 var confirm = requests.Confirm;
                 foreach (var monitor in monitors)
                 {
-                    if (!IsListening(monitor) || host.Time.GetElapsedTime(turnedAt) > LongestStall)
-                    {
-                        monitor.Monitor.Excuse();
-                    }
-
+                    ExcuseDeafness(monitor.Monitor, hasStalled: host.Time.GetElapsedTime(turnedAt) > LongestStall);
                     await monitor.TurnAsync(cancellationToken);
                 }
 

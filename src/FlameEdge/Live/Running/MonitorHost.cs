@@ -47,6 +47,12 @@ public sealed record MonitorHost
     /// <summary>Whether sensors' messages can arrive at present.</summary>
     public required Func<bool> IsListening { get; init; }
 
+    /// <summary>Time since any byte came from the broker on the connection of sensors' messages.</summary>
+    internal Func<TimeSpan> BrokerQuiet { get; init; } = static () => TimeSpan.Zero;
+
+    /// <summary>Asks the broker for a sign of life on that connection, without waiting.</summary>
+    internal Action Ping { get; init; } = static () => { };
+
     /// <summary>Tells people that what they wrote on a topic has no effect, and why.</summary>
     public required Func<string, string, CancellationToken, Task> Refuse { get; init; }
 
