@@ -50,6 +50,7 @@ public class CommandLineTests : Tool
     [InlineData("run", "mqtt://operator:example-pw@127.0.0.1:1883")]
     [InlineData("run", "job.yaml", "--password-file", "example-pw")]
     [InlineData("run", "job.yaml", "--pasword", "example-pw")]
+    [InlineData("run", "--pasword", "example-pw", "a.csv", "--label", "state")]
     [InlineData("broker", "probe", "mqtt://operator:example-pw@127.0.0.1:1883")]
     [InlineData("topology", "expand", "job.yaml", "--set", "data=mqtt://operator:example-pw@127.0.0.1:1883")]
     [InlineData("config", "explain", "--set", "broker.url=mqtt://operator:example-pw@127.0.0.1:1883")]

@@ -65,12 +65,14 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         return string.IsNullOrWhiteSpace(label) ? throw maker.ListColumns(cancellationToken) : maker.Make(kinds, folder, cancellationToken);
     }
 
-    // The parser takes every word that it does not know for a file, also a mistyped option.
+    // The parser takes every unknown word for a file, also a mistyped option. A single word is left to the reader of jobs.
     private static void RefuseOptions(ArgumentResult result)
     {
-        if (result.Tokens.FirstOrDefault(token => token.Value.StartsWith('-') && !Path.Exists(token.Value)) is { } option)
+        var arguments = result is { Tokens.Count: > 0, Parent: CommandResult verb } ? verb.Children.OfType<ArgumentResult>() : [];
+        var words = arguments.SelectMany(argument => argument.Tokens).Select(token => token.Value);
+        if (words.FirstOrDefault(word => word.StartsWith('-') && !Path.Exists(word)) is { } option)
         {
-            result.AddError($"there is no option '{option.Value.Split('=')[0]}'");
+            result.AddError($"there is no option '{option.Split('=')[0]}'");
         }
     }
 
