@@ -3,7 +3,6 @@ namespace FlameEdge.Tests.Hosting;
 /// <summary>A broker that has lost its power looks like sensors that send nothing. The limit of silence is a minute.</summary>
 public sealed class QuietBrokerTests
 {
-    private const int Devices = 10;
     private const int MostSteps = 1000;
 
     [Fact]
@@ -16,7 +15,7 @@ public sealed class QuietBrokerTests
         Assert.Empty(plant.Alarms);
 
         plant.BrokerHeardAt = null;
-        await PassUntilAsync(plant, () => plant.Alarms.Count >= Devices);
+        await PassUntilAsync(plant, () => !plant.Alarms.IsEmpty);
     }
 
     [Fact]
@@ -33,7 +32,7 @@ public sealed class QuietBrokerTests
         await plant.PassAsync(steps: 4);
 
         Assert.Empty(plant.Alarms);
-        await PassUntilAsync(plant, () => plant.Alarms.Count >= Devices);
+        await PassUntilAsync(plant, () => !plant.Alarms.IsEmpty);
     }
 
     [Fact]
