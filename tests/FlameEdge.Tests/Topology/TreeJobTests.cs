@@ -1,3 +1,5 @@
+using FlameEdge.Federated.Trees;
+using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Hosting;
 using FlameEdge.Topology;
 
@@ -27,6 +29,25 @@ public sealed class TreeJobTests
         Assert.Equal(43, JobTexts.Sound(Star(model: """, "trees": 40, "depth": 3""")).Rounds.Count);
         Assert.True(found.IsEmpty);
         Assert.Contains(found.Notes, note => note.Contains("count 20 leaves 180 of 195 trees empty", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData(""", "standardize": "local" """, 0)]
+    public void The_default_scale_beside_secure_aggregation_gets_a_note(string scale, int notes)
+    {
+        var (_, found) = JobTexts.Read(Star(job: """ "secureAggregation": {}, """, datasets: Files.Insert(Files.Length - 1, scale)));
+
+        Assert.Equal(notes, found.Notes.Count(note => note.Contains("On a fleet, write standardize", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void Without_a_description_the_features_have_the_names_of_the_job()
+    {
+        var job = JobTexts.Sound(Star(datasets: Files.Insert(Files.Length - 1, """, "features": ["speed", "load"]""")));
+        using var trainer = new TreeTrainer(new TreeShape(1, 2, Features: 2, Outputs: 2), job.Training);
+
+        Assert.Equal(["speed", "load"], TreeUpdates.For(job, trainer)?.ImportanceOf(null).Select(share => share.Feature));
     }
 
     [Fact]

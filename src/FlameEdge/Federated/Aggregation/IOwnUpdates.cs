@@ -14,6 +14,6 @@ internal interface IOwnUpdates
     IServerOptimizer Server { get; }
 
     /// <summary>The features by what <see cref="Server"/> has learned from them, the largest share first.</summary>
-    /// <param name="description">Names the features. Without one they are numbered.</param>
+    /// <param name="description">Names the features. Without one they have the job's names, or numbers.</param>
     IReadOnlyList<FeatureShare> ImportanceOf(DataDescription? description);
 }

@@ -9,27 +9,35 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Trees;
 
 /// <summary>The aggregator's part in boosted trees: updates are sums over rows, and it grows trees from them.</summary>
-internal sealed class TreeUpdates(TreeShape shape, TreeGrower grower) : IOwnUpdates
+internal sealed class TreeUpdates(JobSpec job, TreeShape shape) : IOwnUpdates
 {
+    private readonly TreeGrower _grower = new(shape, job.Training.LearningRate, job.Seed);
+
     /// <inheritdoc/>
     public ParameterLayout Layout => shape.Sums;
 
     /// <inheritdoc/>
-    public IServerOptimizer Server => grower;
+    public IServerOptimizer Server => _grower;
 
     /// <summary>Those of a job with trees; null in another.</summary>
-    public static TreeUpdates? For(JobSpec job, ITrainer trainer) =>
-        trainer is TreeTrainer { Shape: var shape } ? new(shape, new TreeGrower(shape, job.Training.LearningRate, job.Seed)) : null;
+    public static TreeUpdates? For(JobSpec job, ITrainer trainer) => trainer is TreeTrainer trees ? new(job, trees.Shape) : null;
 
     /// <inheritdoc/>
     public IReadOnlyList<FeatureShare> ImportanceOf(DataDescription? description)
     {
-        var gains = grower.Gains.ToArray();
-        var names = description is null ? [] : FeatureNames.Of(description);
+        var gains = _grower.Gains.ToArray();
+        var names = description is null ? NamedColumns() : FeatureNames.Of(description);
         var total = gains.Sum(gain => (double)gain);
         return [.. gains.Select(ShareOf).OrderByDescending(feature => feature.Share)];
 
         FeatureShare ShareOf(float gain, int index) =>
             new(names.Count == gains.Length ? names[index] : $"feature {index}", total > 0 ? gain / total : 0);
     }
+
+    // The workers agree on no description if the job's text settles their features.
+    private List<string> NamedColumns() =>
+        job.Datasets.Values.Select(dataset => dataset.Source).OfType<SourceSpec>().FirstOrDefault() is { Window: null } source
+        && source.Features.All(feature => feature.Kind == "value")
+            ? [.. source.Features.Select(feature => feature.Column)]
+            : [];
 }

@@ -21,12 +21,23 @@ internal static class TreeDefaults
         var names = graph.Roles.SelectMany(role => role.DatasetGroups ?? []).SelectMany(group => group.Datasets);
         var ids = names.Select(name => new DatasetId(name.Value)).ToHashSet();
         var learned = datasets.Values.Where(dataset => ids.Contains(dataset.Id)).ToList();
-        var common = learned.Find(dataset => dataset.Standardize.Kind != "none")?.Standardize
-            ?? new() { Kind = "pooled", Pool = [.. learned.Select(dataset => dataset.Source).OfType<SourceSpec>().Distinct()] };
+        var common = learned.Find(dataset => dataset.Standardize.Kind != "none")?.Standardize ?? Pooled(graph, learned);
         foreach (var dataset in datasets.Values.Where(dataset => dataset.Standardize.Kind == "none").ToList())
         {
             datasets[dataset.Id] = dataset with { Standardize = common };
         }
+    }
+
+    private static StandardizeSpec Pooled(GraphIndex graph, List<DatasetSpec> learned)
+    {
+        if ((graph.Job.Root as SpecMapping)?["secureAggregation"] is { } secure && graph.Job.SecureAggregation is not null)
+        {
+            graph.Problems.Note(
+                $"{secure.Position}: secureAggregation: devices send no sums for the pooled scale of trees, so it needs all files "
+                + "in one place. On a fleet, write standardize: { mean: …, deviation: … } in the datasets");
+        }
+
+        return new() { Kind = "pooled", Pool = [.. learned.Select(dataset => dataset.Source).OfType<SourceSpec>().Distinct()] };
     }
 
     // From the top down, since a middle aggregator can only pass on the changes that it receives.
