@@ -58,7 +58,8 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
         output.WriteLine($"This job is saved as {_file}:");
         output.WriteLine();
         var lines = _text.TrimEnd().Split('\n');
-        foreach (var line in lines.Length <= ShownLines ? lines : [.. lines[..(ShownLines / 2)], "      …", .. lines[^(ShownLines / 2)..]])
+        var half = ShownLines / 2;
+        foreach (var line in lines.Length <= ShownLines ? lines : [.. lines[..half], "      …", .. lines[^half..]])
         {
             output.WriteLine($"  {line}");
         }

@@ -63,7 +63,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         report = dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, Table, Rows) : report;
         if (Overlapping > 0)
         {
-            var line = $"{dataset.Id}: {Overlapping} windows are not learned from, for they overlap one that is held out.";
+            var line = $"{dataset.Id}: {Overlapping} windows are not learned from: they overlap one that is held out.";
             report = report with { Warnings = [.. report.Warnings, line], WarningsForOthers = [.. report.WarningsForOthers, line] };
         }
 

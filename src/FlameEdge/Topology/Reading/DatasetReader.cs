@@ -72,7 +72,8 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             for (var at = 0; at < devices.Count; at++)
             {
                 var device = naming.Loose(devices[at].Key, "device").Value;
-                drafts.Add((devices[at].Key.Text, new() { Id = new(device), Agent = new(device), Source = at < sources.Count ? sources[at] : null }));
+                var own = at < sources.Count ? sources[at] : null;
+                drafts.Add((devices[at].Key.Text, new() { Id = new(device), Agent = new(device), Source = own }));
             }
         }
         else if (fields.Mapping("partition") is { } cut)

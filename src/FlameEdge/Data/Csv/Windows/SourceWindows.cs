@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Windows;
 
-/// <summary>The windows of all files of a source, with their values. These are computed once, for they cost more than reading.</summary>
+/// <summary>The windows of all files of a source, with their values. They are computed once: that costs more than reading.</summary>
 /// <remarks>Immutable; safe for many readers.</remarks>
 internal sealed class SourceWindows
 {
@@ -142,7 +142,7 @@ internal sealed class SourceWindows
         _warnings.AddRange(file.Warning is { } rest ? [rest] : []);
         if (empty > 0)
         {
-            _warnings.Add($"{file.Table.Name:shown}: {empty} of {file.Count} windows are left out, for they lack the label or all values.");
+            _warnings.Add($"{file.Table.Name:shown}: {empty} of {file.Count} windows are left out: they lack the label or all values.");
         }
     }
 }
