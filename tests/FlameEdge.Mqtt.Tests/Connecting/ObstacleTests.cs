@@ -84,14 +84,16 @@ public sealed class ObstacleTests : IAsyncLifetime
 
         _line.Answer(PacketType.SubAck, NoReason, times: Always);
         _line.EndOne(BulkConnection);
-        await _clock.SkipPausesAsync(s_longestPause, () => _session.Obstacle is not null);
+
+        // On a busy machine the missing connection is an obstacle first.
+        await _clock.SkipPausesAsync(s_longestPause, () => _session.Obstacle?.Contains("refuses", StringComparison.Ordinal) == true);
 
         Assert.Matches(@"refuses client \S+_bulk a subscription to flameedge/data/.*check its access rights", _session.Obstacle);
         Assert.Equal(_session.Obstacle, _session.Alert);
         Assert.Single(_log.Warnings, line => line.Contains("Trying again after 1 s", StringComparison.Ordinal));
 
         _line.ClearRules();
-        await _clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => _session.Alert is null);
+        await _clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => _session.IsListening && _session.Alert is null);
     }
 
     [Fact]
