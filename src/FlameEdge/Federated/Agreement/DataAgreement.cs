@@ -170,9 +170,9 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
         var card = new PeerCard(Job.CountsAlike ? 1 : report.Report.Rows);
         request = new DescriptionRequest(Open(channel, PeerCard.Open), Job.Rounds, time, logger);
         Adopt(await request.AskAsync(card, IsSecret ? [] : [report], DataRules.Current, cancellationToken));
-        if (Description is null && Job.Training.PredictsNumbers)
+        if (Description is null && (Job.Training.PredictsNumbers || Job.Model is { IsTrees: true }))
         {
-            // Without a description files are read by the rules of a version that knew classes only.
+            // Without a description files are read by the rules of a version that knew neither numbers nor trees.
             await DescribeAloneAsync(cancellationToken);
         }
     }

@@ -20,6 +20,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     private static readonly TrainingSpec Training = new() { LearningRate = 0.5f, Steps = 3, BatchSize = null };
 
     private readonly VirtualClock _clock = new();
+    private readonly List<string> _faults = [];
 
     [Theory]
     [InlineData("flat")]
@@ -106,6 +107,26 @@ public sealed class CommonScaleTests : TemporaryFiles
         Assert.EndsWith("devices report no sums of their rows: give mean and deviation, or use standardize: local.", error.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Trees_get_that_remedy_also_without_evaluation_data_and_with_a_line_of_units()
+    {
+        var plan = Plan(TestJobs.Flat(Devices, Rounds with { Patience = TimeSpan.FromSeconds(1) }, Training));
+        var trees = new ModelSpec { Kind = "trees", Input = [2], Classes = 2 };
+        plan = new(plan.Job with { SecureAggregation = new(), Model = trees, Evaluation = null }, plan.Workers);
+        foreach (var path in plan.Job.Datasets.Values.Select(dataset => dataset.Source!.Paths[0]))
+        {
+            var text = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
+            var withUnits = text.Replace(",state\n", ",state\n°C,kW,\n", StringComparison.Ordinal);
+            await File.WriteAllTextAsync(path, withUnits, TestContext.Current.CancellationToken);
+        }
+
+        var running = RunApartAsync(plan, worker => new OwnFile(worker.Dataset));
+
+        // The aggregator only sees that its trainers are gone.
+        await Assert.ThrowsAnyAsync<FlameEdgeException>(() => running);
+        Assert.Contains(_faults, fault => fault.EndsWith("give mean and deviation, or use standardize: local.", StringComparison.Ordinal));
+    }
+
     // Each device's temperatures lie elsewhere, so a scale of its own would mean something else on each.
     private JobPlan Plan(JobPlan plan)
     {
@@ -128,7 +149,16 @@ public sealed class CommonScaleTests : TemporaryFiles
         var processes = plan.Workers
             .Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = datasetsOf(worker), Time = _clock })
             .ToList();
-        await _clock.RunAsync(Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken))));
+        var all = Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken)));
+        try
+        {
+            await _clock.RunAsync(all);
+        }
+        finally
+        {
+            _faults.AddRange(all.Exception?.InnerExceptions.Select(fault => fault.Message) ?? []);
+        }
+
         return processes[0].Observer;
     }
 
