@@ -107,7 +107,7 @@ internal sealed class ColumnFeatures
             Attributes.Of("keys_strings", texts),
             Attributes.Of("values_int64s", Enumerable.Range(0, texts.Count).Select(index => (long)index)),
             Attributes.Of("default_int64", (long)texts.Count));
-        _graph.Node[^1].Domain = PredictorGraph.TextDomain;
+        _graph.Node[^1].Domain = PredictorGraph.MlDomain;
         return code;
     }
 

@@ -35,7 +35,7 @@ internal static class LocalFigures
         graph.Output.Add(new ValueInfoProto { Name = features.Name });
         var model = new ModelProto { IrVersion = 8, Graph = graph };
         model.OpsetImport.Add(new OperatorSetIdProto { Version = 17 });
-        model.OpsetImport.Add(new OperatorSetIdProto { Domain = PredictorGraph.TextDomain, Version = 2 });
+        model.OpsetImport.Add(new OperatorSetIdProto { Domain = PredictorGraph.MlDomain, Version = 2 });
         return model;
     }
 

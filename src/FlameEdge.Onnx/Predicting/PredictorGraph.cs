@@ -12,7 +12,7 @@ namespace FlameEdge.Onnx.Predicting;
 internal sealed class PredictorGraph
 {
     /// <summary>The domain of the operators that look texts up and that hold trees; imported only if one of them is used.</summary>
-    public const string TextDomain = "ai.onnx.ml";
+    public const string MlDomain = "ai.onnx.ml";
 
     private const int TextOpset = 2;
     private const string Logits = "logits";
@@ -61,7 +61,7 @@ internal sealed class PredictorGraph
         }
 
         var model = new ModelProto { IrVersion = _network.IrVersion, ProducerName = "FlameEdge", Graph = _graph };
-        model.OpsetImport.AddRange(_network.OpsetImport.Where(import => import.Domain != TextDomain));
+        model.OpsetImport.AddRange(_network.OpsetImport.Where(import => import.Domain != MlDomain));
         model.OpsetImport.AddRange(TextImport());
         return model;
     }
@@ -147,9 +147,9 @@ internal sealed class PredictorGraph
 
     private IEnumerable<OperatorSetIdProto> TextImport()
     {
-        var known = _network.OpsetImport.Where(import => import.Domain == TextDomain);
+        var known = _network.OpsetImport.Where(import => import.Domain == MlDomain);
         return _description.Features.Any(MeasuredColumns.IsText)
-            ? [new OperatorSetIdProto { Domain = TextDomain, Version = known.Select(import => import.Version).Append(TextOpset).Max() }]
+            ? [new OperatorSetIdProto { Domain = MlDomain, Version = known.Select(import => import.Version).Append(TextOpset).Max() }]
             : known;
     }
 }

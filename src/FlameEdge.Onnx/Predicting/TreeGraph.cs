@@ -27,13 +27,13 @@ internal sealed class TreeGraph
         var samples = writer.Input("input", DataType.Float, ["N", .. sampleShape.Cast<object>()]);
         var rows = sampleShape.Count == 1 ? samples : writer.Op("Flatten", [samples], Attributes.Of("axis", 1));
         writer.Op(TreeChecks.Operator, [rows], new TreeGraph().AttributesOf(trees));
-        graph.Node[^1].Domain = PredictorGraph.TextDomain;
+        graph.Node[^1].Domain = PredictorGraph.MlDomain;
         graph.Node[^1].Output[0] = Logits;
         graph.Output.Add(GraphWriter.ValueInfo(Logits, DataType.Float, ["N", trees.Shape.Outputs]));
 
         var model = new ModelProto { IrVersion = FormatVersion, ProducerName = "FlameEdge", Graph = graph };
         model.OpsetImport.Add(new OperatorSetIdProto { Version = Opset });
-        model.OpsetImport.Add(new OperatorSetIdProto { Domain = PredictorGraph.TextDomain, Version = TreeOpset });
+        model.OpsetImport.Add(new OperatorSetIdProto { Domain = PredictorGraph.MlDomain, Version = TreeOpset });
         return model;
     }
 
