@@ -117,10 +117,23 @@ public sealed class FleetJsonTests
             FleetJson.Default.JobStatus,
             new JobStatus
             {
-                Job = "j", Generation = "g", State = JobPhase.Deploying, Reason = "why", Round = 1, Rounds = 5, IsLive = true, Accuracy = 0.5, EvaluationRows = 4, Matrix = ConfusionMatrix.Of([1, 1, 1, 1], ["a", "b"]), Numbers = [new("power", "kW", 4, 1, 2, 0.5) { Mean = new(3, 4), Last = new(5, 6) }], Importance = [new("speed", 1)], Workers = new Dictionary<string, int> { ["unplaced"] = 1 }, Missing = [new("w", DateTimeOffset.UnixEpoch, "lost", "a")], MissingCount = 1,
+                Job = "j", Generation = "g", State = JobPhase.Deploying, Reason = "why", Round = 1, Rounds = 5, IsLive = true,
+                Accuracy = 0.5, EvaluationRows = 4, Matrix = ConfusionMatrix.Of([1, 1, 1, 1], ["a", "b"]),
+                Numbers = [new("power", "kW", 4, 1, 2, 0.5) { Mean = new(3, 4), Last = new(5, 6) }], Importance = [new("speed", 1)],
+                Workers = new Dictionary<string, int> { ["unplaced"] = 1 },
+                Missing = [new("w", DateTimeOffset.UnixEpoch, "lost", "a")], MissingCount = 1,
                 Run = 3, NextRun = DateTimeOffset.UnixEpoch, FormerAccuracy = 0.25, FormerNumbers = [new("power", null, 4, 2, 3, null)], Model = "j@12345678", Trial = new(["a"], 2, 1) { Model = "j@87654321", Until = DateTimeOffset.UnixEpoch }, RefusedModel = "worse", Controller = "c", Epoch = 2, Request = "r", Refusal = "no",
             },
-            """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true,"accuracy":0.5,"evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5},{"name":"b","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}],"counts":[[1,1],[1,1]]},"numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5,"rmse":6}}],"importance":[{"feature":"speed","share":1}],"workers":{"unplaced":1},"missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1,"run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2,"rmse":3}],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1,"model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2,"request":"r","refusal":"no"}""",
+            """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true,"accuracy":0.5"""
+            + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
+            + """,{"name":"b","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}],"counts":[[1,1],[1,1]]}"""
+            + ""","numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5"""
+            + ""","rmse":6}}],"importance":[{"feature":"speed","share":1}],"workers":{"unplaced":1}"""
+            + ""","missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1"""
+            + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
+            + ""","rmse":3}],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
+            + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""
+            + ""","request":"r","refusal":"no"}""",
             """{"job":"j","generation":"g","state":"waiting","controller":"c","epoch":2}"""
         },
         {

@@ -35,11 +35,14 @@ internal sealed class RepeatingJob
     public static string Hash(int number) => $"{number:x8}{new string('0', 56)}";
 
     /// <summary>The present run ends well.</summary>
-    public void Complete(int checkpoint, double accuracy = 0.9) => End(Hash(checkpoint), $$"""{"state":"completed","round":5,"rounds":5,"accuracy":{{accuracy}},"evaluationRows":100}""");
+    public void Complete(int checkpoint, double accuracy = 0.9) =>
+        End(Hash(checkpoint), $$"""{"state":"completed","round":5,"rounds":5,"accuracy":{{accuracy}},"evaluationRows":100}""");
 
     /// <summary>The present run ends with a model that gives a measured value.</summary>
-    public void Complete(int checkpoint, double error, double errorOfMean) =>
-        End(Hash(checkpoint), $$"""{"state":"completed","round":5,"rounds":5,"evaluationRows":100,"numbers":[{"label":"power","unit":"kW","rows":100,"mae":{{error}},"rmse":9,"mean":{"mae":{{errorOfMean}},"rmse":9} }]}""");
+    public void Complete(int checkpoint, double error, double errorOfMean) => End(Hash(checkpoint), $$"""
+        {"state":"completed","round":5,"rounds":5,"evaluationRows":100,
+         "numbers":[{"label":"power","unit":"kW","rows":100,"mae":{{error}},"rmse":9,"mean":{"mae":{{errorOfMean}},"rmse":9} }]}
+        """);
 
     /// <summary>The present run fails.</summary>
     public void Fail(string why) => End(null, $$"""{"state":"failed","reason":"{{why}}"}""");
