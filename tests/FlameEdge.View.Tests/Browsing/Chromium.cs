@@ -59,6 +59,7 @@ public sealed class Chromium : IAsyncDisposable
         return Puppeteer.LaunchAsync(new()
         {
             ExecutablePath = program,
+            TransportFactory = BrowserTransport.OpenAsync,
             Args =
             [
                 .. Environment.UserName == "root" ? new[] { "--no-sandbox" } : [], // It does not start as root with its sandbox.
