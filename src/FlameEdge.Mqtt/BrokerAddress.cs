@@ -23,6 +23,16 @@ internal static class BrokerAddress
     /// <summary>Whether the connection is encrypted.</summary>
     public static bool IsTls(Uri broker) => broker.Scheme is "mqtts" or "wss";
 
+    /// <summary>Its port, or the usual one of MQTT.</summary>
+    public static int PortOf(Uri broker) => broker.Port > 0 ? broker.Port : IsTls(broker) ? 8883 : 1883;
+
+    /// <summary>Its host and port, for messages.</summary>
+    public static string NameOf(Uri broker) => $"{broker.Host}:{PortOf(broker)}";
+
+    /// <summary>The address of its WebSocket, with the usual path if it has none; null for plain MQTT.</summary>
+    public static string? WebSocketOf(Uri broker) =>
+        IsWebSocket(broker) ? $"{broker.Scheme}://{broker.Authority}{(broker.AbsolutePath.Length > 1 ? broker.AbsolutePath : "/mqtt")}" : null;
+
     /// <summary>The same address with TLS.</summary>
     public static string WithTls(Uri broker) => IsWebSocket(broker) ? $"wss://{broker.Host}" : $"mqtts://{broker.Host}";
 

@@ -42,10 +42,10 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     {
         // MQTT 3.1.1 has no expiry, and some brokers keep each session for good, with all subscriptions it ever had. A first connection that starts clean removes them;
         // a visitor leaves nothing behind.
-        var isPassing = options.SessionExpiry == TimeSpan.Zero;
+        var isPassing = !options.KeepsSession;
         if (version == MqttProtocolVersion.V500)
         {
-            builder.WithSessionExpiryInterval((uint)options.SessionExpiry.TotalSeconds);
+            builder.WithSessionExpiryInterval(isPassing ? 0 : (uint)options.SessionExpiry.TotalSeconds);
         }
         else
         {
@@ -68,18 +68,21 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
             .WithClientId(clientId)
             .WithKeepAlivePeriod(LibraryKeepAlive)
             .WithTimeout(options.ConnectTimeout);
-        _ = options.WebSocket is { } address ? builder.WithWebSocketServer(server => server.WithUri(address)) : builder.WithTcpServer(options.Host, options.Port);
+        var address = options.Address;
+        _ = BrokerAddress.WebSocketOf(address) is { } socket
+            ? builder.WithWebSocketServer(server => server.WithUri(socket))
+            : builder.WithTcpServer(address.Host, BrokerAddress.PortOf(address));
         if (version == MqttProtocolVersion.V500)
         {
             builder.WithMaximumPacketSize(WireAdapter.LargestPacketBytes);
         }
 
-        var trust = options.IsTls ? AddTls(builder) : null;
+        var trust = options.IsTls ? AddTls(builder, address.Host) : null;
         AddUser(builder);
         return new ConnectAttempt(more(builder).Build().WithLargeBuffers(), trust);
     }
 
-    private BrokerTrust AddTls(MqttClientOptionsBuilder builder)
+    private BrokerTrust AddTls(MqttClientOptionsBuilder builder, string host)
     {
         var trust = new BrokerTrust(credentials.Authorities(), options, time);
         var certificate = credentials.Certificate();
@@ -87,7 +90,7 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
         builder.WithTlsOptions(tls =>
         {
             // None leaves the version to the system, which knows what is still safe.
-            tls.UseTls().WithSslProtocols(SslProtocols.None).WithTargetHost(options.Host)
+            tls.UseTls().WithSslProtocols(SslProtocols.None).WithTargetHost(host)
                 .WithCertificateValidationHandler(shown =>
                 {
                     BrokerLife = shown.Certificate is X509Certificate2 own && own.Issuer == issuer ? CertificateLife.Of(own) : null;

@@ -10,4 +10,7 @@ internal sealed record ConnectAttempt(MqttClientOptions Options, BrokerTrust? Tr
 {
     /// <summary>The version of MQTT it speaks.</summary>
     public MqttProtocolVersion Version => Options.ProtocolVersion;
+
+    /// <summary>Longest time for TCP and TLS alone, before the first packet; null for no limit of its own.</summary>
+    public TimeSpan? OpenTimeout { get; init; }
 }

@@ -54,12 +54,22 @@ internal static class ConnectFault
             };
         }
 
-        var why = cause is TimeoutException or TimeoutRejectedException or OperationCanceledException ? "no answer" : Innermost(cause).Message.TrimEnd('.');
-        return new ChannelException($"cannot reach the broker at {options.Host}:{options.Port} within {options.StartTimeout.TotalSeconds:0.#} s ({why}); check that it runs, its address and the firewall", cause)
+        var addresses = string.Join(" or ", options.Brokers.Addresses.Select(BrokerAddress.NameOf));
+        return new ChannelException(
+            $"cannot reach the broker at {addresses} within {options.StartTimeout.TotalSeconds:0.#} s ({ReasonOf(cause)}); "
+                + "check that it runs, its address and the firewall",
+            cause)
         {
             Fault = ChannelFault.BrokerUnreachable,
         };
     }
+
+    /// <summary>Why an attempt to connect has failed, in a few words.</summary>
+    public static string ReasonOf(Exception cause) =>
+        cause is TimeoutException or TimeoutRejectedException or OperationCanceledException
+        || Innermost(cause) is MqttCommunicationTimedOutException
+            ? "no answer"
+            : Innermost(cause).Message.TrimEnd('.');
 
     /// <summary>The broker answered and said no: waiting does not cure it.</summary>
     public static ChannelException Refused(Exception cause, string clientId, MqttOptions options) => new(

@@ -32,6 +32,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     private readonly LineSpeed speed;
     private readonly TaskGroup tasks;
     private SemaphoreSlim underWay = new(1);
+    private MqttQualityOfServiceLevel subscribedQos = MqttQualityOfServiceLevel.AtLeastOnce;
     private Task asking = Task.CompletedTask;
     private ConnectionEnd? end;
     private long? refusedAt;
@@ -111,6 +112,10 @@ internal sealed class MqttConnection : IAsyncDisposable
     {
         IsOldVersion = attempt.Version != MqttProtocolVersion.V500;
         watch.KeepAlive = options.KeepAlive;
+        wire.OpenTimeout = attempt.OpenTimeout;
+
+        // A cluster replicates each subscription with QoS 1, and cannot make one while a node is away.
+        subscribedQos = options.IsCluster ? MqttQualityOfServiceLevel.AtMostOnce : MqttQualityOfServiceLevel.AtLeastOnce;
         MqttClientConnectResult answer;
         try
         {
@@ -167,7 +172,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             var subscribe = new MqttClientSubscribeOptionsBuilder();
             foreach (var filter in batch)
             {
-                subscribe.WithTopicFilter(filter, MqttQualityOfServiceLevel.AtLeastOnce);
+                subscribe.WithTopicFilter(filter, subscribedQos);
             }
 
             var answer = await AnswerAsync(client.SubscribeAsync(subscribe.Build(), cancellationToken));

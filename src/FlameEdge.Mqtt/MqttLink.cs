@@ -51,6 +51,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <param name="received">Called with every message; must be quick.</param>
     /// <param name="time">The clock of retries.</param>
     /// <param name="logger">Where losses and returns are logged.</param>
+    /// <param name="leads">False for a link that follows another one from node to node of a cluster.</param>
     public MqttLink(
         string clientId,
         MqttOptions options,
@@ -61,7 +62,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
         Action connected,
         Action<MqttApplicationMessage> received,
         TimeProvider time,
-        ILogger logger)
+        ILogger logger,
+        bool leads = true)
     {
         this.clientId = clientId;
         this.options = options;
@@ -83,7 +85,10 @@ internal sealed partial class MqttLink : IAsyncDisposable
             configure,
             number => new MqttConnection(number, received, Heard, traffic, time, Skipped, refusedTopics, Speed) { Limit = limit },
             PrepareAsync,
-            logger);
+            logger)
+        {
+            Leads = leads,
+        };
         keeper = new ConnectionKeeper(clientId, options, name, connector, current, refusedTopics, time, logger, tasks);
     }
 

@@ -14,7 +14,18 @@ public sealed class MqttOptions
     // Runs at one broker are few, and brokers of old take no long client ids.
     private const int RunBytes = 4;
 
+    /// <summary>The default of <see cref="KeepAlive"/> in a cluster, in seconds.</summary>
+    internal const int ClusterKeepAliveSeconds = 4;
+
+    /// <summary>The default of <see cref="KeepAlive"/> for a single broker, in seconds.</summary>
+    internal const int UsualKeepAliveSeconds = 10;
+
+    // A load balancer needs some seconds to notice that a node is gone.
+    private const int AttemptsAtBalancer = 10;
+    private const int QuickPasses = 2;
+
     private BrokerProfile? profile;
+    private TimeSpan? keepAlive;
     private bool isReconnectSet;
 
     /// <summary>Where these stand in a configuration.</summary>
@@ -22,6 +33,17 @@ public sealed class MqttOptions
 
     /// <summary>Address of the broker: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS, with the default ports 1883 and 8883. <c>ws://host:port/path</c> and <c>wss://host:port/path</c> use WebSockets, with the default ports 80 and 443 and the path <c>/mqtt</c>.</summary>
     public Uri Broker { get; set; } = new("mqtt://localhost:1883");
+
+    /// <summary>Addresses of the other nodes of a cluster. The program tries them in turn when its node is away.</summary>
+    public IReadOnlyList<Uri> OtherBrokers { get; set => field = value ?? []; } = [];
+
+    /// <summary>True for a cluster: the broker keeps nothing for a program that is away, so any node can take it.</summary>
+    /// <remarks>It is always true with <see cref="OtherBrokers"/>. Set it for the one address of a load balancer.</remarks>
+    public bool IsCluster
+    {
+        get => field || OtherBrokers.Count > 0;
+        set;
+    }
 
     /// <summary>First level of every topic.</summary>
     public string Prefix { get; set; } = "flameedge";
@@ -55,7 +77,12 @@ public sealed class MqttOptions
     public string? BrokerProfile { get; set; }
 
     /// <summary>Silence after which the broker is asked whether it is still there. A broken connection is noticed within twice this time.</summary>
-    public TimeSpan KeepAlive { get; set; } = TimeSpan.FromSeconds(10);
+    /// <remarks>The default is 10 s, and 4 s in a cluster.</remarks>
+    public TimeSpan KeepAlive
+    {
+        get => keepAlive ?? TimeSpan.FromSeconds(IsCluster ? ClusterKeepAliveSeconds : UsualKeepAliveSeconds);
+        set => keepAlive = value;
+    }
 
     /// <summary>Longest time for one attempt to connect.</summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(5);
@@ -77,7 +104,7 @@ public sealed class MqttOptions
         set => (field, isReconnectSet) = (value, true);
     } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long the broker keeps messages for an agent that is away.</summary>
+    /// <summary>How long the broker keeps messages for an agent that is away. A cluster keeps none.</summary>
     public TimeSpan SessionExpiry { get; set; } = TimeSpan.FromHours(1);
 
     /// <summary>True for an agent of a fleet: the broker posts the state <c>lost</c> if its connection breaks.</summary>
@@ -114,25 +141,47 @@ public sealed class MqttOptions
     internal string? Run => Job is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Prefix}/{Job}")).AsSpan(0, RunBytes));
 
     /// <summary>When one connection is tried again. Visitors are few, and a person waits for them.</summary>
-    internal ReconnectPolicy NewReconnectPolicy() => new(ReconnectAfter, ReconnectAtMost, isReconnectSet || IsVisit, new Random(RandomNumberGenerator.GetInt32(int.MaxValue)));
+    internal ReconnectPolicy NewReconnectPolicy() =>
+        new(ReconnectAfter, ReconnectAtMost, isReconnectSet || IsVisit, new Random(RandomNumberGenerator.GetInt32(int.MaxValue)))
+        {
+            Addresses = OtherBrokers.Count + 1,
+            QuickAttempts = OtherBrokers.Count > 0 ? QuickPasses * (OtherBrokers.Count + 1) : IsCluster ? AttemptsAtBalancer : 0,
+        };
+
+    /// <summary>All addresses.</summary>
+    internal BrokerList Brokers
+    {
+        get => new([Broker, .. OtherBrokers]);
+        set => (Broker, OtherBrokers) = (value.Addresses[0], [.. value.Addresses.Skip(1)]);
+    }
+
+    /// <summary>Selects the address in use.</summary>
+    internal BrokerTurn Turn { get; private set; } = new();
+
+    /// <summary>The address in use.</summary>
+    internal Uri Address => (int)(Turn.Number % (OtherBrokers.Count + 1)) is > 0 and var place ? OtherBrokers[place - 1] : Broker;
+
+    /// <summary>True if the broker keeps subscriptions and messages for this program while it is away.</summary>
+    internal bool KeepsSession => SessionExpiry > TimeSpan.Zero && !IsCluster;
+
+    /// <summary>True for one address of a load balancer, which only a setting marks as a cluster.</summary>
+    internal bool IsBalanced => IsCluster && OtherBrokers.Count == 0;
 
     /// <summary>The broker's host.</summary>
-    internal string Host => Broker.Host;
+    internal string Host => Address.Host;
 
     /// <summary>TLS or not.</summary>
     internal bool IsTls => BrokerAddress.IsTls(Broker);
 
-    /// <summary>The address for WebSockets; null for plain MQTT.</summary>
-    internal string? WebSocket => BrokerAddress.IsWebSocket(Broker) ? $"{Broker.Scheme}://{Broker.Authority}{(Broker.AbsolutePath.Length > 1 ? Broker.AbsolutePath : "/mqtt")}" : null;
-
     /// <summary>The broker's port.</summary>
-    internal int Port => Broker.Port > 0 ? Broker.Port : IsTls ? 8883 : 1883;
+    internal int Port => BrokerAddress.PortOf(Address);
 
     /// <summary>The same for a run of its own, which sets some of them.</summary>
     internal MqttOptions Copy()
     {
         var copy = (MqttOptions)MemberwiseClone();
         copy.Transfer = Transfer.Copy();
+        copy.Turn = new();
         return copy;
     }
 
@@ -140,9 +189,14 @@ public sealed class MqttOptions
     /// <exception cref="ChannelException">Options contradict each other, or one has no meaning.</exception>
     internal void RequireUsable()
     {
-        if (Broker is not { } broker || !BrokerAddress.IsUsable(broker))
+        foreach (var broker in Brokers.Addresses.Where(static broker => broker is null || !BrokerAddress.IsUsable(broker)))
         {
-            throw new ChannelException($"'{Broker}' is no broker address; write {BrokerAddress.Form}") { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException($"'{broker}' is no broker address; write {BrokerAddress.Form}") { Fault = ChannelFault.BrokerUnreachable };
+        }
+
+        if (Brokers.Fault is { } fault)
+        {
+            throw new ChannelException($"'{Brokers}' {fault}") { Fault = ChannelFault.BrokerUnreachable };
         }
 
         if (Protocol is not ("auto" or "5" or "3.1.1"))

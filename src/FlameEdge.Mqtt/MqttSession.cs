@@ -92,7 +92,11 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             OnBulkConnected,
             Dispatch,
             time,
-            logger);
+            logger,
+            leads: false);
+
+        // A node that was silent for a while posts the last wills long after the agent has left it.
+        presence.FoundOwnWill = options.IsCluster && stateWill is not null ? stateWill.PostAgain : null;
         watch = new CredentialsWatch(connects.Credentials, options, RenewAsync, time, logger);
         signer = new NoticeSigner(connects.Credentials, time, logger);
         Board = new MqttBulletin(this, signer, time);
@@ -193,7 +197,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     internal ILogger Logger { get; }
 
     // The broker keeps answers and commands for an agent of a fleet while it restarts.
-    private bool KeepsRequests => options.PostsState && options.SessionExpiry > TimeSpan.Zero;
+    private bool KeepsRequests => options.PostsState && options.KeepsSession;
 
     /// <summary>Connects an agent.</summary>
     /// <param name="options">Which broker, and how patiently.</param>
@@ -214,6 +218,9 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         }
 
         await CallerThread.LeaveAsync();
+
+        // Each session moves from node to node by itself.
+        options = options.IsCluster ? options.Copy() : options;
         var session = new MqttSession(options, agent, time ?? TimeProvider.System, loggers ?? NullLoggerFactory.Instance);
         try
         {

@@ -50,7 +50,21 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
 
     public MqttPacketFormatterAdapter PacketFormatterAdapter => formatter;
 
-    public Task ConnectAsync(CancellationToken cancellationToken) => channel.ConnectAsync(cancellationToken);
+    /// <summary>Longest time for <see cref="ConnectAsync"/>.</summary>
+    public TimeSpan OpenTimeout { get; init; } = Timeout.InfiniteTimeSpan;
+
+    public async Task ConnectAsync(CancellationToken cancellationToken)
+    {
+        using var deadline = new Deadline(OpenTimeout, TimeProvider.System, cancellationToken);
+        try
+        {
+            await channel.ConnectAsync(deadline.Token);
+        }
+        catch (Exception exception) when (deadline.IsOver && ConnectionTrouble.Is(exception))
+        {
+            throw new MqttCommunicationTimedOutException();
+        }
+    }
 
     public Task DisconnectAsync(CancellationToken cancellationToken) => channel.DisconnectAsync(cancellationToken);
 

@@ -22,11 +22,17 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
     // The library owns the adapter.
     private Func<MqttPacket, CancellationToken, Task>? send;
 
+    /// <inheritdoc cref="ConnectAttempt.OpenTimeout"/>
+    public TimeSpan? OpenTimeout { get; set; }
+
     public IMqttChannelAdapter CreateClientAdapter(MqttClientOptions options, MqttPacketInspector packetInspector, IMqttNetLogger logger)
     {
         IMqttChannel channel = options.ChannelOptions is MqttClientWebSocketOptions address ? new MqttWebSocketChannel(address) : new MqttTcpChannel(options);
         var adapter = new WireAdapter(
-            channel, new MqttPacketFormatterAdapter(options.ProtocolVersion, new MqttBufferWriter(WriterBytes, WriterBytesAtMost)), received, skipped, watch);
+            channel, new MqttPacketFormatterAdapter(options.ProtocolVersion, new MqttBufferWriter(WriterBytes, WriterBytesAtMost)), received, skipped, watch)
+        {
+            OpenTimeout = OpenTimeout ?? Timeout.InfiniteTimeSpan,
+        };
         send = adapter.SendPacketAsync;
         return adapter;
     }

@@ -23,10 +23,10 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     private readonly CancellationTokenSource _ended = new();
 
     /// <summary>A client of a broker without a login.</summary>
-    /// <param name="broker">Its address: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS.</param>
+    /// <param name="broker">Its address: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS; several with commas for a cluster.</param>
     /// <exception cref="ArgumentException">It is no address.</exception>
     public FlameEdgeClient(string broker = "mqtt://localhost:1883")
-        : this(new FlameEdgeClientOptions { Mqtt = { Broker = Uri.TryCreate(broker, UriKind.Absolute, out var address) ? address : throw new ArgumentException($"'{broker}' is no address of a broker. Write it like mqtt://localhost:1883", nameof(broker)) } })
+        : this(new FlameEdgeClientOptions { Mqtt = { Brokers = BrokersOf(broker) } })
     {
     }
 
@@ -202,6 +202,13 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             IsBrief = isBrief,
         }.ReadAsync(span, token),
         cancellationToken);
+
+    private static Mqtt.BrokerList BrokersOf(string broker) => broker switch
+    {
+        not null when Mqtt.BrokerList.TryParse(broker, out var list) && list.Addresses.Count > 1 => list,
+        _ when Uri.TryCreate(broker, UriKind.Absolute, out var address) => new([address]),
+        _ => throw new ArgumentException($"'{broker}' is no address of a broker. Write it like mqtt://localhost:1883", nameof(broker)),
+    };
 
     private static JobId IdOf(string job)
     {

@@ -20,6 +20,7 @@ internal sealed record ClientSetting(string Option, string Key)
         new("--policy", "policy") { IsFile = true },
         new("--protocol", "protocol"),
         new("--broker-profile", "brokerProfile") { IsFile = true },
+        new("--cluster", "cluster"),
     ];
 
     /// <summary>The variable with its value.</summary>

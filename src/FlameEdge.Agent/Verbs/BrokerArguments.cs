@@ -7,7 +7,11 @@ namespace FlameEdge.Agent.Verbs;
 /// <summary>Where the broker is and as whom it is met: the same options for every verb that needs one. Secrets are named as files only.</summary>
 internal sealed class BrokerArguments
 {
-    private readonly Option<Uri?> broker;
+    /// <summary>What <c>--cluster</c> does.</summary>
+    public const string ClusterHelp = "the one address of --broker is a load balancer in front of a cluster";
+
+    private readonly Option<BrokerList?> broker;
+    private readonly Option<bool> cluster = new("--cluster") { Description = ClusterHelp };
     private readonly Option<string> prefix = new("--prefix") { Description = "first level of every topic of FlameEdge", DefaultValueFactory = _ => "flameedge", HelpName = "NAME" };
     private readonly Option<string?> user = new("--user") { Description = "user name at the broker; by default this program's own name, if there is a password", HelpName = "NAME" };
     private readonly Option<string?> passwordFile = new("--password-file") { Description = "file whose first line is the password", HelpName = "FILE" };
@@ -24,7 +28,13 @@ internal sealed class BrokerArguments
     /// <param name="hasSettings">Whether variables and a settings file complete the options.</param>
     public BrokerArguments(Command verb, bool isRequired = true, bool isArgument = false, string otherwise = "", bool hasSettings = true)
     {
-        broker = new("--broker") { Description = $"address of the broker: {BrokerAddress.Form}{otherwise}", Required = isRequired, HelpName = "URL", CustomParser = RunOptionChecks.Broker };
+        broker = new("--broker")
+        {
+            Description = $"address of the broker: {BrokerList.Form}{otherwise}",
+            Required = isRequired,
+            HelpName = "URL",
+            CustomParser = RunOptionChecks.Brokers,
+        };
         prefix.Validators.Add(RunOptionChecks.Prefix);
         passwordFile.Validators.Add(RunOptionChecks.PasswordFile);
         protocol.AcceptOnlyFromAmong("auto", "5", "3.1.1");
@@ -38,7 +48,7 @@ internal sealed class BrokerArguments
             verb.Add(new SettingsOption());
         }
 
-        foreach (var option in new Option[] { prefix, user, passwordFile, caFile, certificateFile, keyFile, protocol, profile })
+        foreach (var option in new Option[] { prefix, user, passwordFile, caFile, certificateFile, keyFile, protocol, profile, cluster })
         {
             verb.Add(option);
         }
@@ -51,10 +61,10 @@ internal sealed class BrokerArguments
     public string Prefix(ParseResult parsed) => parsed.GetValue(prefix)!; // not null: it has a default
 
     /// <summary>The same for a broker that the verb takes in another way.</summary>
-    public MqttOptions Read(ParseResult parsed, Uri address)
+    public MqttOptions Read(ParseResult parsed, BrokerList address)
     {
         var options = Read(parsed);
-        options.Broker = address;
+        options.Brokers = address;
         return options;
     }
 
@@ -71,8 +81,9 @@ internal sealed class BrokerArguments
             KeyFile = parsed.GetValue(keyFile),
             Protocol = parsed.GetValue(protocol)!, // not null: it has a default
             BrokerProfile = parsed.GetValue(profile),
+            IsCluster = parsed.GetValue(cluster),
         };
-        options.Broker = parsed.GetValue(broker) ?? options.Broker;
+        options.Brokers = parsed.GetValue(broker) ?? options.Brokers;
         return options;
     }
 }

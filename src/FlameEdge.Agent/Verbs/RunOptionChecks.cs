@@ -18,8 +18,20 @@ internal static class RunOptionChecks
             return broker;
         }
 
-        var login = text.Contains('@', StringComparison.Ordinal) ? "; give the user with --user and a file that holds the password with --password-file" : string.Empty;
-        argument.AddError($"--broker {BrokerAddress.Shown(text)} is no broker address: write {BrokerAddress.Form}{login}");
+        argument.AddError(NoAddress(text, BrokerAddress.Form));
+        return null;
+    }
+
+    /// <summary>Reads one address, or several of a cluster.</summary>
+    public static BrokerList? Brokers(ArgumentResult argument)
+    {
+        var text = argument.Tokens[0].Value;
+        if (BrokerList.TryParse(text, out var brokers) && brokers.Fault is null)
+        {
+            return brokers;
+        }
+
+        argument.AddError(brokers is null ? NoAddress(text, BrokerList.Form) : $"--broker {text} {brokers.Fault}");
         return null;
     }
 
@@ -74,6 +86,14 @@ internal static class RunOptionChecks
         {
             option.AddError("--out names no folder: write its path, or leave the option out");
         }
+    }
+
+    private static string NoAddress(string text, string form)
+    {
+        var login = text.Contains('@', StringComparison.Ordinal)
+            ? "; give the user with --user and a file that holds the password with --password-file"
+            : string.Empty;
+        return $"--broker {BrokerAddress.Shown(text)} is no broker address: write {form}{login}";
     }
 
     private static string? Text(OptionResult option) => option.Tokens is [var token, ..] ? token.Value : null;

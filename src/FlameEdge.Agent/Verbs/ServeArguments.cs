@@ -11,9 +11,10 @@ internal sealed class ServeArguments
 {
     private readonly Option<string?> file = new("--config") { Description = $"configuration file; by default {ConfigSources.DefaultFile}, if it exists", HelpName = "FILE" };
     private readonly Option<string[]> sets = new("--set") { Description = "set a key of the configuration, such as limits.workers=2; can be given several times", HelpName = "key=value" };
+    private readonly Option<bool> cluster = new("--cluster") { Description = BrokerArguments.ClusterHelp };
     private readonly (Option<string?> Option, string Key)[] named =
     [
-        (new("--broker") { Description = $"address of the broker: {BrokerAddress.Form}", HelpName = "URL" }, "broker.url"),
+        (new("--broker") { Description = $"address of the broker: {BrokerList.Form}", HelpName = "URL" }, "broker.url"),
         (new("--name") { Description = "the agent's name; by default the machine's", HelpName = "NAME" }, "name"),
         (new("--prefix") { Description = "first level of every topic of FlameEdge", HelpName = "NAME" }, "prefix"),
         (new("--state") { Description = "folder where the agent keeps its state", HelpName = "DIR" }, "state"),
@@ -31,6 +32,7 @@ internal sealed class ServeArguments
             verb.Add(option);
         }
 
+        verb.Add(cluster);
         sets.Validators.Add(result =>
         {
             foreach (var token in result.Tokens.Where(token => token.Value.IndexOf('=', StringComparison.Ordinal) <= 0))
@@ -49,6 +51,7 @@ internal sealed class ServeArguments
         CommandLine =
         [
             .. named.Where(pair => parsed.GetValue(pair.Option) is not null).Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: looked at before
+            .. parsed.GetValue(cluster) ? [("broker.cluster", "true", cluster.Name)] : Array.Empty<(string, string, string)>(),
             .. (parsed.GetValue(sets) ?? []).Select(set => (set[..set.IndexOf('=', StringComparison.Ordinal)], set[(set.IndexOf('=', StringComparison.Ordinal) + 1)..], $"--set {set.Split('=')[0]}")),
         ],
     }.Read();

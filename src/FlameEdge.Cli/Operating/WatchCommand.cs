@@ -12,7 +12,8 @@ internal static class WatchCommand
     {
         (string Option, string? Value)[] given =
         [
-            ("--broker", options.Broker.ToString()),
+            ("--broker", string.Join(',', options.Brokers.Addresses)),
+            ("--cluster", options.IsBalanced ? "true" : null),
             ("--ca-file", FullPath(options.CaFile)),
             ("--cert-file", FullPath(options.CertificateFile)),
             ("--key-file", FullPath(options.KeyFile)),
@@ -28,5 +29,5 @@ internal static class WatchCommand
 
     private static string? FullPath(string? file) => file is null ? null : Path.GetFullPath(file);
 
-    private static string Quoted(string text) => text.All(letter => char.IsAsciiLetterOrDigit(letter) || "/:.-_@%+[]\\".Contains(letter, StringComparison.Ordinal)) ? text : $"'{text}'";
+    private static string Quoted(string text) => text.All(letter => char.IsAsciiLetterOrDigit(letter) || "/:.,-_@%+[]\\".Contains(letter, StringComparison.Ordinal)) ? text : $"'{text}'";
 }

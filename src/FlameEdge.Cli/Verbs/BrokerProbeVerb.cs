@@ -1,8 +1,9 @@
 using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Verbs;
-using FlameEdge.Mqtt.Probing;
+using FlameEdge.Cli.Operating;
 using FlameEdge.Mqtt;
+using FlameEdge.Mqtt.Probing;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -11,14 +12,24 @@ internal static class BrokerProbeVerb
 {
     public static Command Create()
     {
-        var url = new Argument<Uri?>("URL") { Description = $"address of the broker: {BrokerAddress.Form}", CustomParser = RunOptionChecks.Broker };
+        var url = new Argument<BrokerList?>("URL")
+        {
+            Description = $"address of the broker: {BrokerList.Form}",
+            CustomParser = RunOptionChecks.Brokers,
+        };
         var file = new Option<string?>("--out") { Description = "file for the profile; by default standard output", HelpName = "FILE" };
         var name = new Option<string?>("--name") { Description = "your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" };
         var verb = new Command("probe", "Measure what a broker can do, and write a profile that agents and commands adapt to. This takes up to three minutes and 50 MB.") { url, file, name };
         var broker = new BrokerArguments(verb, isArgument: true);
         verb.SetAction(async (parsed, cancellationToken) =>
         {
-            var findings = await BrokerProbe.RunAsync(broker.Read(parsed, parsed.GetValue(url)!), parsed.GetValue(name), cancellationToken); // An argument is required.
+            var options = broker.Read(parsed, parsed.GetValue(url)!); // An argument is required.
+            var findings = await BrokerProbe.RunAsync(options, parsed.GetValue(name), cancellationToken);
+            if (options.IsCluster)
+            {
+                await parsed.InvocationConfiguration.Error.WriteLineAsync($"note: {ClusterFindings.KeepsNothing}");
+            }
+
             foreach (var need in findings.UnmetNeeds)
             {
                 await parsed.InvocationConfiguration.Error.WriteLineAsync($"does not fit: {need}");

@@ -85,7 +85,7 @@ internal static class ControllerVerb
 
         async Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
         {
-            streams.Output.WriteLine($"controller '{name}' at {options.Broker}, state in {Path.GetFullPath(folder)}; watch: {WatchCommand.Of(options, name)}");
+            streams.Output.WriteLine($"controller '{name}' at {string.Join(',', options.Brokers.Addresses)}, state in {Path.GetFullPath(folder)}; watch: {WatchCommand.Of(options, name)}");
             await streams.Output.FlushAsync(cancellationToken);
             if (server is null)
             {

@@ -102,6 +102,7 @@ internal static class DoctorVerb
                 new(true, "broker", "reached"),
                 await EchoAsync(session, asking.Timeout(parsed), cancellationToken),
                 await RightsFinding.OfAsync(session.Session, asking.Timeout(parsed), cancellationToken),
+                .. await ClusterFindings.ReadAsync(session.Session, agents.Select(static agent => agent.Birth), cancellationToken),
                 controller is null
                     ? new(false, "controller", $"'{session.Controller}' has never connected to this broker with this --prefix; start it with `flame-edge controller`, or name another with --controller", ExitCode.TimedOut)
                     : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),

@@ -19,7 +19,8 @@ internal sealed record PageSettings(int? Port)
     /// <param name="name">The page's name at the broker, if it needs one.</param>
     public IEnumerable<(string Key, string? Value)> For(MqttOptions mqtt, string? name = null) =>
     [
-        ("FlameEdge:Mqtt:Broker", mqtt.Broker.OriginalString),
+        ("FlameEdge:Mqtt:Broker", mqtt.Brokers.ToString()),
+        ("FlameEdge:Mqtt:IsCluster", mqtt.IsBalanced ? "true" : null),
         ("FlameEdge:Mqtt:Prefix", mqtt.Prefix),
         ("FlameEdge:Mqtt:User", mqtt.User),
         ("FlameEdge:Mqtt:PasswordFile", mqtt.PasswordFile),

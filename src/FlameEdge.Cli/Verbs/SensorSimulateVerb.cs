@@ -17,7 +17,13 @@ internal static class SensorSimulateVerb
     public static Command Create()
     {
         var profile = new Argument<string>("PROFILE") { Description = "profile of a kind of sensor: its folder, such as firmware-profiles/esp32, or its profile.json" };
-        var broker = new Option<Uri?>("--broker") { Description = "address of the broker, such as mqtt://host:port", Required = true, HelpName = "URL", CustomParser = RunOptionChecks.Broker };
+        var broker = new Option<BrokerList?>("--broker")
+        {
+            Description = "address of the broker, such as mqtt://host:port",
+            Required = true,
+            HelpName = "URL",
+            CustomParser = RunOptionChecks.Brokers,
+        };
         var device = new Option<string[]>("--device") { Description = "name of a device in its topics; can be given several times", HelpName = "NAME", DefaultValueFactory = _ => ["sensor-1"] };
         var seed = new Option<ulong>("--seed") { Description = "seed of the simulated machines; another seed gives other machines", HelpName = "N", DefaultValueFactory = _ => 1 };
         var state = new Option<string[]>("--state") { Description = $"state that the devices show; can be given several times. Machines: {string.Join(", ", SensorSimulator.KnownStates)}, by default all; household devices: {string.Join(" or ", SensorSimulator.RefrigeratorStates)}, by default the first", HelpName = "NAME" };
@@ -57,11 +63,11 @@ internal static class SensorSimulateVerb
         };
     }
 
-    private static async Task PublishAsync(Uri broker, List<SensorSimulator> sensors, double speed, TextWriter output, CancellationTokenSource ending, CancellationToken cancellationToken)
+    private static async Task PublishAsync(BrokerList broker, List<SensorSimulator> sensors, double speed, TextWriter output, CancellationTokenSource ending, CancellationToken cancellationToken)
     {
         // A name of its own: people start one for each machine.
         var name = $"sensor-simulator-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
-        await using var session = await MqttSession.ConnectAsync(new() { Broker = broker, IsVisit = true, SessionExpiry = TimeSpan.Zero }, new(name), cancellationToken: cancellationToken);
+        await using var session = await MqttSession.ConnectAsync(new() { Brokers = broker, IsVisit = true, SessionExpiry = TimeSpan.Zero }, new(name), cancellationToken: cancellationToken);
         var period = TimeSpan.FromTicks(Math.Max(1, (sensors[0].Period / speed).Ticks));
 
         // A timer ticks at most once a millisecond, so shorter periods share a tick.

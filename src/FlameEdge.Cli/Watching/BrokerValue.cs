@@ -15,7 +15,8 @@ internal sealed record BrokerValue(string Option, string ClientKey, string Agent
         var usual = new MqttOptions();
         BrokerValue[] all =
         [
-            new("--broker", "broker", "broker.url", mqtt.Broker.OriginalString),
+            new("--broker", "broker", "broker.url", mqtt.Brokers.ToString()),
+            new("--cluster", "cluster", "broker.cluster", mqtt.IsBalanced ? "true" : string.Empty),
             new("--prefix", "prefix", "prefix", mqtt.Prefix == usual.Prefix ? string.Empty : mqtt.Prefix),
             new("--user", "user", "broker.user", mqtt.User ?? string.Empty),
             new("--password-file", "passwordFile", "broker.passwordFile", FullPath(mqtt.PasswordFile)),

@@ -22,8 +22,8 @@ internal static class ClientFile
         }
 
         var named = SettingsFile.Read(path).FirstOrDefault(static setting => setting.Key.Option == "--broker").Value.Text;
-        return named is not null && BrokerAddress.TryParse(named, out var address) && address == mqtt.Broker
+        return named is not null && BrokerList.TryParse(named, out var list) && list.Addresses.SequenceEqual(mqtt.Brokers.Addresses)
             ? null
-            : $"{path} does not name this broker, so other commands and the next start need --broker {mqtt.Broker.OriginalString}";
+            : $"{path} does not name this broker, so other commands and the next start need --broker {mqtt.Brokers}";
     }
 }

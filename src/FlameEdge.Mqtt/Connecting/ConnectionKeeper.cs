@@ -31,6 +31,9 @@ internal sealed partial class ConnectionKeeper(
 {
     private const int LoggedFactor = 10;
 
+    // The node that it leaves may be silent.
+    private static readonly TimeSpan s_leaving = TimeSpan.FromMilliseconds(500);
+
     private readonly ReconnectPolicy policy = options.NewReconnectPolicy();
     private bool hasToldOfName;
     private long failures;
@@ -41,6 +44,8 @@ internal sealed partial class ConnectionKeeper(
 
     /// <summary>Why the last attempt to connect again failed; null if it succeeded.</summary>
     public string? LastFailure { get; private set; }
+
+    private string At => options.OtherBrokers.Count > 0 ? $" at {BrokerAddress.NameOf(options.Address)}" : string.Empty;
 
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached within the start's bound, or refuses this client.</exception>
@@ -94,13 +99,19 @@ internal sealed partial class ConnectionKeeper(
         long? lostBefore = null;
         while (true)
         {
-            await UntilLostAsync(connection, stopping);
+            await UntilLostAsync(connection, connector.Left, stopping);
             current.Forget(connection);
             if (stopping.IsCancellationRequested)
             {
                 await connection.CloseAsync(options.ConnectTimeout);
                 await connection.DisposeAsync();
                 return;
+            }
+
+            if (!connection.Lost.IsCancellationRequested)
+            {
+                // The program has left this node.
+                await connection.CloseAsync(s_leaving);
             }
 
             await connection.DisposeAsync();
@@ -113,7 +124,7 @@ internal sealed partial class ConnectionKeeper(
 
             connection = await retries.ExecuteAsync(async token => await ReconnectAsync(token), stopping);
             (failures, nextLogged, LastFailure) = (0, 1, null);
-            LogBack(clientId, connection.Number);
+            LogBack(clientId, At, connection.Number);
         }
     }
 
@@ -121,7 +132,7 @@ internal sealed partial class ConnectionKeeper(
     {
         try
         {
-            return await connector.ConnectAsync(failure => LastFailure = failure.Message.TrimEnd('.'), cancellationToken);
+            return await connector.ConnectAsync(failure => LastFailure = $"{failure.Message.TrimEnd('.')}{At}", cancellationToken);
         }
         catch (Exception exception)
         {
@@ -147,12 +158,12 @@ internal sealed partial class ConnectionKeeper(
         }
     }
 
-    private static async Task UntilLostAsync(MqttConnection connection, CancellationToken stopping)
+    private static async Task UntilLostAsync(MqttConnection connection, Task left, CancellationToken stopping)
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var lost = connection.Lost.Register(() => ended.TrySetResult());
         using var stopped = stopping.Register(() => ended.TrySetResult());
-        await ended.Task;
+        await Task.WhenAny(ended.Task, left);
     }
 
     /// <summary>Notes why a connection was lost, and returns the pause before the next.</summary>
@@ -173,6 +184,7 @@ internal sealed partial class ConnectionKeeper(
         {
             hasToldOfName = false;
             LogLost(clientId, connection.End.Reason, pause.TotalSeconds);
+            connector.Leave();
         }
         else if (!hasToldOfName)
         {
@@ -195,8 +207,8 @@ internal sealed partial class ConnectionKeeper(
     [LoggerMessage(Level = LogLevel.Debug, Message = "The broker ended the connection {Client} over a message that it refused. Connecting again.")]
     private partial void LogEndedOverRefusal(string client);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The broker connection {Client} is back: connection {Number} of this run.")]
-    private partial void LogBack(string client, int number);
+    [LoggerMessage(Level = LogLevel.Information, Message = "The broker connection {Client} is back{At}: connection {Number} of this run.")]
+    private partial void LogBack(string client, string at, int number);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Another client uses the name {Client} at the broker. Two agents share a name, or an older run is still there: give each a name of its own, or stop one. Trying again in {Seconds:0.#} s, and then about once a minute.")]
     private partial void LogTakenOver(string client, double seconds);

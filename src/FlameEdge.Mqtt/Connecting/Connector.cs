@@ -19,12 +19,44 @@ internal sealed partial class Connector(
     Func<MqttConnection, CancellationToken, Task> prepare,
     ILogger logger)
 {
+    // The next node may be there. If none answers so soon, the line is slow, and later passes wait longer.
+    private static readonly TimeSpan s_openInFirstPass = TimeSpan.FromSeconds(2);
+
     private int count;
+    private int misses;
+
+    /// <summary>False for a client that uses the address which another client of the program has chosen.</summary>
+    public bool Leads { get; init; } = true;
+
+    /// <summary>Completes when the program leaves the address of the last connection.</summary>
+    public Task Left { get; private set; } = Task.CompletedTask;
+
+    /// <summary>Leaves the present node of a cluster.</summary>
+    public void Leave()
+    {
+        if (Leads && options.IsCluster)
+        {
+            options.Turn.Move();
+        }
+    }
 
     /// <summary>Connects with the version the broker is known to accept, or finds out which one it is.</summary>
     /// <param name="failed">Called with what went wrong in each attempt.</param>
     /// <param name="cancellationToken">Ends the attempt.</param>
     public async Task<MqttConnection> ConnectAsync(Action<Exception> failed, CancellationToken cancellationToken)
+    {
+        if (misses++ > 0)
+        {
+            Leave();
+        }
+
+        Left = options.Turn.Over;
+        var connection = await NegotiateAsync(failed, cancellationToken);
+        misses = 0;
+        return connection;
+    }
+
+    private async Task<MqttConnection> NegotiateAsync(Action<Exception> failed, CancellationToken cancellationToken)
     {
         var version = options.Versions.First(options.ProtocolWanted);
         try
@@ -51,7 +83,9 @@ internal sealed partial class Connector(
         var connection = create(++count);
         try
         {
-            await connection.ConnectAsync(configure(connection.Number, version), options, cancellationToken);
+            var isFirstPass = options.OtherBrokers.Count > 0 && misses <= options.OtherBrokers.Count + 1;
+            var attempt = configure(connection.Number, version) with { OpenTimeout = isFirstPass ? s_openInFirstPass : null };
+            await connection.ConnectAsync(attempt, options, cancellationToken);
             await prepare(connection, cancellationToken);
             NetworkMetrics.Connection("connected");
             return connection;

@@ -16,9 +16,17 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     private static readonly (TimeSpan Least, TimeSpan Most) LineFailed = (TimeSpan.Zero, TimeSpan.FromSeconds(0.5));
     private static readonly (TimeSpan Least, TimeSpan Most) Further = (TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(12));
     private static readonly (TimeSpan Least, TimeSpan Most) Longest = (TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(60));
+    private static readonly (TimeSpan Least, TimeSpan Most) NextNode = (TimeSpan.FromSeconds(0.5), TimeSpan.FromSeconds(1));
 
     private int unproved;
     private int attempts;
+    private int quickUsed;
+
+    /// <summary>Number of addresses. A pause that doubles does so once in each pass.</summary>
+    public int Addresses { get; init; } = 1;
+
+    /// <summary>Attempts after a loss that follow each other within a second, because another node of a cluster may be there.</summary>
+    public int QuickAttempts { get; init; }
 
     /// <summary>The pause after a failed attempt while the program starts: somebody waits for it.</summary>
     public TimeSpan AtStart()
@@ -33,10 +41,15 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     /// <param name="lifetime">How long it lasted.</param>
     public TimeSpan AfterLoss(LossKind kind, TimeSpan lifetime)
     {
-        (unproved, attempts) = (lifetime < Proved ? unproved + 1 : 0, 0);
+        (unproved, attempts, quickUsed) = lifetime < Proved ? (unproved + 1, 0, quickUsed) : (0, 0, 0);
         if (isSet)
         {
             return kind == LossKind.NameTaken ? atMost : Grown();
+        }
+
+        if (kind != LossKind.NameTaken && TakeQuick())
+        {
+            return Within((TimeSpan.Zero, NextNode.Most));
         }
 
         return Within(kind == LossKind.NameTaken ? Longest : unproved > 0 ? Doubled() : kind == LossKind.Line ? LineFailed : ThrownOut);
@@ -46,7 +59,14 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     public TimeSpan AfterFailure()
     {
         attempts++;
-        return isSet ? Grown() : Within(Doubled());
+        return isSet ? Grown() : Within(TakeQuick() ? NextNode : Doubled());
+    }
+
+    private bool TakeQuick()
+    {
+        var isLeft = quickUsed < QuickAttempts;
+        quickUsed += isLeft ? 1 : 0;
+        return isLeft;
     }
 
     // Only connections that end too soon double the pause: an outage of the broker must not keep its clients away for longer.
@@ -60,7 +80,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     private TimeSpan Grown()
     {
         // Up to 30 doublings, which is more than any sensible limit needs.
-        var pause = first * Math.Pow(2, Math.Min(30, attempts + Math.Max(0, unproved - 1)));
+        var pause = first * Math.Pow(2, Math.Min(30, (attempts + Math.Max(0, unproved - 1)) / Addresses));
         return Within((Least(pause) / 2, Least(pause)));
     }
 

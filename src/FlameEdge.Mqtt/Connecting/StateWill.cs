@@ -25,8 +25,11 @@ internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> pos
     public void Connected()
     {
         posting ??= tasks.Start(RunAsync);
-        connected.Send();
+        PostAgain();
     }
+
+    /// <summary>The broker may have posted the will.</summary>
+    public void PostAgain() => connected.Send();
 
     private async Task RunAsync(CancellationToken stopping)
     {

@@ -60,7 +60,10 @@ public sealed record BrokerFindings
 
     /// <summary>What FlameEdge needs and the broker does not do, one sentence each; empty where all fits.</summary>
     [JsonIgnore]
-    public IReadOnlyList<string> UnmetNeeds => [.. BrokerNeeds.UnmetBy(this)];
+    public IReadOnlyList<string> UnmetNeeds => [.. ClusterFaults, .. BrokerNeeds.UnmetBy(this)];
+
+    /// <summary>What does not work between the addresses of a cluster.</summary>
+    internal IReadOnlyList<string> ClusterFaults { get; init; } = [];
 
     /// <summary>Time of a small message to the broker and back: the median, in milliseconds.</summary>
     public required double RoundTripMilliseconds { get; init; }

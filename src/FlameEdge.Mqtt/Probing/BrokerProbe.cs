@@ -2,7 +2,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
-using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Probing;
 
@@ -38,10 +37,19 @@ public sealed class BrokerProbe
             throw new ChannelException($"'{user}' cannot be a topic level: name the probe with --name, 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
         }
 
+        var cluster = new ClusterProbe(options, user);
+        if (options.OtherBrokers.Count > 0)
+        {
+            options.RequireUsable();
+            await cluster.RunAsync(cancellationToken);
+            options = options.Copy();
+            (options.Broker, options.OtherBrokers, options.IsCluster) = (cluster.Reached ?? options.Broker, [], true);
+        }
+
         using var deadline = new Deadline(Bound, TimeProvider.System, cancellationToken);
         try
         {
-            return await new BrokerProbe(options, user).MeasureAsync(deadline.Token);
+            return await new BrokerProbe(options, user).MeasureAsync(deadline.Token) with { ClusterFaults = cluster.Faults };
         }
         catch (Exception exception) when (exception is MqttRefusedException or CredentialsException)
         {
@@ -55,7 +63,7 @@ public sealed class BrokerProbe
 
     private async Task<BrokerFindings> MeasureAsync(CancellationToken cancellationToken)
     {
-        await using var sender = await FirstAsync(cancellationToken);
+        await using var sender = await desk.FirstAsync(cancellationToken);
         await RequireRightsAsync(sender, cancellationToken);
         var (retained, sessions, subscriptions, flow) = (new RetainedProbe(desk, sender), new SessionProbe(desk, sender), new SubscriptionProbe(desk, sender), new FlowProbe(desk, sender));
         var answer = sender.Connection.Answer!; // It is connected.
@@ -89,20 +97,6 @@ public sealed class BrokerProbe
             RoundTripMilliseconds = Math.Round((await flow.RoundTripAsync(cancellationToken)).TotalMilliseconds, 2),
             MegabytesPerSecond = Math.Round(throughput / 1e6, 1),
         };
-    }
-
-    private async Task<ProbeClient> FirstAsync(CancellationToken cancellationToken)
-    {
-        desk.Version = options.Protocol == "3.1.1" ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
-        try
-        {
-            return await desk.NextAsync(cancellationToken);
-        }
-        catch (Exception failure) when (ProtocolChoice.MayBeOfVersion(failure, options.Protocol, desk.Version))
-        {
-            desk.Version = MqttProtocolVersion.V311;
-            return await desk.NextAsync(cancellationToken);
-        }
     }
 
     /// <summary>Brokers acknowledge what they refuse: only what comes back was allowed.</summary>

@@ -14,6 +14,8 @@ internal sealed class ProbeClients(MqttOptions options, string name)
 
     public string Name => name;
 
+    public MqttOptions Options => options;
+
     /// <summary>All its topics lie below this one.</summary>
     public string Root { get; } = $"{options.Prefix}/fleet/{name}/probe";
 
@@ -23,6 +25,21 @@ internal sealed class ProbeClients(MqttOptions options, string name)
     public MqttProtocolVersion Version { get; set; } = MqttProtocolVersion.V500;
 
     public bool IsNew => Version == MqttProtocolVersion.V500;
+
+    /// <summary>The first client at an address. It finds the version of MQTT.</summary>
+    public async Task<ProbeClient> FirstAsync(CancellationToken cancellationToken)
+    {
+        Version = options.Protocol == "3.1.1" ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
+        try
+        {
+            return await NextAsync(cancellationToken);
+        }
+        catch (Exception failure) when (ProtocolChoice.MayBeOfVersion(failure, options.Protocol, Version))
+        {
+            Version = MqttProtocolVersion.V311;
+            return await NextAsync(cancellationToken);
+        }
+    }
 
     /// <summary>A client that nobody knows yet, without a session.</summary>
     public Task<ProbeClient> NextAsync(CancellationToken cancellationToken) => ConnectAsync($"{name}_{++clients}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);

@@ -17,6 +17,9 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="logger">Where a newer run is logged.</param>
 internal sealed partial class OwnPresence(string topic, string session, MqttOptions options, NameClaim name, RunSigns runs, RetainedOriginals book, RetainedPoster poster, ILogger logger)
 {
+    /// <summary>Called when the last will of an earlier connection has come in the place of the life sign.</summary>
+    public Action? FoundOwnWill { get; set; }
+
     /// <summary>The life sign as a connection posts it.</summary>
     /// <param name="connection">Counts the connections of this run from 1.</param>
     /// <param name="state">A state of <see cref="AliveNote"/>.</param>
@@ -40,6 +43,10 @@ internal sealed partial class OwnPresence(string topic, string session, MqttOpti
             // The broker also keeps the last will of the agent's former start for it.
             var isOwn = sign?.Session == session || (sign is { State: AliveNote.Lost } && sign.Run == options.Run);
             poster.Correct(topic, found, isOwn);
+            if (isOwn && sign is { State: AliveNote.Lost })
+            {
+                FoundOwnWill?.Invoke();
+            }
         }
 
         if (sign is { State: AliveNote.Online } && sign.Session != session && sign.Run == options.Run)

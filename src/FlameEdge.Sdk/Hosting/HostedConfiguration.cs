@@ -21,7 +21,7 @@ internal sealed class HostedConfiguration(IConfiguration section)
     public MqttOptions ReadMqtt()
     {
         var options = new MqttOptions();
-        Mqtt.Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
+        WithBrokersApart(Mqtt, "Broker", "OtherBrokers").Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
         return options;
     }
 
@@ -44,7 +44,18 @@ internal sealed class HostedConfiguration(IConfiguration section)
 
     /// <summary>The client's section, whose own <c>Mqtt</c> stands above that of all services.</summary>
     /// <exception cref="InvalidOperationException">As above.</exception>
-    public void ReadClient(FlameEdgeClientOptions options) => section.GetSection("Client").Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
+    public void ReadClient(FlameEdgeClientOptions options)
+    {
+        var client = section.GetSection("Client");
+        if (client["Mqtt:Broker"] is not null)
+        {
+            // The binder would add to the addresses of all services.
+            options.Mqtt.OtherBrokers = [];
+        }
+
+        WithBrokersApart(client, "Mqtt:Broker", "Mqtt:OtherBrokers")
+            .Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
+    }
 
     /// <summary>The section of agents, in the layer's form.</summary>
     public ConfigLayer ReadAgent() => ConfigLayer.OfConfiguration(section.GetSection("Agent"));
@@ -55,7 +66,8 @@ internal sealed class HostedConfiguration(IConfiguration section)
     {
         (string Name, string Key, string? Value)[] all =
         [
-            ("Broker", "broker.url", options.Broker.OriginalString),
+            ("Broker", "broker.url", options.Brokers.ToString()),
+            ("IsCluster", "broker.cluster", options.IsBalanced ? "true" : null),
             ("Prefix", "prefix", options.Prefix),
             ("User", "broker.user", options.User),
             ("PasswordFile", "broker.passwordFile", options.PasswordFile),
@@ -68,6 +80,23 @@ internal sealed class HostedConfiguration(IConfiguration section)
             ("SessionExpiry", "broker.sessionExpirySeconds", Seconds("SessionExpiry", options.SessionExpiry)),
         ];
         return ConfigLayer.OfHost("Mqtt", [.. all.Where(static value => value.Value is not null).Select(value => (value.Key, value.Value!, $"{Mqtt.Path}:{value.Name}"))]); // not null: just asked
+    }
+
+    // The binder reads one address for each key.
+    private static IConfigurationSection WithBrokersApart(IConfigurationSection given, string first, string others)
+    {
+        if (given[first] is not { } text || !BrokerList.TryParse(text, out var brokers) || brokers.Addresses.Count == 1)
+        {
+            return given;
+        }
+
+        var copy = new ConfigurationBuilder().AddInMemoryCollection(given.AsEnumerable()).Build().GetSection(given.Path);
+        foreach (var (place, address) in brokers.Addresses.Index())
+        {
+            copy[place == 0 ? first : string.Create(CultureInfo.InvariantCulture, $"{others}:{place}")] = address.OriginalString;
+        }
+
+        return copy;
     }
 
     // The agent's firmware profile has a say where the host has none.

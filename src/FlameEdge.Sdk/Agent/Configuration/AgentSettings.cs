@@ -2,6 +2,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Direct;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -73,8 +74,14 @@ internal sealed class AgentSettings
 /// <summary>Which broker, and as whom.</summary>
 internal sealed class BrokerSettings
 {
-    /// <summary><c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS.</summary>
-    public Uri Url { get; set; } = new("mqtt://localhost:1883");
+    /// <summary><c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS; several for a cluster.</summary>
+    public BrokerList Url { get; set; } = new([new("mqtt://localhost:1883")]);
+
+    /// <summary>True if the one address is a load balancer in front of a cluster.</summary>
+    public bool IsBalanced { get; set; }
+
+    /// <summary>True for a cluster, which keeps nothing for an agent that is away.</summary>
+    public bool IsCluster => IsBalanced || Url.Addresses.Count > 1;
 
     /// <summary>The MQTT user; the agent's name where there is a password.</summary>
     public string? User { get; set; }

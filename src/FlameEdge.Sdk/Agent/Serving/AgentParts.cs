@@ -45,6 +45,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             Incarnation = 0,
             Version = Version(),
             Profile = profile?.Name,
+            IsCluster = settings.Broker.IsCluster ? true : null,
             Hardware = hardware,
             Limits = LimitsOf(settings),
             Runtimes = runtimes,
@@ -82,9 +83,13 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
         var (broker, limits, transfer) = (settings.Broker, LimitsOf(settings), new TransferOptions { AssemblyFolder = Path.Combine(settings.State, "incoming") });
         transfer.WindowBytes = Math.Min(settings.Transfer.WindowBytes ?? transfer.WindowBytes, limits.WindowBytes ?? int.MaxValue);
         transfer.ChunkBytes = Math.Min(settings.Transfer.ChunkBytes ?? transfer.ChunkBytes, Math.Min(transfer.WindowBytes, (limits.LargestPacketBytes ?? int.MaxValue) / 2));
+        var keepAlive = broker.IsCluster && limits.IsMetered is not true
+            ? MqttOptions.ClusterKeepAliveSeconds
+            : profile?.KeepAliveSeconds ?? MqttOptions.UsualKeepAliveSeconds;
         return new MqttOptions
         {
-            Broker = broker.Url,
+            Brokers = broker.Url,
+            IsCluster = broker.IsCluster,
             Prefix = settings.Prefix,
             User = broker.User,
             PasswordFile = broker.PasswordFile,
@@ -93,7 +98,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             KeyFile = broker.KeyFile,
             Protocol = broker.Protocol,
             BrokerProfile = broker.Profile,
-            KeepAlive = TimeSpan.FromSeconds(broker.KeepAliveSeconds ?? profile?.KeepAliveSeconds ?? 10),
+            KeepAlive = TimeSpan.FromSeconds(broker.KeepAliveSeconds ?? keepAlive),
             SessionExpiry = TimeSpan.FromSeconds(broker.SessionExpirySeconds ?? profile?.SessionExpirySeconds ?? 3600),
             PostsState = true,
             Transfer = transfer,

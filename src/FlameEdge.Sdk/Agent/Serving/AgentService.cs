@@ -106,7 +106,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             token => config.FollowAsync(locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
             token => ReportFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
-            token => WatchAsync(agent, watch, token));
+            token => WatchAsync(agent, session, watch, token));
     }
 
     private PatientStateStore PatientOf(WatchedStateStore state, MqttSession session, Func<bool> hasJoined)
@@ -144,12 +144,12 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         }
     }
 
-    private async Task WatchAsync(FleetAgent agent, ProgressWatch watch, CancellationToken cancellationToken)
+    private async Task WatchAsync(FleetAgent agent, MqttSession session, ProgressWatch watch, CancellationToken cancellationToken)
     {
         try
         {
             await agent.Ready.WaitAsync(cancellationToken);
-            LogReady(local.Settings.Name, local.Settings.Broker.Url, agent.Incarnation);
+            LogReady(local.Settings.Name, session.Options.Address, agent.Incarnation);
             await watch.RunAsync(cancellationToken);
         }
         finally

@@ -18,6 +18,9 @@ public sealed record AgentBirth
     /// <summary>Name of its firmware profile.</summary>
     public string? Profile { get; init; }
 
+    /// <summary>True if it connects as a cluster needs it. Missing otherwise.</summary>
+    public bool? IsCluster { get; init; }
+
     /// <summary>The hardware, as the agent measured it.</summary>
     public required HardwareFacts Hardware { get; init; }
 
