@@ -144,6 +144,7 @@ public sealed class TopicScheme
         "command" => LiveKind.Command,
         "refusal" => LiveKind.Refusal,
         "history" => LiveKind.History,
+        "pong" => LiveKind.Pong,
         _ => null,
     };
 
@@ -155,6 +156,7 @@ public sealed class TopicScheme
         LiveKind.Answer => $"{prefix}/live/{agent}/{dataset}/{device}/answer",
         LiveKind.Command => $"{prefix}/live/{agent}/{dataset}/{device}/command",
         LiveKind.History => $"{prefix}/live/{agent}/{dataset}/{device}/history",
+        LiveKind.Pong => $"{prefix}/live/{agent}/{dataset}/{device}/pong",
         LiveKind.Model => $"{prefix}/live/{agent}/{dataset}/model",
         LiveKind.Refusal => $"{prefix}/live/{agent}/{dataset}/{device}/refusal",
         LiveKind.Devices => $"{prefix}/live/{agent}/devices",

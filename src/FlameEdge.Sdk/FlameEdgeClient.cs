@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
@@ -130,7 +129,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <param name="answer">One of the question's classes, <c>usual</c> or <c>unusual</c>.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="ArgumentException">The question has no such class.</exception>
-    /// <exception cref="ChannelException">The broker cannot be reached.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is away.</exception>
     public Task AnswerAsync(LiveDevice device, string answer, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);
@@ -142,7 +141,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     }
 
     /// <summary>Sends a command to a device's monitor, such as <c>pause 8h</c>, <c>resume</c> or <c>test</c>.</summary>
-    /// <exception cref="ChannelException">The broker cannot be reached.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is away.</exception>
     public Task CommandAsync(LiveDevice device, string command, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);
@@ -157,7 +156,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <param name="label">A class of the dataset, <c>usual</c> or <c>unusual</c>.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="ArgumentException">The time ends before it begins.</exception>
-    /// <exception cref="ChannelException">The broker cannot be reached.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is away.</exception>
     public Task LabelAsync(LiveDevice device, DateTimeOffset from, DateTimeOffset to, string label, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);
@@ -224,7 +223,8 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     private async Task PostAsync(LiveDevice device, LiveKind kind, string text, CancellationToken cancellationToken)
     {
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        await session.Session.Live.PostAsync(device.Key.Topic(kind), Encoding.UTF8.GetBytes(text), cancellationToken).ConfigureAwait(false);
+        var delivery = new RequestDelivery(session.Session.Live, _time);
+        await delivery.SendAsync(device.Key.Topic(kind), device.State, text, cancellationToken).ConfigureAwait(false);
     }
 
     // Each caller has one of its own, because it remembers what was read with it.

@@ -47,9 +47,10 @@ internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
     {
         try
         {
-            await live.PostAsync(request.Topic, System.Text.Encoding.UTF8.GetBytes(request.Text), cancellationToken);
+            var state = request.Device.State?.Value;
+            await new RequestDelivery(live, TimeProvider.System).SendAsync(request.Topic, state, request.Text, cancellationToken);
             var later = $"; {request.Device.Id.Agent} is offline, and the broker keeps it, by default for 1 h";
-            return $"'{PlainText.Of(request.Words)}' is sent{(request.Device.IsLost ? later : string.Empty)}";
+            return $"'{PlainText.Of(request.Words)}' is sent{(request.Device.IsLost && state?.Cluster is not true ? later : string.Empty)}";
         }
         catch (ChannelException exception)
         {

@@ -52,7 +52,7 @@ internal sealed class AccessArguments
 
     private MqttOptions ReadManagement(BrokerArguments broker, ParseResult parsed) =>
         parsed.GetValue(management) is { } address
-            ? broker.Read(parsed, address)
+            ? broker.Read(parsed, new([address]))
             : throw new TopologyException("--apply to RabbitMQ needs the address of its management plugin: --management http://host:15672");
 
     private static Uri? Web(ArgumentResult argument)

@@ -59,6 +59,9 @@ public enum LiveKind
 
     /// <summary>The names of all devices of an agent; retained. Its topic names no dataset and no device.</summary>
     Devices,
+
+    /// <summary>The agent's reply to the command <c>ping</c>.</summary>
+    Pong,
 }
 
 /// <summary>A place for messages about live data.</summary>

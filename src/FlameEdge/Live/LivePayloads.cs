@@ -30,6 +30,9 @@ public sealed record LiveState
     /// <summary>When the sensor's last value before this message came.</summary>
     public DateTimeOffset? Heard { get; init; }
 
+    /// <summary><c>true</c> if its agent uses a cluster, which keeps no requests for it. Missing otherwise.</summary>
+    public bool? Cluster { get; init; }
+
     /// <summary>At most eight values of the last window, the most unusual first. Missing if metered, or without <c>history</c>.</summary>
     public IReadOnlyDictionary<string, double>? Values { get; init; }
 

@@ -72,6 +72,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
             LastActive = lastActive,
             SendsHistory = sendsHistory,
+            IsCluster = session.Options.IsCluster,
             Notifier = notifier,
             Tell = new OnceEach(tell).Say,
             Time = time,

@@ -235,7 +235,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     {
         if (posted.IsDue(level, state, device?.ShowsValues == true, now))
         {
-            var json = LivePost.Of(state with { Time = utc, Values = device?.Values });
+            var json = LivePost.Of(state with { Time = utc, Values = device?.Values, Cluster = terms.IsCluster ? true : null });
             due.Add(new(level, LiveKind.State, json) { Shown = device is null ? null : EarlierOf(state, kind ?? string.Empty, utc) });
         }
     }

@@ -82,6 +82,9 @@ internal sealed record MonitorTerms
     /// <inheritdoc cref="MonitorHost.SendsHistory"/>
     public bool SendsHistory { get; init; } = true;
 
+    /// <inheritdoc cref="MonitorHost.IsCluster"/>
+    public bool IsCluster { get; init; }
+
     /// <summary>The time zone of times in texts.</summary>
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 

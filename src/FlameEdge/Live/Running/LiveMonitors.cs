@@ -69,6 +69,7 @@ public sealed class LiveMonitors : IAsyncDisposable
                       {
                           IsMetered = isMetered,
                           SendsHistory = host.SendsHistory,
+                          IsCluster = host.IsCluster,
                           Zone = host.Time.LocalTimeZone,
                           Added = collector.AddedTo(dataset.Name),
                       }).ToList();

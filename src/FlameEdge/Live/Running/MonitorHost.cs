@@ -38,6 +38,9 @@ public sealed record MonitorHost
     /// <summary>False if the device's owner has turned the command <c>history</c> off.</summary>
     internal bool SendsHistory { get; init; } = true;
 
+    /// <summary>True if the broker is a cluster, which keeps no requests for an agent that is away.</summary>
+    internal bool IsCluster { get; init; }
+
     /// <summary>Reports alarms to webhooks.</summary>
     internal Notifier? Notifier { get; init; }
 

@@ -11,6 +11,9 @@ namespace FlameEdge.Live.Running;
 /// <param name="firstTurn">Completes when the monitors have opened their models.</param>
 internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<DatasetMonitor>> monitors, Task firstTurn)
 {
+    /// <summary>How the command <c>ping</c> begins. The rest is a mark, which the agent sends back.</summary>
+    public const string Ping = "ping ";
+
     private const int LongestRequest = 1024;
     private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMinutes(1);
     private static readonly LiveKind[] Kinds = [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant];
@@ -78,7 +81,12 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
         }
 
         var text = Encoding.UTF8.GetString(message.Payload.Span[..Math.Min(message.Payload.Length, LongestRequest)]);
-        if (Pass(message, text) is { } why)
+        if (!isAnswer && text.StartsWith(Ping, StringComparison.Ordinal))
+        {
+            var pong = message.Topic with { Kind = LiveKind.Pong };
+            await host.TryPostAsync(pong, Encoding.UTF8.GetBytes(text[Ping.Length..]), cancellationToken);
+        }
+        else if (Pass(message, text) is { } why)
         {
             await host.RefuseAsync(message.Topic, why, isAnswer ? null : text, cancellationToken);
         }
