@@ -28,12 +28,30 @@ public sealed class ConfigurationTests : IDisposable
         var topic = TopicConfiguration.Of(read, read, new AgentPolicy(), """{ "limits": { "threads": 4 }, "labels": { "site": "north" } }"""u8.ToArray());
 
         Assert.Empty(read.Problems);
-        Assert.Equal(("file", "first", "file", "variable", 3), (read.Settings.Name, read.Settings.Prefix, read.Settings.Broker.User, read.Settings.Broker.Url.Host, read.Settings.Limits.Threads));
+        Assert.Equal(("file", "first", "file", "variable", 3), (read.Settings.Name, read.Settings.Prefix, read.Settings.Broker.User, read.Settings.Broker.Url.Addresses[0].Host, read.Settings.Limits.Threads));
         Assert.Equal(("drop-in", folder["agent.d", "10-a.json"] + ":1:13"), (read.Values["prefix"].Layer, read.Values["prefix"].Place));
         Assert.Equal(("environment", "FLAMEEDGE_AGENT_BROKER__URL"), (read.Values["broker.url"].Layer, read.Values["broker.url"].Place));
         Assert.Equal((4, "north"), (topic.Configuration.Settings.Limits.Threads, topic.Configuration.Settings.Labels["site"]));
         Assert.Equal(["limits.threads"], topic.Report.NeedsRestart);
         Assert.Empty(topic.Report.Refused);
+    }
+
+    [Theory]
+    [InlineData("""{ "broker": { "url": "mqtt://a" } }""", false, 10)]
+    [InlineData("""{ "broker": { "url": "mqtt://a,mqtt://b" } }""", true, 4)]
+    [InlineData("""{ "broker": { "cluster": true } }""", true, 4)]
+    [InlineData("""{ "broker": { "cluster": true, "keepAliveSeconds": 7 } }""", true, 7)]
+    [InlineData("""{ "broker": { "cluster": true }, "limits": { "isMetered": true } }""", true, 10)]
+    public void A_list_or_a_key_makes_a_cluster_whose_loss_is_noticed_sooner(string file, bool isCluster, int keepAlive)
+    {
+        File.WriteAllText(folder["agent.json"], file);
+        HardwareFacts hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 };
+        var read = Read([]);
+
+        var options = new AgentParts(HostParts.With(new(), []), new(), null, hardware).MqttOf(read.Settings);
+
+        Assert.Empty(read.Problems);
+        Assert.Equal((isCluster, keepAlive), (options.IsCluster, (int)options.KeepAlive.TotalSeconds));
     }
 
     [Fact]

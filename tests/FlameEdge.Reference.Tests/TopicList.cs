@@ -80,6 +80,7 @@ internal static class TopicList
         OfLive(LiveKind.Command, "people, dashboards", "the agent") with { Text = "a text: [commands](../live.md#commands)" },
         OfLive(LiveKind.Refusal, "the agent", "people, dashboards", ("Refusal", typeof(LiveRefusal))),
         OfLive(LiveKind.History, "the agent", "the program that asked") with { Text = "[fields](#history)" },
+        OfLive(LiveKind.Pong, "the agent", "the program that asked") with { Text = "the mark of the command `ping`" },
         OfLive(LiveKind.Model, "the agent", "people, dashboards", ("Model in use", typeof(LiveModel))),
         OfLive(LiveKind.Devices, "the agent", "people, dashboards", ("List of devices", typeof(LiveDeviceList))),
         OfLive(LiveKind.Discovery, "the agent", "Home Assistant") with { Text = "its [device discovery](https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload)" },

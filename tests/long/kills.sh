@@ -56,6 +56,27 @@ fleet_kills() {
   return "$code"
 }
 
+# ./test long cluster-faults [--times N] [--rabbitmq FOLDER] [--base BASE]
+# Kills and silences each node of NATS N times (10 by default; a minute each), and kills them in a secured fleet.
+# FOLDER has rabbitmq-server of version 4, erl and epmd, and adds RabbitMQ behind haproxy. BASE is a built checkout of 59fe7813,
+# and adds a fleet with its agent. Writes docs/reports/clusters.md. Fails if a job has other bits, or a pause exceeds 15 s.
+cluster_faults() {
+  local times=10 rabbitmq='' base='' traits=(-trait long=cluster-nats -trait long=cluster-secured)
+  read_options '--times --rabbitmq --base' '' "$@"
+  require nats-server
+  [ -z "$rabbitmq" ] || traits+=(-trait long=cluster-rabbitmq)
+  [ -z "$base" ] || traits+=(-trait long=cluster-released)
+  build tests/FlameEdge.Scenarios
+  FLAMEEDGE_CLUSTER_TIMES=$times FLAMEEDGE_RABBITMQ=$(realpath "${rabbitmq:-.}") \
+    FLAMEEDGE_RELEASED_AGENT=$(realpath "${base:-.}")/$agent_dll run_explicit Scenarios "${traits[@]}" -showLiveOutput | tee "$work/log"
+  code=${PIPESTATUS[0]}
+  sed -n 's/.*\[OUTPUT\] |/|/p' "$work/log" | sort >"$work/table"
+  if [ -s "$work/table" ]; then
+    write_report clusters arguments="--times $times${rabbitmq:+ --rabbitmq FOLDER}${base:+ --base BASE}"
+  fi
+  return "$code"
+}
+
 # ./test long canoe-kills
 # Kills target, helper, directory and broker at every labelled point and at random, each ten times or more.
 # Writes docs/reports/canoe-kills.md. Needs the reference data. NO_BUILD=1 skips the build.

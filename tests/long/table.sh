@@ -17,6 +17,7 @@ canoe-mixed         learning   Canoe with helper and target on different engines
 canoe-regression    learning   Canoe for a number in place of classes
 canoe-released      released   A released agent and a current one help each other in one live Canoe job
 certificates        fleet      A secured fleet whose certificates last two minutes runs for twenty
+cluster-faults      kills      Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
 codec-curves        learning   Accuracy against uploaded bytes for each codec
 dashboard           live       Tries every query of samples/monitoring with Prometheus
 detector-figures    live       Faults found and false alarms on recordings of machines

@@ -126,6 +126,22 @@ public sealed class AwayAgentTests : IDisposable
     }
 
     [Fact]
+    public async Task An_agent_at_a_cluster_marks_its_states_and_replies_to_a_ping()
+    {
+        await using var broker = await Mosquitto.StartAsync();
+        await using var person = await VisitAsync(broker);
+        _url = $"{_url},{_url}";
+        await using var agent = Join();
+        var pong = person.Live.WatchAsync(Commands.Agent, [LiveKind.Pong], Stop).FirstAsync(Stop).AsTask();
+
+        await UntilListedAsync("\"cluster\":true", () => SendAsync(person, "oven-1"));
+        await Eventually.RepeatAsync(() => person.Live.PostAsync(Commands, "ping a1"u8.ToArray(), Stop), until: pong);
+
+        var reply = await pong;
+        Assert.Equal((Commands with { Kind = LiveKind.Pong }, "a1"), (reply.Topic, Encoding.UTF8.GetString(reply.Payload.Span)));
+    }
+
+    [Fact]
     [Trait("group", "all")]
     public async Task On_RabbitMQ_an_alarm_is_listed_and_a_command_waits_for_the_agent()
     {

@@ -98,6 +98,20 @@ public sealed class ReconnectPolicyTests
         Assert.InRange(attempts.CountBy(Math.Floor).Max(second => second.Value), 1, 200);
     }
 
+    [Fact]
+    public void In_a_cluster_two_passes_are_quick_and_only_a_connection_that_lasts_allows_further_ones()
+    {
+        var policy = new MqttOptions { OtherBrokers = [new("mqtt://b"), new("mqtt://c")] }.NewReconnectPolicy();
+        var quick = TimeSpan.FromSeconds(1);
+
+        TimeSpan[] pauses = [policy.AfterLoss(LossKind.Broker, Long), .. Enumerable.Range(0, 6).Select(_ => policy.AfterFailure())];
+
+        Assert.Equal([true, true, true, true, true, true, false], pauses.Select(pause => pause <= quick));
+        Assert.True(policy.AfterLoss(LossKind.Broker, Short) > quick);
+        Assert.True(policy.AfterLoss(LossKind.NameTaken, Long) > quick);
+        Assert.True(policy.AfterLoss(LossKind.Broker, Long) <= quick);
+    }
+
     private static ReconnectPolicy Default(int seed) => new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(10), isSet: false, new Random(seed));
 
     /// <summary>Every pause is within the range, and together they fill it.</summary>

@@ -8,6 +8,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
+using FlameEdge.Testing.Clusters;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Scenarios.Fleet;
@@ -25,6 +26,7 @@ internal sealed class FleetBench : IAsyncDisposable
     private readonly ConcurrentDictionary<string, RunningProgram> running = new();
     private readonly ConcurrentDictionary<string, JobStatus> jobs = new();
     private readonly ConcurrentDictionary<string, AgentState> agents = new();
+    private readonly ConcurrentDictionary<string, int> rounds = new();
     private readonly StringBuilder history = new();
     private readonly Lock gate = new();
     private readonly CancellationTokenSource stopping = new();
@@ -34,9 +36,10 @@ internal sealed class FleetBench : IAsyncDisposable
     private readonly Task watching;
     private readonly Changes changes = new() { Limit = Bound };
 
-    private FleetBench(BrokerProcess broker, FleetIdentities? identities, string? profile, MqttSession observer)
+    private FleetBench(BrokerProcess broker, FleetIdentities? identities, string? profile, MqttSession observer, BrokerCluster? cluster = null)
     {
         Broker = broker;
+        Cluster = cluster;
         this.identities = identities;
         this.profile = profile;
         this.observer = observer;
@@ -44,7 +47,7 @@ internal sealed class FleetBench : IAsyncDisposable
         watching = Task.WhenAll(
             WatchAsync(BulletinTopic.AnyJob(BulletinKind.State), (notice, json) => Keep(jobs, notice.Job!.Value.Value, FleetJson.Read(json, FleetJson.Default.JobStatus))),
             WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.State), (notice, json) => Keep(agents, notice.Agent!.Value.Value, FleetJson.Read(json, FleetJson.Default.AgentState))),
-            WatchAsync(BulletinTopic.AnyJob(BulletinKind.Event), (_, _) => { }),
+            WatchAsync(BulletinTopic.AnyJob(BulletinKind.Event), KeepRound),
             WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Task), (_, _) => { }),
             WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Alive), (_, _) => { }));
     }
@@ -52,7 +55,10 @@ internal sealed class FleetBench : IAsyncDisposable
     public BrokerProcess Broker { get; }
 
     /// <summary>The broker's address.</summary>
-    public string Url => UrlOf(Broker, identities);
+    public string Url => Cluster is null ? UrlOf(Broker, identities) : string.Join(',', AddressesOf(Cluster, identities));
+
+    /// <summary>The cluster whose first node <see cref="Broker"/> is; null for a single broker.</summary>
+    public BrokerCluster? Cluster { get; }
 
     /// <summary>How long anything is waited for; <see cref="Bound"/> by default.</summary>
     public TimeSpan Patience { get => changes.Limit; set => changes.Limit = value; }
@@ -83,6 +89,31 @@ internal sealed class FleetBench : IAsyncDisposable
         return new(broker, identities, profile, await MqttSession.ConnectAsync(options, new AgentId("observer")));
     }
 
+    /// <summary>Looks on at a cluster.</summary>
+    public static async Task<FleetBench> StartAsync(BrokerCluster cluster, FleetIdentities? identities)
+    {
+        var observer = await MqttSession.ConnectAsync(OptionsOf(cluster, identities, "observer"), new AgentId("observer"));
+        return new(cluster.Nodes[0], identities, cluster.Profile, observer, cluster);
+    }
+
+    /// <summary>How a program with this name reaches a cluster. It waits until the nodes have found each other.</summary>
+    public static MqttOptions OptionsOf(BrokerCluster cluster, FleetIdentities? identities, string name)
+    {
+        var files = identities?.FilesOf(name);
+        Uri[] addresses = [.. AddressesOf(cluster, identities).Select(static address => new Uri(address))];
+        return new()
+        {
+            Broker = addresses[0],
+            OtherBrokers = addresses[1..],
+            IsCluster = true,
+            StartTimeout = Bound,
+            CaFile = files?.Authority,
+            CertificateFile = files?.Certificate,
+            KeyFile = files?.Key,
+            BrokerProfile = cluster.Profile,
+        };
+    }
+
     /// <summary>A file or folder of one process.</summary>
     public string PathOf(params string[] parts) => folder[parts];
 
@@ -90,11 +121,14 @@ internal sealed class FleetBench : IAsyncDisposable
     public void StartAgent(string name) => StartAgent(name, Url);
 
     /// <summary>The same for an agent that reaches the broker at an address of its own.</summary>
-    public void StartAgent(string name, string url, params string[] more)
+    public void StartAgent(string name, string url, params string[] more) => StartProgram(name, Agent, url, more);
+
+    /// <summary>The same for another version of the agent.</summary>
+    public void StartProgram(string name, string program, string url, params string[] more)
     {
         Directory.CreateDirectory(folder[name, "data"]);
         string[] adapted = profile is null ? [] : ["--set", $"broker.profile={profile}"];
-        Start(name, Agent, ["serve", "--name", name, "--broker", url, "--state", folder[name, "state"], "--data", folder[name, "data"], .. adapted, .. identities?.AgentArguments(name) ?? [], .. more]);
+        Start(name, program, ["serve", "--name", name, "--broker", url, "--state", folder[name, "state"], "--data", folder[name, "data"], .. adapted, .. identities?.AgentArguments(name) ?? [], .. more]);
     }
 
     /// <summary>Starts an agent with a configuration; <paramref name="program"/> is another version of the agent.</summary>
@@ -142,6 +176,7 @@ internal sealed class FleetBench : IAsyncDisposable
     {
         var file = folder[$"job-{Guid.NewGuid():n}.json"];
         await File.WriteAllTextAsync(file, text);
+        rounds.Clear();
         var (code, _, error) = await CallAsync("job", "submit", file, "--timeout", $"{Math.Min(60, Patience.TotalSeconds)}");
         Assert.True(code == ExitCode.Ok, $"submit ended with {code}: {error}\n{History}");
     }
@@ -170,6 +205,12 @@ internal sealed class FleetBench : IAsyncDisposable
     public Task UntilAsync(Func<IReadOnlyDictionary<string, JobStatus>, IReadOnlyDictionary<string, AgentState>, bool> isMet, string what) =>
         UntilAsync(() => isMet(jobs, agents), what);
 
+    /// <summary>What a controller last reported of a job; null for nothing.</summary>
+    public JobStatus? StatusOf(string job) => jobs.GetValueOrDefault(job);
+
+    /// <summary>The last round that a job's aggregator has reported since the job was submitted; 0 for none.</summary>
+    public int RoundOf(string job) => rounds.GetValueOrDefault(job);
+
     /// <summary>True where the job is over.</summary>
     public bool IsOver(string job) => jobs.TryGetValue(job, out var status) && IsOver(status);
 
@@ -195,7 +236,14 @@ internal sealed class FleetBench : IAsyncDisposable
         stopping.Dispose();
     }
 
-    private string[] Adapted => profile is null ? [] : ["--broker-profile", profile];
+    private string[] Adapted =>
+    [
+        .. profile is null ? [] : new[] { "--broker-profile", profile },
+        .. Cluster is { Ports.Count: 1 } ? ["--cluster"] : Array.Empty<string>(),
+    ];
+
+    private static IEnumerable<string> AddressesOf(BrokerCluster cluster, FleetIdentities? identities) =>
+        cluster.Ports.Select(port => identities is null ? $"mqtt://127.0.0.1:{port}" : $"mqtts://localhost:{port}");
 
     // The name the broker's certificate is for.
     private static string UrlOf(BrokerProcess broker, FleetIdentities? identities) => identities is null ? $"mqtt://127.0.0.1:{broker.Port}" : $"mqtts://localhost:{broker.TlsPort}";
@@ -218,6 +266,14 @@ internal sealed class FleetBench : IAsyncDisposable
         if (value is not null)
         {
             seen[name] = value;
+        }
+    }
+
+    private void KeepRound(BulletinTopic topic, byte[] json)
+    {
+        if (FleetJson.Read(json, FleetJson.Default.JsonObject) is { } news && $"{news["event"]}" == "verdicts")
+        {
+            rounds[$"{topic.Job}"] = (int?)news["round"] ?? 0;
         }
     }
 

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using FlameEdge.Mqtt;
+using FlameEdge.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
@@ -29,6 +31,20 @@ public class HostedAgentTests
         var start = Stopwatch.GetTimestamp();
         await host.Program.StopAsync(TestContext.Current.CancellationToken);
         Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, TimeSpan.FromSeconds(5));
+    }
+
+    [Fact]
+    public async Task An_agent_and_a_client_take_several_addresses_from_their_host()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        await using var host = new FleetHost(
+            static builder => builder.AddClient().AddAgent(static agent => agent.Name = "press-1"),
+            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{FreePort.Take()},{broker.Uri}"));
+        await host.Program.StartAsync(TestContext.Current.CancellationToken);
+        var client = host.Program.Services.GetRequiredService<FlameEdgeClient>();
+
+        Assert.True((await FleetHost.BirthOfAsync(broker.Uri, "press-1")).IsCluster);
+        await Eventually.HoldsAsync(async () => await client.ListAgentsAsync(TestContext.Current.CancellationToken) is [{ Name: "press-1" }]);
     }
 
     [Fact]

@@ -14,6 +14,21 @@ public static class FreePort
         return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
+    /// <summary>True if a program could listen on this port at the moment.</summary>
+    public static bool IsFree(int port)
+    {
+        try
+        {
+            using var probe = new TcpListener(IPAddress.Loopback, port);
+            probe.Start();
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Waits until somebody listens.</summary>
     /// <param name="port">Where.</param>
     /// <param name="bound">How long.</param>
