@@ -11,9 +11,6 @@ namespace FlameEdge.Mqtt;
 /// <remarks>A retained notice that comes again unchanged, after a reconnect or for another watcher's sake, is told once.</remarks>
 internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, TimeProvider time) : IBulletin
 {
-    // A watcher that does not read loses the oldest notices: the retained ones can be read again.
-    private const int WatcherCapacity = 4096;
-
     // After one and three seconds, for what was retained in the instant of the subscription.
     private const int Looks = 2;
 
@@ -56,7 +53,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(WatcherCapacity, "notices"));
+        var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(topic.MostWaiting, "notices"));
         lock (gate)
         {
             watchers.Add(watcher);

@@ -79,6 +79,10 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     /// <summary>Most bytes of an agent's configuration, which is the one retained notice that is no summary.</summary>
     public const int MaximumConfigBytes = 64 << 10;
 
+    /// <summary>The most agents that a controller takes.</summary>
+    internal const int MostAgents = 20_000;
+
+    private const int FewNotices = 4096;
     private static readonly JobId AnyJobName = new("+");
 
     /// <summary>True where the last notice stays for those who come later.</summary>
@@ -101,6 +105,9 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
 
     /// <summary>True where a notice of <paramref name="other"/> is seen by who watches this topic.</summary>
     public bool Covers(BulletinTopic other) => Kind == other.Kind && (Job == AnyJobName ? other.Job is not null : Job == other.Job) && (Agent is null || Agent == other.Agent);
+
+    /// <summary>How many notices wait for a watcher before it loses the oldest. All agents' retained notices arrive at once.</summary>
+    internal int MostWaiting => Agent is null ? 2 * MostAgents : FewNotices;
 
     /// <summary>Most bytes of a retained notice here.</summary>
     internal int MostBytes => Kind == BulletinKind.Config ? MaximumConfigBytes : MaximumRetainedBytes;

@@ -12,9 +12,6 @@ namespace FlameEdge.Channels.InMemory;
 /// <param name="isRecording">Keeps every notice in <see cref="Posted"/>; for tests, it grows.</param>
 public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRecording = false) : IBulletin
 {
-    // A watcher that does not read loses the oldest notices: they are news, and the retained one can be read again.
-    private const int WatcherCapacity = 4096;
-
     private readonly Lock gate = new();
     private readonly Dictionary<BulletinTopic, Bulletin> retained = [];
     private readonly List<(BulletinTopic Topic, Channel<Bulletin> Notices)> watchers = [];
@@ -77,7 +74,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     /// <inheritdoc/>
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var notices = Queues.DropOldest<Bulletin>(WatcherCapacity, "notices");
+        var notices = Queues.DropOldest<Bulletin>(topic.MostWaiting, "notices");
         lock (gate)
         {
             foreach (var notice in retained.Values.Where(notice => topic.Covers(notice.Topic)))

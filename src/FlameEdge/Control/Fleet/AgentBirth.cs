@@ -70,8 +70,9 @@ public sealed record AgentBirth
     public IReadOnlyList<AgentLogLine>? Log { get; init; }
 
     /// <summary>The datasets that a job can use.</summary>
-    internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) =>
-        Datasets.Concat((isLive ? Unlabelled ?? [] : []).OfType<string>().Select(static name => new DatasetOnBoard(name, 0)));
+    internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) => isLive && Unlabelled is { } names
+        ? Datasets.Concat(names.OfType<string>().Select(static name => new DatasetOnBoard(name, 0)))
+        : Datasets;
 }
 
 /// <summary>A device, as its agent measured it.</summary>

@@ -9,6 +9,9 @@ internal sealed class Attendance
     private readonly JobSpec job;
     private readonly ILookup<(string Channel, string Group, RoleName Role), WorkerRecord> members;
 
+    // Many aggregators may share a group.
+    private readonly Dictionary<(ChannelName Channel, string Group, RoleName Role), (int Here, int All)> counts = [];
+
     private Attendance(JobRecord record, JobSpec job)
     {
         this.job = job;
@@ -53,8 +56,14 @@ internal sealed class Attendance
         return here >= NeededOf(below, all);
     }
 
-    // Members of a ring come up with one voice.
     private (int Here, int All) Count(Below below)
+    {
+        var key = (below.Channel.Name, below.Group, below.Role);
+        return counts.TryGetValue(key, out var known) ? known : counts[key] = CountAnew(below);
+    }
+
+    // Members of a ring come up with one voice.
+    private (int Here, int All) CountAnew(Below below)
     {
         var all = members[(below.Channel.Name.Value, below.Group, below.Role)].ToList();
         var ring = below.Above == below.Role ? null : job.Graph.Channels.FirstOrDefault(channel => channel.Has(below.Role, FunctionTags.RingAllReduce));

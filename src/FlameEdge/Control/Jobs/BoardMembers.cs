@@ -14,10 +14,13 @@ internal static class BoardMembers
     /// <returns>The datasets, and devices that are left out since their agents need names of their own.</returns>
     public static (List<JoinedDataset> Joined, List<string> LeftOut) Of(JobRecord record, IReadOnlyList<string> patterns, FleetView fleet)
     {
-        var joined = record.Joined.Select(dataset => Marked(dataset, record, fleet)).Where(dataset => !HasLeft(dataset, record, fleet)).ToList();
+        var isLive = JobText.IsLive(record.Text);
+        var joined = record.Joined.Select(dataset => Marked(dataset, record, fleet))
+            .Where(dataset => !HasLeft(dataset, record, fleet, isLive))
+            .ToList();
         var names = new DatasetNames(JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id)));
         var births = fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!); // not null: it is a candidate
-        return Join(joined, names, patterns, JobText.IsLive(record.Text), births);
+        return Join(joined, names, patterns, isLive, births);
     }
 
     /// <summary>Adds what agents have on board.</summary>
@@ -26,21 +29,20 @@ internal static class BoardMembers
     {
         var known = joined.Select(dataset => (dataset.Agent, dataset.Name)).ToHashSet();
         List<string> leftOut = [];
+        var found = agents.SelectMany(birth => birth.DatasetsFor(isLive), static (birth, dataset) => (Birth: birth, Dataset: dataset))
+            .Where(entry => !known.Contains((entry.Birth.Agent, entry.Dataset.Name)) && IsWanted(entry.Dataset.Name, patterns));
 
         // Agents of the first release come first: they need the plain name.
-        foreach (var birth in agents.OrderBy(birth => birth.Supports.Contains(DatasetNames.Support)).ThenBy(birth => birth.Agent, StringComparer.Ordinal))
+        foreach (var (birth, dataset) in found.OrderBy(static entry => entry.Birth.Supports.Contains(DatasetNames.Support))
+            .ThenBy(static entry => entry.Birth.Agent, StringComparer.Ordinal))
         {
-            foreach (var dataset in birth.DatasetsFor(isLive).Where(dataset => SafeName.IsSafe(dataset.Name)
-                && !known.Contains((birth.Agent, dataset.Name)) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset.Name))))
+            if (names.For(dataset.Name, birth) is { } id)
             {
-                if (names.For(dataset.Name, birth) is { } id)
-                {
-                    joined.Add(new(id, dataset.Name, birth.Agent, dataset.Labels));
-                }
-                else
-                {
-                    leftOut.Add(birth.Agent);
-                }
+                joined.Add(new(id, dataset.Name, birth.Agent, dataset.Labels));
+            }
+            else
+            {
+                leftOut.Add(birth.Agent);
             }
         }
 
@@ -55,6 +57,9 @@ internal static class BoardMembers
         [var first, ..] => $"{first} and {leftOut.Count - 1} more run version 0.1.0 of the agent, which needs dataset names of its own: update them, or rename the datasets",
     };
 
+    private static bool IsWanted(string dataset, IReadOnlyList<string> patterns) =>
+        SafeName.IsSafe(dataset) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset));
+
     // A device that is drained ends its round first.
     private static JoinedDataset Marked(JoinedDataset dataset, JobRecord record, FleetView fleet)
     {
@@ -63,7 +68,7 @@ internal static class BoardMembers
     }
 
     // An agent that is only away comes back. It leaves when it is drained, or has the data no longer.
-    private static bool HasLeft(JoinedDataset dataset, JobRecord record, FleetView fleet)
+    private static bool HasLeft(JoinedDataset dataset, JobRecord record, FleetView fleet, bool isLive)
     {
         if (fleet.Find(dataset.Agent!) is not { } agent) // not null: it has joined with its device
         {
@@ -76,6 +81,6 @@ internal static class BoardMembers
         }
 
         return agent.IsUp && agent.Birth is { } birth && birth.DatasetCount <= birth.Datasets.Count
-            && birth.DatasetsFor(JobText.IsLive(record.Text)).All(known => known.Name != dataset.Name);
+            && birth.DatasetsFor(isLive).All(known => known.Name != dataset.Name);
     }
 }

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs;
@@ -78,25 +79,16 @@ internal sealed class ControllerCore
     /// <summary>The most bytes of a task before it is signed. If no signature is required, a longer one goes without.</summary>
     public int LargestTask => BulletinTopic.MaximumWrittenBytes - (Senders.RequireSigned ? NoticeSignature.MostBytes : 0);
 
-    /// <summary>Restores what was stored.</summary>
-    /// <exception cref="Diagnostics.StateException">It is damaged.</exception>
-    public void Load(byte[]? self, IEnumerable<byte[]> records) => StoredContent.Read($"controller '{_options.Name}'", () =>
-    {
-        if (FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory) is { } memory)
-        {
-            Claims.Load(memory.Epoch);
-            Roster.Load(memory);
-            Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
-            ConfigNumber = memory.ConfigNumber;
-            ConfigSignature = memory.ConfigSignature;
-            _stored = self!; // not null: it was read
-        }
+    /// <summary>The pace of reviews for the present size of the fleet.</summary>
+    public ReviewPace Pace => ReviewPace.Of(Fleet.Agents.Count + _jobs.Values.Sum(static life => life.Record.Workers.Count));
 
-        foreach (var record in records.Select(json => FleetJson.ReadStored(json, ControllerJson.Default.JobRecord)).OfType<JobRecord>())
-        {
-            _jobs[record.Job] = new JobLife(record, _options);
-        }
-    });
+    /// <summary>How many reviews it has made.</summary>
+    public long Reviews { get; private set; }
+
+    /// <summary>Restores what was stored. <paramref name="pages"/> is the content that the records of large jobs name.</summary>
+    /// <exception cref="Diagnostics.StateException">It is damaged.</exception>
+    public void Load(byte[]? self, IEnumerable<byte[]> records, IReadOnlyDictionary<string, byte[]>? pages = null) =>
+        StoredContent.Read($"controller '{_options.Name}'", () => Restore(self, records, pages));
 
     /// <summary>Claims the next epoch. The result must be stored before the epoch is published.</summary>
     public IReadOnlyList<StateChange> Claim()
@@ -114,6 +106,7 @@ internal sealed class ControllerCore
     /// <summary>All that follows from what has happened. Each effect is returned once, so the caller must carry it out.</summary>
     public Effects Review(Moment now)
     {
+        Reviews++;
         var effects = new Effects();
         effects.Fetches.AddRange(Requests.Awaited.Where(submission => submission.Wish.Files is not null && _posted.IsNewFetch(submission)));
         ReviewAgents(now, effects);
@@ -134,6 +127,7 @@ internal sealed class ControllerCore
     public IReadOnlySet<string> Used() => _jobs.Values.SelectMany(life => life.Record.Files.Values
             .Concat(life.Record.Checkpoints.Select(checkpoint => checkpoint.Hash))
             .Concat(life.Record.Workers.Select(worker => worker.Checkpoint).OfType<string>())
+            .Concat(life.Record.Pages?.Hashes() ?? [])
             .Concat(life.Record.Models)
             .Concat(life.Record.PinnedModels ?? [])
             .Concat(life.Record.Runs?.Content ?? [])
@@ -164,15 +158,31 @@ internal sealed class ControllerCore
     }
 
     /// <summary>All that each agent should run. Agents without work are left out.</summary>
-    public IReadOnlyDictionary<string, List<TaskJob>> Tasks(Moment now)
+    public ILookup<string, TaskJob> Tasks(Moment now)
     {
         var own = _jobs.Values.SelectMany(life => life.Tasks.ByAgent(Fleet, now));
-        var foreign = Fleet.Agents.SelectMany(
+        var foreign = Fleet.Agents.Where(static agent => agent.Foreign.Count > 0).SelectMany(
             agent => agent.Foreign.Where(work => !_jobs.ContainsKey(work.Job)), (agent, work) => (Agent: agent.Name, Task: work));
-        return own.Concat(foreign)
-            .GroupBy(entry => entry.Agent, entry => entry.Task, StringComparer.Ordinal)
-            .ToDictionary(
-                tasks => tasks.Key, tasks => tasks.OrderBy(work => work.Job, StringComparer.Ordinal).ToList(), StringComparer.Ordinal);
+        return own.Concat(foreign).ToLookup(static entry => entry.Agent, static entry => entry.Task, StringComparer.Ordinal);
+    }
+
+    private void Restore(byte[]? self, IEnumerable<byte[]> records, IReadOnlyDictionary<string, byte[]>? pages)
+    {
+        if (FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory) is { } memory)
+        {
+            Claims.Load(memory.Epoch);
+            Roster.Load(memory);
+            Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
+            ConfigNumber = memory.ConfigNumber;
+            ConfigSignature = memory.ConfigSignature;
+            _stored = self!; // not null: it was read
+        }
+
+        foreach (var record in PageReading.Records(records))
+        {
+            PageReading.Fill(record, pages);
+            _jobs[record.Job] = new JobLife(record, _options);
+        }
     }
 
     private StateChange? TakeOwnChange()
@@ -230,6 +240,7 @@ internal sealed class ControllerCore
         var load = new FleetLoad(Fleet, LargestTask);
         foreach (var life in _jobs.Values)
         {
+            life.Forgive();
             life.AddTo(load);
         }
 

@@ -10,27 +10,32 @@ internal sealed class ControllerInbox(TimeProvider time)
     // Notices wait here while one review is written to disk. A full queue slows down its writers.
     private const int Capacity = 8192;
     private static readonly TimeSpan s_longestWait = TimeSpan.FromHours(1);
-    private readonly Channel<Action<Moment>> _steps = Channel.CreateBounded<Action<Moment>>(Capacity);
+    private readonly Channel<Step> _steps = Channel.CreateBounded<Step>(Capacity);
     private readonly long _start = time.GetTimestamp();
     private ExceptionDispatchInfo? _failure;
+    private bool _hasNews;
 
     public Moment Now => new(time.GetElapsedTime(_start), time.GetUtcNow());
 
     /// <summary>Adds a step, and waits while the queue is full.</summary>
     public ValueTask PostAsync(Action<Moment> step, CancellationToken cancellationToken) =>
-        _steps.Writer.WriteAsync(step, cancellationToken);
+        _steps.Writer.WriteAsync(new(step, IsNews: true), cancellationToken);
+
+    /// <summary>The same for a step that needs no review.</summary>
+    public ValueTask PostQuietAsync(Action<Moment> step, CancellationToken cancellationToken) =>
+        _steps.Writer.WriteAsync(new(step, IsNews: false), cancellationToken);
 
     /// <summary>Adds a step without waiting. A full queue drops it.</summary>
     public void PostOrDrop(Action<Moment> step)
     {
-        if (!_steps.Writer.TryWrite(step))
+        if (!_steps.Writer.TryWrite(new(step, IsNews: true)))
         {
             Queues.CountDrop("controller");
         }
     }
 
     /// <summary>Ends the loop's wait. With a full queue it does not wait anyway.</summary>
-    public void Wake() => _steps.Writer.TryWrite(static _ => { });
+    public void Wake() => _steps.Writer.TryWrite(new(static _ => { }, IsNews: true));
 
     /// <summary>Ends the loop with the failure of work that it cannot do without.</summary>
     public void Fail(Exception error)
@@ -42,10 +47,24 @@ internal sealed class ControllerInbox(TimeProvider time)
     /// <summary>Waits for a step.</summary>
     public Task WaitAsync(CancellationToken cancellationToken) => _steps.Reader.WaitToReadAsync(cancellationToken).AsTask();
 
-    /// <summary>Waits for a step, or until something is due.</summary>
-    public Task WaitAsync(TimeSpan? dueIn, CancellationToken cancellationToken) => dueIn is { } due
-        ? Deadline.TryAsync(due < s_longestWait ? due : s_longestWait, time, WaitAsync, cancellationToken)
-        : WaitAsync(cancellationToken);
+    /// <summary>Runs steps until the next review is due.</summary>
+    /// <param name="dueIn">When the last review has asked for another one, if it has.</param>
+    /// <param name="pace">The pauses between reviews.</param>
+    /// <param name="cancellationToken">Ends it.</param>
+    public async Task RunUntilReviewAsync(TimeSpan? dueIn, ReviewPace pace, CancellationToken cancellationToken)
+    {
+        var start = Now.Own;
+        _hasNews = false;
+        await (dueIn is { } due
+            ? Deadline.TryAsync(due < s_longestWait ? due : s_longestWait, time, WaitAsync, cancellationToken)
+            : WaitAsync(cancellationToken));
+        await RunUntilAsync(start + (dueIn < pace.Quiet ? dueIn.Value : pace.Quiet), endsWithNews: true, cancellationToken);
+        await RunUntilAsync(start + pace.Least, endsWithNews: false, cancellationToken);
+        while (RunNext())
+        {
+            // One review follows all that has arrived.
+        }
+    }
 
     /// <summary>Runs the next step. False if there is none.</summary>
     public bool RunNext()
@@ -56,7 +75,27 @@ internal sealed class ControllerInbox(TimeProvider time)
             return false;
         }
 
-        step(Now);
+        _hasNews |= step.IsNews;
+        step.Run(Now);
         return true;
     }
+
+    private async Task RunUntilAsync(TimeSpan end, bool endsWithNews, CancellationToken cancellationToken)
+    {
+        if (end - Now.Own is { Ticks: > 0 } left)
+        {
+            await Deadline.TryAsync(left, time, RunAsync, cancellationToken);
+        }
+
+        async Task RunAsync(CancellationToken token)
+        {
+            while (!(endsWithNews && _hasNews))
+            {
+                await _steps.Reader.WaitToReadAsync(token);
+                RunNext();
+            }
+        }
+    }
+
+    private readonly record struct Step(Action<Moment> Run, bool IsNews);
 }

@@ -1,6 +1,8 @@
 using FlameEdge.Channels;
+using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -36,9 +38,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     /// <inheritdoc cref="Controller.RunAsync"/>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var self = await _parts.State.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
-        var jobs = await _parts.State.ListAsync(ControllerCore.Jobs, cancellationToken);
-        Core.Load(self, jobs.Select(entry => entry.Value));
+        await LoadAsync(cancellationToken);
         _listener.Start();
         await SettleAsync(cancellationToken);
         _work.StartVital(_parts.Outbox.RunAsync);
@@ -55,6 +55,14 @@ internal sealed class ControllerLoop : IAsyncDisposable
         _metrics.End();
         await _work.DisposeAsync();
         await _content.DisposeAsync();
+    }
+
+    private async Task LoadAsync(CancellationToken cancellationToken)
+    {
+        var state = _parts.State;
+        var self = await state.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
+        var jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken)).Select(static entry => entry.Value).ToList();
+        Core.Load(self, jobs, await PageReading.ReadAsync(jobs, state.BlobsOf(ContentEndpoint.Controller), cancellationToken));
     }
 
     // It reads the retained messages, claims the next epoch, and gives other controllers the time to object.
@@ -118,12 +126,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         }
 
         await CarryOutAsync(effects, cancellationToken);
-        await Inbox.WaitAsync(effects.DueIn, cancellationToken);
-        while (Inbox.RunNext())
-        {
-            // One review follows all that has arrived.
-        }
-
+        await Inbox.RunUntilReviewAsync(effects.DueIn, Core.Pace, cancellationToken);
         RequireInCharge();
         if (Core.Claims.TakeRumour(Inbox.Now.Own) is { } source)
         {

@@ -9,7 +9,8 @@ internal sealed class DatasetNames(IEnumerable<string> taken)
     /// <summary>What agents list under <see cref="AgentBirth.Supports"/> that find their data under another name than the job's.</summary>
     public const string Support = "dataset-ids";
 
-    private readonly HashSet<string> taken = taken.ToHashSet(StringComparer.Ordinal);
+    // Most reviews need no new name.
+    private HashSet<string> Taken => field ??= taken.ToHashSet(StringComparer.Ordinal);
 
     /// <summary>A name for a dataset; null where its agent is of the first release, finds data by the job's name alone, and that is taken.</summary>
     public string? For(string dataset, AgentBirth agent) => For(dataset, agent.Agent, agent.Supports.Contains(Support));
@@ -17,7 +18,7 @@ internal sealed class DatasetNames(IEnumerable<string> taken)
     /// <summary>A name for a dataset; null where it must keep its own, and that is taken.</summary>
     public string? For(string dataset, string agent, bool canChange)
     {
-        if (taken.Add(dataset))
+        if (Taken.Add(dataset))
         {
             return dataset;
         }
@@ -32,7 +33,7 @@ internal sealed class DatasetNames(IEnumerable<string> taken)
             var end = number == 1 ? string.Empty : $"-{number}";
             var whole = $"{dataset}-{agent}";
             var name = $"{whole[..Math.Min(whole.Length, SafeName.MaxLength - end.Length)].TrimEnd('-')}{end}";
-            if (taken.Add(name))
+            if (Taken.Add(name))
             {
                 return name;
             }

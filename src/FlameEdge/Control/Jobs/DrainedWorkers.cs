@@ -21,7 +21,7 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             }
 
             places.Unload(load, worker);
-            var choice = Placement.Choose(job, worker.ToPlan() with { Agent = null }, load.OffersFor(record.Job, worker));
+            var choice = load.Choose(record.Job, job, worker);
             if (choice.Agent is { } to && worker.IsLeaving && agent.HasGivenUp(record.Job, record.Generation, worker.Id))
             {
                 happened.Add(new JobEvent { Event = "move", Generation = record.Generation, Worker = worker.Id, From = from, To = to, Attempt = worker.Attempt + 1, Why = $"{from} is drained" });

@@ -1,6 +1,6 @@
 using System.Globalization;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Models.Declared;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
@@ -9,18 +9,19 @@ namespace FlameEdge.Control.Jobs;
 public static class Fitness
 {
     /// <summary>Every figure that is short, a sentence each, such as <c>memory: needs 512 MB, has 256 MB</c>; empty where the role fits.</summary>
-    public static IReadOnlyList<string> Shortfalls(JobSpec job, RoleSpec role, AgentBirth agent) => Shortfalls(job, role, agent, MemoryOf(agent));
+    public static IReadOnlyList<string> Shortfalls(JobSpec job, RoleSpec role, AgentBirth agent) =>
+        Shortfalls(new RoleNeeds(job, role), agent, MemoryOf(agent));
 
     /// <summary>Memory that the agent has for all its workers, in bytes.</summary>
     internal static long MemoryOf(AgentBirth agent) => agent.Limits.MemoryBytes ?? agent.Hardware.MemoryBytes;
 
     /// <summary>The same, where only so many bytes of memory are left for the job's models.</summary>
-    internal static IReadOnlyList<string> Shortfalls(JobSpec job, RoleSpec role, AgentBirth agent, long forModels)
+    internal static List<string> Shortfalls(RoleNeeds wanted, AgentBirth agent, long forModels)
     {
-        var (needs, limits, training) = (role.Needs, agent.Limits, job.TrainingOf(role.Name));
+        var (role, needs, limits, training) = (wanted.Role, wanted.Role.Needs, agent.Limits, wanted.Training);
         string?[] found =
         [
-            AtLeast("memory", needs.MemoryBytes, MemoryOf(agent), Megabytes) ?? OfModel(WorkerMemory.LeastOf(job, role), forModels),
+            AtLeast("memory", needs.MemoryBytes, MemoryOf(agent), Megabytes) ?? OfModel(wanted.LeastMemory, forModels),
             AtLeast("storage", needs.StorageBytes, limits.StorageBytes ?? agent.Hardware.FreeStorageBytes, Megabytes),
             AtLeast("threads", Math.Max(needs.Threads ?? 0, role.IsDataConsumer ? training.Threads : 0), limits.Threads ?? agent.Hardware.Cores, Plain),
             AtLeast("bytes a day", needs.DailyBytes, limits.DailyBytes ?? long.MaxValue, Megabytes),
@@ -29,7 +30,7 @@ public static class Fitness
             training.Runtime is { } runtime && !agent.Runtimes.ContainsKey(runtime) ? $"runtime: needs {runtime}, has {string.Join(", ", agent.Runtimes.Keys)}" : null,
             role.IsDataConsumer && training.BatchSize is { } batch && batch > limits.LargestBatch ? $"batch: needs {batch}, at most {limits.LargestBatch}" : null,
             agent.Programs.Contains(role.Program) ? null : $"program: needs {role.Program}, has {string.Join(", ", agent.Programs)}",
-            .. job.OwnKindsOf(role).Where(kind => agent.Kinds?.Contains(kind.Id) != true).Select(kind => $"program: needs the {kind.Title}"),
+            .. wanted.Kinds.Where(kind => agent.Kinds?.Contains(kind.Id) != true).Select(kind => $"program: needs the {kind.Title}"),
             .. needs.Labels.Select(label => agent.Labels.GetValueOrDefault(label.Key) == label.Value ? null : $"label {label.Key}: needs {label.Value}, is {agent.Labels.GetValueOrDefault(label.Key) ?? "not set"}"),
         ];
         return [.. found.OfType<string>()];

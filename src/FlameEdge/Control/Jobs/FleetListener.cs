@@ -75,8 +75,9 @@ internal sealed class FleetListener
         }
     }
 
-    private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) =>
-        _parts.Inbox.PostAsync(now => Take(notice, now), cancellationToken);
+    private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) => notice.Topic.Kind == BulletinKind.Metrics
+        ? _parts.Inbox.PostQuietAsync(now => Take(notice, now), cancellationToken)
+        : _parts.Inbox.PostAsync(now => Take(notice, now), cancellationToken);
 
     private async Task WatchAsync(BulletinTopic topic, CancellationToken cancellationToken)
     {
@@ -152,6 +153,11 @@ internal sealed class FleetListener
         if (!Core.MayWork(agent.Value))
         {
             return;
+        }
+
+        if (Core.Fleet.Find(agent.Value) is { IsSilent: true })
+        {
+            _parts.Inbox.Wake();
         }
 
         Core.Fleet.Heard(agent.Value, now.Own);

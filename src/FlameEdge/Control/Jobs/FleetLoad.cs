@@ -1,8 +1,9 @@
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Who has how much to do: counted over all jobs, and kept up while workers are being placed.</summary>
+/// <summary>How much each agent has to do: counted over all jobs, and kept up while one review places workers.</summary>
 /// <param name="fleet">The agents.</param>
 /// <param name="largestTask">The most bytes of an agent's task.</param>
 internal sealed class FleetLoad(FleetView fleet, int largestTask)
@@ -14,68 +15,106 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
 
     // The name of a model that the agent uses, with its version and its hash.
     private const int ModelBytes = 180;
-    private readonly Dictionary<string, Share> shares = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Share> _shares = new(fleet.Agents.Count, StringComparer.Ordinal);
+
+    // Made for the first worker of a job that needs a place. Most reviews have none.
+    private (string Job, Placer Placer)? _placing;
 
     /// <summary>The agents.</summary>
     public FleetView Fleet => fleet;
 
     /// <summary>Counts a job that an agent keeps without a worker.</summary>
-    public void Keep(string agent, string job) => shares[agent] = Of(agent).With(job);
+    public void Keep(string agent, string job)
+    {
+        Of(agent).Models.TryAdd(job, 0);
+        _placing = null;
+    }
 
-    /// <summary>Counts a worker that has a place.</summary>
-    /// <param name="agent">Where it is.</param>
-    /// <param name="job">Its job.</param>
-    /// <param name="worker">The worker.</param>
-    /// <param name="needs">What its role asks for.</param>
-    /// <param name="least">Bytes of memory that it needs at least.</param>
-    public void Add(string agent, string job, string worker, NeedsSpec needs, long least) => shares[agent] = Of(agent).With(job, worker, needs, least);
+    /// <summary>Counts a worker that has a place. <paramref name="needs"/> is null while its job cannot be read.</summary>
+    public void Add(string agent, string job, string worker, RoleNeeds? needs)
+    {
+        Of(agent).Count(1, job, worker, needs);
+        if (_placing is var (placed, placer))
+        {
+            placer.Load(agent, offer => WithLoad(offer, placed));
+        }
+    }
 
     /// <summary>No longer counts a worker.</summary>
-    public void Remove(string agent, string job, string worker, NeedsSpec needs, long least) => shares[agent] = Of(agent).Without(job, worker, needs, least);
-
-    /// <summary>What the fleet has to offer for one more worker of <paramref name="job"/>.</summary>
-    public IReadOnlyList<PlacementOffer> OffersFor(string job, WorkerRecord worker) =>
-        [.. fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => OfferOf(agent, job, worker.Id) with { Refusal = worker.Refused.GetValueOrDefault(agent.Name) })];
-
-    private PlacementOffer OfferOf(SeenAgent agent, string job, string worker)
+    public void Remove(string agent, string job, string worker, RoleNeeds? needs)
     {
-        var share = Of(agent.Name);
-        var bytes = share.Bytes + (2 * worker.Length) + WorkerBytes + (share.Jobs.Contains(job) ? 0 : JobBytes);
-        return new(agent.Birth!, share.Workers, share.Memory, share.Storage, bytes <= largestTask) { MemoryOfJob = share.Models.GetValueOrDefault(job) }; // not null: it is a candidate
+        Of(agent).Count(-1, job, worker, needs);
+        if (fleet.Find(agent) is { IsCandidate: true })
+        {
+            _placing = null;
+        }
     }
 
-    private Share Of(string agent)
+    /// <summary>The best agent for one more worker of <paramref name="job"/>, or why there is none.</summary>
+    public PlacementChoice Choose(string job, JobSpec spec, WorkerRecord worker)
     {
-        if (!shares.TryGetValue(agent, out var share))
+        if (_placing is not var (placed, placer) || placed != job || !ReferenceEquals(placer.Job, spec))
         {
-            var foreign = fleet.Find(agent)?.Foreign ?? [];
-            shares[agent] = share = new Share(foreign.Sum(job => job.Workers.Count), 0, 0, TaskBytes + ((fleet.Find(agent)?.Birth?.Uses?.Count ?? 0) * ModelBytes) + foreign.Sum(job => JobBytes + job.Workers.Keys.Sum(name => (2 * name.Length) + WorkerBytes)), [], new(StringComparer.Ordinal));
+            var births = fleet.Agents.Where(static agent => agent.IsCandidate).Select(static agent => agent.Birth!); // A candidate has one.
+            placer = new(spec, births.Select(birth => WithLoad(new(birth), job)));
+            _placing = (job, placer);
         }
 
-        return share;
+        return placer.Choose(worker.ToPlan(), worker.Refused, BytesOf(worker.Id));
     }
 
-    private sealed record Share(int Workers, long Memory, long Storage, int Bytes, HashSet<string> Jobs, Dictionary<string, long> Models)
-    {
-        public Share With(string job) => this with { Bytes = Bytes + (Jobs.Add(job) ? JobBytes : 0) };
+    private static int BytesOf(string worker) => (2 * worker.Length) + WorkerBytes;
 
-        public Share With(string job, string worker, NeedsSpec needs, long least)
+    private PlacementOffer WithLoad(PlacementOffer offer, string job)
+    {
+        var share = Of(offer.Birth.Agent);
+        var jobs = share.Models.Count + (share.Models.ContainsKey(job) ? 0 : 1);
+        return new(offer.Birth, share.Workers, share.Memory, share.Storage)
         {
-            Models[job] = Models.GetValueOrDefault(job) + least;
-            var bytes = Bytes + (2 * worker.Length) + WorkerBytes + (Jobs.Add(job) ? JobBytes : 0);
-            return this with { Workers = Workers + 1, Memory = Memory + (needs.MemoryBytes ?? 0), Storage = Storage + (needs.StorageBytes ?? 0), Bytes = bytes };
+            MemoryOfJob = share.Models.GetValueOrDefault(job),
+            TaskBytesLeft = largestTask - share.Bytes - (jobs * JobBytes),
+        };
+    }
+
+    private Share Of(string name)
+    {
+        if (_shares.TryGetValue(name, out var share))
+        {
+            return share;
         }
 
-        public Share Without(string job, string worker, NeedsSpec needs, long least)
+        var agent = fleet.Find(name);
+        share = new() { Bytes = TaskBytes + ((agent?.Birth?.Uses?.Count ?? 0) * ModelBytes) };
+        foreach (var job in agent?.Foreign ?? [])
         {
-            Models[job] = Models.GetValueOrDefault(job) - least;
-            return this with
-            {
-                Workers = Workers - 1,
-                Memory = Memory - (needs.MemoryBytes ?? 0),
-                Storage = Storage - (needs.StorageBytes ?? 0),
-                Bytes = Bytes - (2 * worker.Length) - WorkerBytes,
-            };
+            share.Workers += job.Workers.Count;
+            share.Bytes += JobBytes + job.Workers.Keys.Sum(BytesOf);
+        }
+
+        return _shares[name] = share;
+    }
+
+    private sealed class Share
+    {
+        public int Workers { get; set; }
+
+        public long Memory { get; private set; }
+
+        public long Storage { get; private set; }
+
+        /// <summary>The size of its task, without the fields of the jobs in <see cref="Models"/>.</summary>
+        public int Bytes { get; set; }
+
+        /// <summary>The jobs of its task, with the memory that their models take at least.</summary>
+        public Dictionary<string, long> Models { get; } = new(StringComparer.Ordinal);
+
+        public void Count(int change, string job, string worker, RoleNeeds? needs)
+        {
+            Workers += change;
+            Memory += change * (needs?.Role.Needs.MemoryBytes ?? 0);
+            Storage += change * (needs?.Role.Needs.StorageBytes ?? 0);
+            Bytes += change * BytesOf(worker);
+            Models[job] = Models.GetValueOrDefault(job) + (change * (needs?.LeastMemory ?? 0));
         }
     }
 }

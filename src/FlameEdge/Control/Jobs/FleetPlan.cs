@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Models.Declared;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -16,23 +17,22 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
     /// <summary>Places the job's workers on an idle fleet.</summary>
     public static FleetPlan Of(JobPlan plan, IReadOnlyList<PlacementOffer> fleet)
     {
-        var offers = fleet.ToDictionary(offer => offer.Birth.Agent, StringComparer.Ordinal);
+        var placer = new Placer(plan.Job, fleet);
         var planned = new Dictionary<WorkerId, PlannedWorker>();
         foreach (var worker in plan.Workers.OrderBy(worker => worker.Dataset is null))
         {
-            var choice = Placement.Choose(plan.Job, worker, [.. offers.Values]);
+            var choice = placer.Choose(worker);
             planned[worker.Id] = new(worker, choice.Agent, choice.Why);
             if (choice.Agent is { } agent)
             {
-                var role = plan.Job.Graph.Roles.First(role => role.Name == worker.Role);
-                var offer = offers[agent];
-                offers[agent] = offer with
+                var needs = placer.NeedsOf(worker.Role);
+                placer.Load(agent, offer => offer with
                 {
                     Workers = offer.Workers + 1,
-                    MemoryTaken = offer.MemoryTaken + (role.Needs.MemoryBytes ?? 0),
-                    MemoryOfJob = offer.MemoryOfJob + WorkerMemory.LeastOf(plan.Job, role),
-                    StorageTaken = offer.StorageTaken + (role.Needs.StorageBytes ?? 0),
-                };
+                    MemoryTaken = offer.MemoryTaken + (needs.Role.Needs.MemoryBytes ?? 0),
+                    MemoryOfJob = offer.MemoryOfJob + needs.LeastMemory,
+                    StorageTaken = offer.StorageTaken + (needs.Role.Needs.StorageBytes ?? 0),
+                });
             }
         }
 

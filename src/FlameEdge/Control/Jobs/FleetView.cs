@@ -1,3 +1,4 @@
+using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology.Reading;
@@ -12,14 +13,17 @@ internal sealed class FleetView(TimeSpan grace)
     public static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
     // More agents than a controller is made for; a name beyond them is dropped.
-    private const int MostAgents = 20_000;
+    private const int MostAgents = BulletinTopic.MostAgents;
 
     // Agents send metrics at least every 10 s.
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(30);
-    private readonly SortedDictionary<string, SeenAgent> agents = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SeenAgent> agents = new(StringComparer.Ordinal);
+    private SeenAgent[]? sorted;
+    private ILookup<string, SeenAgent>? holders;
     private TimeSpan firstSeen;
 
-    public IReadOnlyCollection<SeenAgent> Agents => agents.Values;
+    /// <summary>All agents, in the order of their names.</summary>
+    public IReadOnlyCollection<SeenAgent> Agents => sorted ??= [.. agents.Values.OrderBy(static agent => agent.Name, StringComparer.Ordinal)];
 
     /// <summary>Up to when losses are known to have lasted: the broker has since repeated something that was posted then.</summary>
     public TimeSpan ConfirmedUntil { get; private set; } = TimeSpan.MinValue;
@@ -35,7 +39,29 @@ internal sealed class FleetView(TimeSpan grace)
             return known;
         }
 
-        return SafeName.IsSafe(name) && agents.Count < MostAgents ? agents[name] = new SeenAgent(name, Later(now, firstSeen) + grace) : null;
+        if (!SafeName.IsSafe(name) || agents.Count >= MostAgents)
+        {
+            return null;
+        }
+
+        sorted = null;
+        return agents[name] = new SeenAgent(name, Later(now, firstSeen) + grace);
+    }
+
+    /// <summary>Takes an agent's birth; null if it was deleted.</summary>
+    public void Describe(SeenAgent agent, AgentBirth? birth)
+    {
+        agent.Birth = birth;
+        holders = null;
+    }
+
+    /// <summary>The agents that announce a dataset of this name.</summary>
+    public IEnumerable<SeenAgent> Holders(string dataset)
+    {
+        holders ??= agents.Values
+            .SelectMany(static agent => agent.Birth?.Datasets ?? [], static (agent, known) => (known.Name, Agent: agent))
+            .ToLookup(static entry => entry.Name, static entry => entry.Agent, StringComparer.Ordinal);
+        return holders[dataset];
     }
 
     /// <summary>A life sign.</summary>
@@ -54,7 +80,7 @@ internal sealed class FleetView(TimeSpan grace)
         else if (agent is { Birth: null, State: null, Foreign.Count: 0 })
         {
             // A tool or another controller that has left, or an agent whose other notices come later.
-            agents.Remove(name);
+            Remove(name);
         }
         else if (agent.LostSince is null || agent.LostSince > now)
         {
@@ -115,7 +141,12 @@ internal sealed class FleetView(TimeSpan grace)
     }
 
     /// <summary>A device was retired.</summary>
-    public void Remove(string name) => agents.Remove(name);
+    public void Remove(string name)
+    {
+        agents.Remove(name);
+        sorted = null;
+        holders = null;
+    }
 
     /// <summary>This side has a new connection. Nobody was watched meanwhile: every loss begins anew, and who is not seen again in time is lost.</summary>
     public void Reconnected(TimeSpan now)

@@ -10,6 +10,7 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class JobLife
 {
     private readonly List<JobEvent> _happened = [];
+    private readonly HashSet<string> _restarted = new(StringComparer.Ordinal);
     private readonly WorkerPlaces _places;
     private readonly WorkerRetries _retries;
     private readonly DrainedWorkers _drained;
@@ -74,7 +75,7 @@ internal sealed class JobLife
     /// <summary>Takes a report from the agent of the top aggregator.</summary>
     public void Hear(string agent, TopAggregatorReport report)
     {
-        if (!Record.Workers.Exists(worker => Reading.IsTop(worker) && worker.Agent == agent && worker.Phase is not null))
+        if (!Record.Workers.Exists(worker => worker.Agent == agent && Reading.IsTop(worker) && worker.Phase is not null))
         {
             return;
         }
@@ -116,10 +117,23 @@ internal sealed class JobLife
         && Record.Checkpoints.TrueForAll(known => known.Hash != offered.Hash && (known.Run != offered.Run || known.Round < offered.Round));
 
     /// <summary>An agent has restarted, or its data has changed. It may get the workers that it refused or failed before.</summary>
-    public void Forget(string agent)
+    public void Forget(string agent) => _restarted.Add(agent);
+
+    /// <summary>Acts on <see cref="Forget"/>, in one pass for all agents. A review begins with it.</summary>
+    public void Forgive()
     {
-        Record.Workers.ForEach(worker => worker.Refused.Remove(agent));
-        _retries.Forgive(agent);
+        if (_restarted.Count == 0)
+        {
+            return;
+        }
+
+        foreach (var worker in Record.Workers.Where(static worker => worker.Refused.Count > 0))
+        {
+            worker.Refused.Keys.Where(_restarted.Contains).ToList().ForEach(agent => worker.Refused.Remove(agent));
+        }
+
+        _retries.Forgive(_restarted);
+        _restarted.Clear();
     }
 
     /// <summary>Takes another text for the running job. <see cref="JobText.Differences"/> has allowed it.</summary>
@@ -180,7 +194,7 @@ internal sealed class JobLife
             worker.Why = report.Reason;
             worker.DoneSince = report.Phase == WorkPhase.Done ? worker.DoneSince ?? now.World : null;
             Record.Round = Math.Max(Record.Round, Reading.IsTop(worker) ? Possible(report.Round) : 0);
-            if (report.Phase == WorkPhase.Failed && _retries.Fail(worker, Reading, now))
+            if (report.Phase == WorkPhase.Failed && _retries.Fail(worker, Reading, now) && !IsOver)
             {
                 var why = $"{worker.Id} failed {worker.Tries} times, at last on {agent}: {worker.Why ?? "it did not say why"}";
                 Ending.End(JobPhase.Failed, JobReasons.WithUnplaced(why, Record), now);

@@ -5,13 +5,16 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
 {
     private List<string> _leftOut = [];
 
+    // The job is read again once, however many devices are retired together.
+    private bool _hasLostData;
+
     /// <summary>Names the datasets that match a pattern and cannot join, if there are any.</summary>
     public string? Warning => BoardMembers.Warning(_leftOut);
 
     /// <summary>Follows the datasets that the fleet has on board.</summary>
     public void Follow(FleetView fleet)
     {
-        if (patterns.Count > 0 && HasNewData(fleet))
+        if ((patterns.Count > 0 && HasNewData(fleet)) || _hasLostData)
         {
             ReadAgain();
         }
@@ -36,12 +39,8 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
         record.UsedNames.AddRange(record.Joined.Where(dataset => dataset.Agent == agent).Select(dataset => dataset.Id));
         var removed = record.Joined.RemoveAll(dataset => dataset.Agent == agent);
         removed += record.OnBoard.RemoveAll(dataset => workers.Exists(worker => worker.Dataset == dataset.Name)
-            && !fleet.Agents.Any(other => other.Name != agent && other.Announces(dataset.Name)));
-        if (removed > 0)
-        {
-            ReadAgain();
-        }
-
+            && !fleet.Holders(dataset.Name).Any(other => other.Name != agent));
+        _hasLostData |= removed > 0;
         foreach (var worker in workers)
         {
             worker.Refused[agent] = "it was retired";
@@ -74,6 +73,7 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
     {
         places.Reading = new(record, patterns);
         places.HasChanged = true;
+        _hasLostData = false;
     }
 
     private bool HasNewData(FleetView fleet)

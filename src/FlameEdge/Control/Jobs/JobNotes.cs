@@ -9,6 +9,8 @@ internal static class JobNotes
 {
     // A retained notice holds 4 KiB, and letters of other scripts take up to three bytes each.
     private const int LongestReason = 700;
+    private static readonly Dictionary<WorkPhase, string> s_phaseNames =
+        Enum.GetValues<WorkPhase>().ToDictionary(static phase => phase, static phase => phase.ToString().ToLowerInvariant());
 
     public static JobStatus Status(JobLife life, string controller, long epoch)
     {
@@ -56,5 +58,8 @@ internal static class JobNotes
     }
 
     private static string PhaseOf(WorkerRecord worker) =>
-        worker.Agent is null ? "unplaced" : worker.MissingWhy == "lost" ? "lost" : worker.RetryAt is not null ? "failed" : worker.Phase is { } phase ? phase.ToString().ToLowerInvariant() : nameof(WorkPhase.Starting).ToLowerInvariant();
+        worker.Agent is null ? "unplaced"
+        : worker.MissingWhy == "lost" ? "lost"
+        : worker.RetryAt is not null ? "failed"
+        : s_phaseNames.GetValueOrDefault(worker.Phase ?? WorkPhase.Starting) ?? $"{worker.Phase}";
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -8,6 +9,7 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class JobReading
 {
     private readonly HashSet<RoleName> tops = [];
+    private readonly Dictionary<RoleName, RoleNeeds?> needs = [];
 
     public JobReading(JobRecord record, IReadOnlyList<string> patterns)
     {
@@ -48,6 +50,10 @@ internal sealed class JobReading
     /// <summary>True for a worker that learns from a dataset of its own.</summary>
     public bool IsLearner(WorkerRecord worker) => worker.Dataset is not null && !IsTop(worker);
 
-    /// <summary>A worker's role; null where the job cannot be run.</summary>
-    public RoleSpec? RoleOf(WorkerRecord worker) => Job?.Graph.Roles.FirstOrDefault(role => role.Name == worker.Role);
+    /// <summary>What a worker's role needs; null if the job cannot be run.</summary>
+    public RoleNeeds? NeedsOf(WorkerRecord worker) => needs.TryGetValue(worker.Role, out var known)
+        ? known
+        : needs[worker.Role] = NeedsOf(worker.Role);
+
+    private RoleNeeds? NeedsOf(RoleName name) => Job?.Graph.Roles.FirstOrDefault(role => role.Name == name) is { } role ? new(Job, role) : null;
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Rounds;
 
 namespace FlameEdge.Control.Jobs;
@@ -96,6 +97,12 @@ internal sealed class JobRecord
     public IReadOnlyList<NumberScore>? Numbers { get; set; }
 
     public IReadOnlyList<FeatureShare>? Importance { get; set; }
+
+    /// <summary>The parts that are stored beside the record; null for a small job.</summary>
+    public JobPages? Pages { get; set; }
+
+    /// <summary>A copy that shares its lists.</summary>
+    public JobRecord Copy() => (JobRecord)MemberwiseClone();
 }
 
 /// <summary>What the operator wants of a job.</summary>
@@ -111,6 +118,8 @@ internal enum DesiredState
 /// <summary>JSON of what a controller remembers, generated ahead of time.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(JobRecord))]
+[JsonSerializable(typeof(List<WorkerRecord>))]
+[JsonSerializable(typeof(List<JoinedDataset>))]
 [JsonSerializable(typeof(ControllerMemory))]
 [JsonSerializable(typeof(TopAggregatorReport))]
 [JsonSerializable(typeof(ModelNote))]

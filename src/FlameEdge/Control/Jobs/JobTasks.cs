@@ -25,7 +25,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             .Select(worker => (Agent: worker.Agent!, Worker: worker is { RetryAt: null, IsLeaving: false } ? worker : null))
             .Concat(Refusers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
             .GroupBy(entry => entry.Agent, entry => entry.Worker, StringComparer.Ordinal)
-            .Select(group => (group.Key, TaskOf([.. group.OfType<WorkerRecord>()], document, desired, hasOlderAgent)));
+            .Select(group => (group.Key, TaskFor(fleet.Find(group.Key), [.. group.OfType<WorkerRecord>()], document, desired, hasOlderAgent)));
     }
 
     /// <summary>Agents that have refused a trainer and may take it again. They keep its state, such as its spent privacy budget.</summary>
@@ -34,6 +34,21 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
         .SelectMany(worker => worker.Refused.Keys)
         .Distinct(StringComparer.Ordinal)
         .Where(agent => fleet.Find(agent) is { IsDraining: false });
+
+    private static bool Lists(TaskJob task, List<WorkerRecord> workers) =>
+        task.Workers.Count == workers.Count && workers.TrueForAll(worker =>
+            task.Workers.GetValueOrDefault(worker.Id, -1) == worker.Attempt
+            && task.Leased.Contains(worker.Id) == worker.LeaseSeconds.HasValue
+            && task.Checkpoints?.GetValueOrDefault(worker.Id) == worker.Checkpoint);
+
+    // The part that the agent already has is returned as the same object, so its task is not written again to compare it.
+    private TaskJob TaskFor(SeenAgent? agent, List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent) =>
+        agent?.Told?.Jobs.FirstOrDefault(work => work.Job == record.Job) is { } known
+        && (known.Generation, known.Document, known.Desired, known.HasCurrentRules) == (record.Generation, document, desired, !hasOlderAgent)
+        && known.LeaseSeconds.Equals(places.Reading.Terms.Lease.TotalSeconds)
+        && Lists(known, workers)
+            ? known
+            : TaskOf(workers, document, desired, hasOlderAgent);
 
     private TaskJob TaskOf(List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent)
     {

@@ -21,6 +21,11 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
     /// <summary>The files that a device uses, by the name that it gives them; null for none.</summary>
     public IReadOnlyDictionary<string, string>? Of(SeenAgent agent)
     {
+        if (agent.Birth?.Uses is null)
+        {
+            return null;
+        }
+
         var found = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var name in NamesOf(agent))
         {

@@ -77,7 +77,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         {
             if (core.Fleet.Find(name) is { } gone)
             {
-                gone.Birth = null;
+                core.Fleet.Describe(gone, null);
             }
 
             return null;
@@ -113,7 +113,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             }
         }
 
-        agent.Birth = birth;
+        core.Fleet.Describe(agent, birth);
         return null;
     }
 

@@ -30,7 +30,7 @@ internal static class OnBoard
         }
 
         var isGone = agent.IsUp ? agent.Birth is { } birth && birth.DatasetCount <= birth.Datasets.Count && !agent.Announces(dataset) : agent.IsDraining;
-        return isGone && !fleet.Agents.Any(other => other != agent && other.IsUp && other.Announces(dataset));
+        return isGone && !fleet.Holders(dataset).Any(other => other != agent && other.IsUp);
     }
 
     private static bool SafeToName(string name) => Topology.Reading.SafeName.IsSafe(name);

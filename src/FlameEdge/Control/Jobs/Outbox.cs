@@ -4,11 +4,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Posts notices one after the other, so that a broker that is away holds nobody up. Of a retained notice only the newest waits.</summary>
+/// <summary>Posts notices in the background, so that the controller never waits for the broker.</summary>
+/// <remarks>Of a retained notice only the newest waits. Tasks that follow each other go together, all other notices one by one.</remarks>
 internal sealed class Outbox(IBulletin bulletin)
 {
     // Events that wait; the oldest tell least.
     private const int MostEvents = 1024;
+    private const int MostTasksInFlight = 64;
     private readonly Lock gate = new();
     private readonly LinkedList<(BulletinTopic Topic, byte[]? Json)> waiting = [];
     private readonly Dictionary<BulletinTopic, LinkedListNode<(BulletinTopic Topic, byte[]? Json)>> retained = [];
@@ -51,45 +53,49 @@ internal sealed class Outbox(IBulletin bulletin)
     {
         while (true)
         {
-            if (Take() is not var (topic, json))
+            if (Take() is { Count: > 0 } notices)
+            {
+                await Task.WhenAll(notices.Select(notice => SendAsync(notice.Topic, notice.Json, cancellationToken)));
+            }
+            else
             {
                 await posted.WaitAsync(cancellationToken);
-                continue;
-            }
-
-            try
-            {
-                await (json is null ? bulletin.ClearAsync(topic, cancellationToken) : bulletin.PostAsync(topic, json, cancellationToken));
-            }
-            catch (ChannelException)
-            {
-                // What is retained is repeated after the next connect; an event told too late tells nothing.
             }
         }
     }
 
-    private (BulletinTopic Topic, byte[]? Json)? Take()
+    private async Task SendAsync(BulletinTopic topic, byte[]? json, CancellationToken cancellationToken)
     {
+        try
+        {
+            await (json is null ? bulletin.ClearAsync(topic, cancellationToken) : bulletin.PostAsync(topic, json, cancellationToken));
+        }
+        catch (ChannelException)
+        {
+            // What is retained is repeated after the next connect; an event told too late tells nothing.
+        }
+    }
+
+    // Only one task waits for each agent, so the order among those in flight does not matter.
+    private List<(BulletinTopic Topic, byte[]? Json)> Take()
+    {
+        List<(BulletinTopic Topic, byte[]? Json)> taken = [];
         lock (gate)
         {
-            if (waiting.First is not { } first)
+            while (waiting.First is { Value: var notice } && (taken.Count == 0 || GoesWith(taken, notice.Topic)))
             {
-                return null;
+                waiting.RemoveFirst();
+                retained.Remove(notice.Topic);
+                events -= notice.Topic.IsRetained ? 0 : 1;
+                taken.Add(notice);
             }
-
-            waiting.RemoveFirst();
-            if (!first.Value.Topic.IsRetained)
-            {
-                events--;
-            }
-            else if (retained.GetValueOrDefault(first.Value.Topic) == first)
-            {
-                retained.Remove(first.Value.Topic);
-            }
-
-            return first.Value;
         }
+
+        return taken;
     }
+
+    private static bool GoesWith(List<(BulletinTopic Topic, byte[]? Json)> taken, BulletinTopic next) =>
+        taken.Count < MostTasksInFlight && taken[0].Topic.Kind == BulletinKind.Task && next.Kind == BulletinKind.Task;
 
     private LinkedListNode<(BulletinTopic Topic, byte[]? Json)>? First()
     {

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
@@ -8,11 +9,14 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>What a controller has told and stored, so that nothing is said twice.</summary>
 internal sealed class PostedNotices(string controller)
 {
+    // More would push the events about the whole job out of the outbox.
+    private const int MostWorkerEvents = 1000;
+
     // Who asked something of a job that is not here has read the answer by then; an answer to a submission stays, for it says what became of the job.
     private static readonly TimeSpan AnswerStays = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<BulletinTopic, byte[]> told = [];
-    private readonly Dictionary<string, byte[]> stored = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, StoredJob> stored = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (byte[] Body, long Revision)> tasks = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (string? Request, string Why)> refusals = new(StringComparer.Ordinal);
     private readonly List<(string Job, JobEvent Event)> happened = [];
@@ -74,12 +78,7 @@ internal sealed class PostedNotices(string controller)
     {
         foreach (var (job, life) in jobs)
         {
-            var json = FleetJson.Write(life.Record, ControllerJson.Default.JobRecord);
-            if (!stored.TryGetValue(job, out var known) || !known.AsSpan().SequenceEqual(json))
-            {
-                stored[job] = json;
-                effects.Changes.Add(new StateChange(ControllerCore.Jobs, job, json, IsManifest: true));
-            }
+            (stored.TryGetValue(job, out var known) ? known : stored[job] = new()).Store(life.Record, effects);
         }
 
         foreach (var job in cleared.Where(job => stored.Remove(job)))
@@ -98,13 +97,19 @@ internal sealed class PostedNotices(string controller)
         var wanted = core.Tasks(now);
         foreach (var agent in core.Fleet.Agents)
         {
-            var jobs = wanted.GetValueOrDefault(agent.Name) ?? [];
+            var jobs = wanted[agent.Name].ToList();
+            jobs.Sort(static (one, other) => string.CompareOrdinal(one.Job, other.Job));
             if (agent.Birth is null && jobs.Count == 0 && !tasks.ContainsKey(agent.Name))
             {
                 continue;
             }
 
             var task = new AgentTask { Epoch = core.Epoch, Controller = controller, Revision = 0, Jobs = jobs, IsDraining = agent.IsDraining, Models = core.Models.Of(agent) };
+            if (agent.Told is { } last && IsSame(last, task))
+            {
+                continue;
+            }
+
             var body = FleetJson.Write(task, FleetJson.Default.AgentTask);
             if (tasks.TryGetValue(agent.Name, out var known) && known.Body.AsSpan().SequenceEqual(body))
             {
@@ -136,7 +141,7 @@ internal sealed class PostedNotices(string controller)
         Outdate(now, effects);
         foreach (var (name, life) in jobs)
         {
-            happened.AddRange(life.TakeEvents().Select(what => (name, what)));
+            happened.AddRange(Bounded(name, life.TakeEvents(), effects).Select(what => (name, what)));
             var (request, why) = refusals.GetValueOrDefault(name);
             Retain(name, BulletinKind.Spec, FleetJson.Write(JobNotes.Summary(life), FleetJson.Default.JobSummary), effects);
             var status = JobNotes.Status(life, controller, epoch);
@@ -157,6 +162,25 @@ internal sealed class PostedNotices(string controller)
 
         happened.Clear();
         TakeDown(jobs, effects);
+    }
+
+    private static bool IsSame(AgentTask one, AgentTask other) =>
+        (one.Epoch, one.IsDraining, one.Models?.Count) == (other.Epoch, other.IsDraining, other.Models?.Count)
+        && one.Jobs.SequenceEqual(other.Jobs)
+        && (one.Models is null || one.Models.SequenceEqual(other.Models!)); // Their counts are equal.
+
+    private static List<JobEvent> Bounded(string job, IReadOnlyList<JobEvent> events, Effects effects)
+    {
+        var ofWorkers = 0;
+        var kept = events.Where(what => what.Worker is null || ++ofWorkers <= MostWorkerEvents).ToList();
+        if (kept.Count < events.Count)
+        {
+            effects.Warnings.Add(
+                $"job '{job}' has {ofWorkers} events about single workers at once, and only the first {MostWorkerEvents} are posted. "
+                + "Its state counts all workers");
+        }
+
+        return kept;
     }
 
     private void Outdate(Moment now, Effects effects)

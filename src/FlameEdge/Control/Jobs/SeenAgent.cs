@@ -12,6 +12,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     public string Name { get; } = name;
 
+    /// <summary>Set by <see cref="FleetView.Describe"/>, which keeps an index of the datasets.</summary>
     public AgentBirth? Birth { get; set; }
 
     public AgentState? State { get; private set; }
@@ -82,8 +83,13 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     // A long state lists what fits and counts all: what is left out is in the one phase that has more than are listed.
     private static WorkPhase? RestOf(AgentState state)
     {
+        if (state.WorkCount is null)
+        {
+            return null;
+        }
+
         var listed = state.Work.CountBy(report => report.Phase).ToDictionary();
-        var more = Enum.GetValues<WorkPhase>().Where(phase => state.WorkCount?.GetValueOrDefault(phase.ToString().ToLowerInvariant()) > listed.GetValueOrDefault(phase)).ToList();
+        var more = Enum.GetValues<WorkPhase>().Where(phase => state.WorkCount.GetValueOrDefault(phase.ToString().ToLowerInvariant()) > listed.GetValueOrDefault(phase)).ToList();
         return more is [var only] ? only : null;
     }
 

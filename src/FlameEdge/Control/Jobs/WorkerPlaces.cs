@@ -1,5 +1,4 @@
 using FlameEdge.Control.Fleet;
-using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
@@ -46,7 +45,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             }
 
             Unload(load, worker);
-            var choice = Placement.Choose(job, worker.ToPlan() with { Agent = null }, load.OffersFor(record.Job, worker));
+            var choice = load.Choose(record.Job, job, worker);
             if (choice.Agent is { } to)
             {
                 happened.Add(new JobEvent { Event = "move", Generation = record.Generation, Worker = worker.Id, From = from, To = to, Attempt = worker.Attempt + 1, Why = $"{from} has been lost for longer than its lease of {seconds:0.#} s" });
@@ -84,7 +83,8 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     }
 
     private bool IsMovable(WorkerRecord worker, FleetView fleet) =>
-        worker.Dataset is not { } dataset || !Reading.IsBound(worker) && fleet.Agents.Any(other => other.Name != worker.Agent && other.IsCandidate && other.Announces(dataset));
+        worker.Dataset is not { } dataset
+        || (!Reading.IsBound(worker) && fleet.Holders(dataset).Any(other => other.Name != worker.Agent && other.IsCandidate));
 
     /// <summary>Gives a place to each worker that has none.</summary>
     public void Place(JobSpec job, FleetView fleet, FleetLoad load, Moment now)
@@ -94,7 +94,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         // Who must be where its data is comes first: the others have a choice.
         foreach (var worker in record.Workers.Where(worker => worker.Agent is null).OrderBy(worker => worker.Dataset is null))
         {
-            var choice = Placement.Choose(job, worker.ToPlan() with { Agent = null }, load.OffersFor(record.Job, worker));
+            var choice = load.Choose(record.Job, job, worker);
             worker.Why = choice.Why;
             if (choice.Agent is { } agent)
             {
@@ -143,11 +143,9 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
 
     /// <summary>Counts a worker that has a place.</summary>
     public void Load(FleetLoad load, WorkerRecord worker) =>
-        load.Add(worker.Agent!, record.Job, worker.Id, Reading.RoleOf(worker)?.Needs ?? new(), LeastOf(worker)); // not null: it has a place
+        load.Add(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
 
     /// <summary>No longer counts a worker at its place.</summary>
     public void Unload(FleetLoad load, WorkerRecord worker) =>
-        load.Remove(worker.Agent!, record.Job, worker.Id, Reading.RoleOf(worker)?.Needs ?? new(), LeastOf(worker)); // not null: it has a place
-
-    private long LeastOf(WorkerRecord worker) => Reading.RoleOf(worker) is { } role ? WorkerMemory.LeastOf(Reading.Job!, role) : 0; // not null: the role is its
+        load.Remove(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
 }

@@ -18,6 +18,8 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     private static readonly TimeSpan LongestFarewell = TimeSpan.FromMinutes(1);
     private int excuses;
     private int excusesOfTrainers;
+    private int learners;
+    private int learnersLeft;
 
     /// <summary>Notes who works while others are missing, and forgets the failures of those who have recovered.</summary>
     public void Look(JobReading reading, Moment now)
@@ -31,6 +33,9 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
                 (worker.Tries, worker.Failures, worker.Failure) = (0, 0, null);
             }
         }
+
+        learners = record.Workers.Count(reading.IsLearner);
+        learnersLeft = record.Workers.Count(worker => worker.Failures <= reading.Terms.Retries && reading.IsLearner(worker));
     }
 
     /// <summary>A worker's attempt has failed.</summary>
@@ -39,8 +44,10 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     {
         worker.Tries++;
         worker.Failure = worker.Why;
+        var wasOut = worker.Failures > reading.Terms.Retries;
         worker.Failures += worker.WasShort ? 0 : 1;
         var isOut = worker.Failures > reading.Terms.Retries;
+        learnersLeft -= isOut && !wasOut && reading.IsLearner(worker) ? 1 : 0;
         if (isOut && !IsSpare(worker, reading))
         {
             return true;
@@ -51,10 +58,10 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         return false;
     }
 
-    /// <summary>The agent of these workers runs anew, or its data has changed: they are tried at once.</summary>
-    public void Forgive(string agent)
+    /// <summary>These agents run anew, or their data has changed: their workers are tried at once.</summary>
+    public void Forgive(IReadOnlySet<string> agents)
     {
-        foreach (var worker in record.Workers.Where(worker => worker.Agent == agent && worker.RetryAt is not null))
+        foreach (var worker in record.Workers.Where(worker => worker is { Agent: { } agent, RetryAt: not null } && agents.Contains(agent)))
         {
             (worker.Tries, worker.Failures, worker.RetryAt) = (0, 0, DateTimeOffset.MinValue);
         }
@@ -138,9 +145,6 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     };
 
     // A trainer without which the others are a quorum.
-    private bool IsSpare(WorkerRecord worker, JobReading reading)
-    {
-        var learners = record.Workers.FindAll(reading.IsLearner);
-        return reading.Job is { } job && reading.IsLearner(worker) && learners.Count(other => other.Failures <= reading.Terms.Retries) >= job.Rounds.QuorumOf(learners.Count);
-    }
+    private bool IsSpare(WorkerRecord worker, JobReading reading) =>
+        reading.Job is { } job && reading.IsLearner(worker) && learnersLeft >= job.Rounds.QuorumOf(learners);
 }

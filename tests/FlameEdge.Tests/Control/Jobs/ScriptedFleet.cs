@@ -47,6 +47,9 @@ internal sealed class ScriptedFleet
     /// <summary>Every document that agents could fetch.</summary>
     public Dictionary<string, JobDocument> Documents { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>All stored content by its hash: documents, and the pages of large jobs.</summary>
+    public Dictionary<string, byte[]> Content { get; } = new(StringComparer.Ordinal);
+
     private Moment Now => new(Clock, Start + Clock);
 
     public static AgentBirth Birth(string agent, params string[] datasets) => new()
@@ -118,7 +121,11 @@ internal sealed class ScriptedFleet
         state.CommitAsync(Last.Changes, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
         foreach (var (hash, content) in Last.Content)
         {
-            Documents[hash] = FleetJson.Read(content, FleetJson.Default.JobDocument)!;
+            Content[hash] = content;
+            if (FleetJson.Read(content, FleetJson.Default.JobDocument) is { } document)
+            {
+                Documents[hash] = document;
+            }
         }
 
         foreach (var (topic, json) in Last.Notices)
@@ -155,7 +162,8 @@ internal sealed class ScriptedFleet
         Options = new() { Session = $"s{sessions++}" };
         Core = new(Options);
         Clock += after ?? TimeSpan.FromSeconds(2);
-        Core.Load(Read(ControllerCore.Self), [.. state.ListAsync(ControllerCore.Jobs, CancellationToken.None).AsTask().GetAwaiter().GetResult().Select(entry => entry.Value)]); // in memory: it is done already
+        var jobs = state.ListAsync(ControllerCore.Jobs, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
+        Core.Load(Read(ControllerCore.Self), jobs.Select(entry => entry.Value), Content);
         foreach (var (topic, json) in Board.ToList())
         {
             Core.Intake.Take(new(topic, json), Now);

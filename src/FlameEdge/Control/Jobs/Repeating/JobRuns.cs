@@ -103,10 +103,10 @@ internal sealed class FleetTrial
     public string? Model { get; set; }
 
     /// <summary>Agents that try it.</summary>
-    public List<string> Agents { get; set; } = [];
+    public HashSet<string> Agents { get; set; } = new(StringComparer.Ordinal);
 
     /// <summary>Those that use it by now.</summary>
-    public List<string> Taken { get; set; } = [];
+    public HashSet<string> Taken { get; set; } = new(StringComparer.Ordinal);
 
     /// <summary>Those that do not want it, with their reason.</summary>
     public Dictionary<string, string> Refused { get; set; } = new(StringComparer.Ordinal);

@@ -31,7 +31,7 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         var tried = LearnedModelName.Of(name.Job, hash);
         if (used == tried)
         {
-            trial.Taken = [.. trial.Taken.Union([agent])];
+            trial.Taken.Add(agent);
             trial.Refused.Remove(agent);
         }
         else if (note.Refused?.Contains(tried, StringComparison.Ordinal) == true)
@@ -78,15 +78,16 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
     // Who has been lost for long does not decide, unless nobody else is there.
     private void Choose(FleetTrial trial, int? canaries, List<string> users, Moment now, Effects effects)
     {
-        trial.Agents.RemoveAll(agent => !mayWork(agent) || (fleet.Of(agent, now.Own)?.Birth is not null && !users.Contains(agent)));
+        var known = users.ToHashSet(StringComparer.Ordinal);
+        trial.Agents.RemoveWhere(agent => !mayWork(agent) || (fleet.Of(agent, now.Own)?.Birth is not null && !known.Contains(agent)));
         var free = users.Where(agent => fleet.Find(agent)?.IsUp == true).Except(trial.Agents, StringComparer.Ordinal).ToList();
         var lost = trial.Agents.Where(agent => IsLost(agent, now, effects)).ToList();
         if (free.Count + trial.Agents.Count > lost.Count)
         {
-            trial.Agents.RemoveAll(lost.Contains);
+            trial.Agents.ExceptWith(lost);
         }
 
-        trial.Agents.AddRange(free.Take((canaries ?? int.MaxValue) - trial.Agents.Count));
+        trial.Agents.UnionWith(free.Take((canaries ?? int.MaxValue) - trial.Agents.Count));
     }
 
     private bool IsLost(string agent, Moment now, Effects effects)

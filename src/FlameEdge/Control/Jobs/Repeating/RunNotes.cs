@@ -18,10 +18,17 @@ internal static class RunNotes
             NextRun = NextRun.TimeOf(life),
             FormerAccuracy = runs.Start?.Accuracy,
             FormerNumbers = runs.Start?.Numbers?.Select(static number => number with { Mean = null, Last = null }).ToList(),
-            Trial = runs.Trial is { } trial ? new([.. trial.Agents.Take(MostAgents)], trial.Agents.Count, trial.Agents.Count(trial.Taken.Contains)) { Model = NameOf(record, trial.Model), Until = trial.Until } : null,
+            Trial = runs.Trial is { } trial ? TrialOf(record, trial) : null,
             RefusedModel = runs.Refused,
         };
     }
+
+    private static JobTrial TrialOf(JobRecord record, FleetTrial trial) =>
+        new([.. trial.Agents.Order(StringComparer.Ordinal).Take(MostAgents)], trial.Agents.Count, trial.Agents.Count(trial.Taken.Contains))
+        {
+            Model = NameOf(record, trial.Model),
+            Until = trial.Until,
+        };
 
     private static string? NameOf(JobRecord record, string? model) => model is null ? null : LearnedModelName.Of(record.Job, model);
 }

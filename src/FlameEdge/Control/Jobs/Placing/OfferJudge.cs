@@ -1,0 +1,42 @@
+using FlameEdge.Channels;
+
+namespace FlameEdge.Control.Jobs.Placing;
+
+/// <summary>Judges whether an agent has room for one more worker of a role.</summary>
+/// <param name="Needs">What the role needs.</param>
+/// <param name="TaskBytes">What the worker adds to the agent's task.</param>
+internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
+{
+    /// <summary>All that the agent lacks, a sentence each. More load never removes one.</summary>
+    public List<string> Shortfalls(PlacementOffer offer)
+    {
+        if (offer.Refusal is { } refusal)
+        {
+            return [refusal];
+        }
+
+        var (birth, limits) = (offer.Birth, offer.Birth.Limits);
+        var left = limits with
+        {
+            MemoryBytes = Fitness.MemoryOf(birth) - offer.MemoryTaken,
+            StorageBytes = (limits.StorageBytes ?? birth.Hardware.FreeStorageBytes) - offer.StorageTaken,
+        };
+        var found = Fitness.Shortfalls(Needs, birth with { Limits = left }, Fitness.MemoryOf(birth) - offer.MemoryOfJob);
+        if (limits.Workers <= offer.Workers)
+        {
+            found.Add($"workers: has {offer.Workers}, at most {limits.Workers}");
+        }
+
+        foreach (var support in Needs.Supports.Except(birth.Supports, StringComparer.Ordinal))
+        {
+            found.Add($"supports: needs {support}, has {(birth.Supports.Count > 0 ? string.Join(" and ", birth.Supports) : "nothing")}");
+        }
+
+        if (!offer.HasRoom || offer.TaskBytesLeft < TaskBytes)
+        {
+            found.Add($"task: another worker does not fit its {BulletinTopic.MaximumRetainedBytes} bytes");
+        }
+
+        return found;
+    }
+}

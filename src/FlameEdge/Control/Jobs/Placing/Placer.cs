@@ -1,0 +1,111 @@
+using System.Collections.ObjectModel;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Control.Jobs.Placing;
+
+/// <summary>Chooses agents for many workers of a job by the rule of <see cref="Placement"/>, without a search for each.</summary>
+internal sealed class Placer
+{
+    private readonly PlacementOffer[] _offers;
+    private readonly ILookup<string, int> _byName;
+    private readonly Dictionary<bool, ILookup<string, int>> _byDataset = [];
+    private readonly Dictionary<RoleName, RoleNeeds> _needs = [];
+    private readonly Dictionary<OfferJudge, AgentHeap> _heaps = [];
+
+    // Such a reason judges every agent. Workers of a role share it until a load changes.
+    private readonly Dictionary<(OfferJudge Judge, string Refusals), string> _reasons = [];
+
+    public Placer(JobSpec job, IEnumerable<PlacementOffer> offers)
+    {
+        Job = job;
+        _offers = [.. offers];
+        _byName = All.ToLookup(index => _offers[index].Birth.Agent, StringComparer.Ordinal);
+    }
+
+    public JobSpec Job { get; }
+
+    private IEnumerable<int> All => Enumerable.Range(0, _offers.Length);
+
+    public RoleNeeds NeedsOf(RoleName role) => _needs.TryGetValue(role, out var needs)
+        ? needs
+        : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role));
+
+    /// <summary>Changes the offer of an agent that has got more to do. Its load must not fall.</summary>
+    public void Load(string agent, Func<PlacementOffer, PlacementOffer> change)
+    {
+        foreach (var index in _byName[agent])
+        {
+            _offers[index] = change(_offers[index]);
+            _reasons.Clear();
+        }
+    }
+
+    /// <summary>The best agent for a worker, or why there is none.</summary>
+    /// <param name="worker">The worker.</param>
+    /// <param name="refused">Agents that have refused it, with their reasons.</param>
+    /// <param name="taskBytes">What it adds to a task.</param>
+    public PlacementChoice Choose(WorkerPlan worker, IReadOnlyDictionary<string, string>? refused = null, int taskBytes = 0)
+    {
+        refused ??= ReadOnlyDictionary<string, string>.Empty;
+        var judge = new OfferJudge(NeedsOf(worker.Role), taskBytes);
+        if (Placement.DataOf(Job, worker) is not { } id)
+        {
+            return Anywhere(judge, refused);
+        }
+
+        var dataset = Job.Datasets[id];
+        if (HomesOf(id, dataset, refused) is { Count: > 0 } homes)
+        {
+            var best = homes.Where(home => judge.Shortfalls(home).Count == 0).MinBy(AgentHeap.RankOf, AgentHeap.Order);
+            return best is null ? new(null, Reason(homes, judge)) : new(best.Birth.Agent, null);
+        }
+
+        return dataset switch
+        {
+            { Agent: { } agent } => new(null, $"its data '{id}' is on {agent}, which is offline"),
+            { Source: null } => new(null, $"its data '{id}' is on no agent that is online"),
+            _ => Anywhere(judge, refused),
+        };
+    }
+
+    private static string Reason(IEnumerable<PlacementOffer> homes, OfferJudge judge) =>
+        Placement.Grouped(homes.SelectMany(judge.Shortfalls, static (home, text) => (text, home.Birth.Agent)));
+
+    private PlacementChoice Anywhere(OfferJudge judge, IReadOnlyDictionary<string, string> refused)
+    {
+        if (_offers.Length == 0)
+        {
+            return new(null, "no agent is online");
+        }
+
+        var heap = _heaps.TryGetValue(judge, out var known) ? known : _heaps[judge] = new(_offers, judge);
+        if (heap.Best(refused) is { } agent)
+        {
+            return new(agent, null);
+        }
+
+        var key = (judge, string.Concat(refused.Select(static refusal => $"{refusal.Key} {refusal.Value.Length} {refusal.Value}")));
+        return new(null, _reasons.TryGetValue(key, out var why) ? why : _reasons[key] = Reason(OffersAt(All, refused), judge));
+    }
+
+    private List<PlacementOffer> HomesOf(DatasetId id, DatasetSpec dataset, IReadOnlyDictionary<string, string> refused)
+    {
+        var named = dataset.Agent is { } agent ? _byName[agent.Value] : [];
+        List<PlacementOffer> homes = [.. OffersAt(named, refused)];
+
+        // With a name on its device, data of the same name on other devices is theirs.
+        return dataset.NameOnDevice is not null || homes.Exists(static home => home.Refusal is null)
+            ? homes
+            : [.. OffersAt(Holders(dataset.IsLive)[id.Value].Union(named), refused)];
+    }
+
+    private ILookup<string, int> Holders(bool isLive) => _byDataset.TryGetValue(isLive, out var known)
+        ? known
+        : _byDataset[isLive] = All
+            .SelectMany(index => _offers[index].Birth.DatasetsFor(isLive), static (index, dataset) => (dataset.Name, Index: index))
+            .ToLookup(static entry => entry.Name, static entry => entry.Index, StringComparer.Ordinal);
+
+    private IEnumerable<PlacementOffer> OffersAt(IEnumerable<int> indices, IReadOnlyDictionary<string, string> refused) => indices
+        .Select(index => _offers[index])
+        .Select(offer => refused.TryGetValue(offer.Birth.Agent, out var why) ? offer with { Refusal = why } : offer);
+}

@@ -1,0 +1,37 @@
+using FlameEdge.Federated;
+using FlameEdge.Models.Declared;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Control.Jobs.Placing;
+
+/// <summary>What a role's workers need of an agent. Finding it out walks the job's datasets, so it is done once for a role.</summary>
+internal sealed class RoleNeeds(JobSpec job, RoleSpec role)
+{
+    public RoleSpec Role { get; } = role;
+
+    public TrainingSpec Training { get; } = job.TrainingOf(role.Name);
+
+    /// <summary>The memory that the model takes at least, in bytes.</summary>
+    public long LeastMemory { get; } = WorkerMemory.LeastOf(job, role);
+
+    /// <summary>The kinds that the agent's program must bring.</summary>
+    public IReadOnlyList<OwnKind> Kinds => field ??= [.. job.OwnKindsOf(Role)];
+
+    /// <summary>What the agent must list under <c>supports</c>.</summary>
+    public IReadOnlyList<string> Supports => field ??= [.. FindSupports()];
+
+    private IEnumerable<string> FindSupports()
+    {
+        // It keeps the model from run to run.
+        if (job.Fleet.Repeat is not null && Placement.IsTop(job, Role.Name))
+        {
+            yield return StartModel.Support;
+        }
+
+        // Else it could not read the job at all.
+        if (job.Graph.Roles.Any(each => job.OwnKindsOf(each).Any()))
+        {
+            yield return KindCatalog.Support;
+        }
+    }
+}

@@ -1,0 +1,22 @@
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>How long the controller collects notices between two reviews. A review takes time for each agent and worker.</summary>
+/// <param name="Least">The shortest pause.</param>
+internal readonly record struct ReviewPace(TimeSpan Least)
+{
+    // Below so many agents and workers a review costs too little to delay it.
+    private const int SmallFleet = 100;
+    private const int QuietPauses = 10;
+    private static readonly TimeSpan s_shortest = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(2);
+
+    // 10,000 agents with a worker each get one review a second.
+    private static readonly TimeSpan s_forEach = TimeSpan.FromMicroseconds(50);
+
+    /// <summary>The pause while only heartbeats arrive. A review then finds what changes without a notice, such as the policy.</summary>
+    public TimeSpan Quiet => Least * QuietPauses;
+
+    /// <summary>The pace for so many agents and workers together.</summary>
+    public static ReviewPace Of(int count) =>
+        new(count < SmallFleet ? TimeSpan.Zero : new(Math.Clamp(count * s_forEach.Ticks, s_shortest.Ticks, s_longest.Ticks)));
+}

@@ -1,0 +1,68 @@
+using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Control.Content;
+using FlameEdge.Control.Fleet;
+
+namespace FlameEdge.Control.Jobs.Storing;
+
+/// <summary>Stores a long list in pages. A page keeps its first item, so an item that comes or goes changes no page but its own.</summary>
+/// <param name="json">Writes a page.</param>
+/// <param name="nameOf">The name of an item, unique in the list.</param>
+/// <param name="copy">A copy of an item that later changes leave alone.</param>
+/// <param name="isSame">True if two items are stored alike.</param>
+internal sealed class PagedList<T>(JsonTypeInfo<List<T>> json, Func<T, string> nameOf, Func<T, T> copy, Func<T, T, bool> isSame)
+{
+    // About 70 kB of workers: one write costs little more than its fsync.
+    private const int PageSize = 256;
+    private Dictionary<string, Page> _pages = new(StringComparer.Ordinal);
+
+    /// <summary>Adds the pages that have changed to the content to store.</summary>
+    /// <returns>The SHA-256 of all pages; none for a list that fits into one.</returns>
+    public List<string> Store(List<T> items, Effects effects)
+    {
+        var pages = new Dictionary<string, Page>(StringComparer.Ordinal);
+        List<string> hashes = [];
+        foreach (var part in items.Count > PageSize ? Cut(items) : [])
+        {
+            var name = nameOf(part[0]);
+            var page = _pages.GetValueOrDefault(name) is { } known && IsCurrent(known, part) ? known : Write(part, effects);
+            pages[name] = page;
+            hashes.Add(page.Hash);
+        }
+
+        _pages = pages;
+        return hashes;
+    }
+
+    // It cuts where the stored pages begin, and divides a part that has grown too long evenly.
+    private IEnumerable<List<T>> Cut(List<T> items)
+    {
+        var start = 0;
+        for (var end = 1; end <= items.Count; end++)
+        {
+            if (end < items.Count && !_pages.ContainsKey(nameOf(items[end])))
+            {
+                continue;
+            }
+
+            for (var parts = (end - start + PageSize - 1) / PageSize; parts > 0; parts--)
+            {
+                var length = (end - start) / parts;
+                yield return items.GetRange(start, length);
+                start += length;
+            }
+        }
+    }
+
+    private bool IsCurrent(Page page, List<T> items) =>
+        page.Items.Count == items.Count && page.Items.Zip(items, isSame).All(static same => same);
+
+    private Page Write(List<T> items, Effects effects)
+    {
+        var content = FleetJson.Write(items, json);
+        var hash = ContentExchange.HashOf(content);
+        effects.Content.Add((hash, content));
+        return new(hash, [.. items.Select(copy)]);
+    }
+
+    private sealed record Page(string Hash, List<T> Items);
+}

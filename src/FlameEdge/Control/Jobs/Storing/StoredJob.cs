@@ -1,0 +1,62 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using FlameEdge.Control.Content;
+using FlameEdge.Control.Fleet;
+using FlameEdge.State;
+
+namespace FlameEdge.Control.Jobs.Storing;
+
+/// <summary>Stores what has changed in a job's record. Its large parts are content, which the record names by hash.</summary>
+/// <remarks>Content is durable before the record, and deleted only after it. So a kill leaves the old record or the new one, whole.</remarks>
+internal sealed class StoredJob
+{
+    // The record changes with every round, and a text that lists thousands of datasets does not.
+    private const int LongestText = 64 << 10;
+    private static readonly JsonElement s_noText = JsonElement.Parse("{}");
+
+    private readonly PagedList<WorkerRecord> _workers = new(
+        ControllerJson.Default.ListWorkerRecord, static worker => worker.Id, static worker => worker.Copy(), WorkerRecord.AreStoredAlike);
+
+    private readonly PagedList<JoinedDataset> _joined = new(
+        ControllerJson.Default.ListJoinedDataset, static dataset => dataset.Id, static dataset => dataset, static (a, b) => a == b);
+
+    private (string Hash, byte[] Content)? _text;
+    private byte[] _stored = [];
+
+    /// <summary>Adds the writes that the record needs.</summary>
+    public void Store(JobRecord record, Effects effects)
+    {
+        var before = record.Pages?.Hashes() ?? [];
+        var pages = new JobPages(_workers.Store(record.Workers, effects), _joined.Store(record.Joined, effects), StoreText(record, effects));
+        record.Pages = pages.Hashes().Any() ? pages : null;
+        effects.HasWaste |= !before.SequenceEqual(pages.Hashes(), StringComparer.Ordinal);
+
+        var head = record.Copy();
+        head.Workers = pages.Workers.Count > 0 ? [] : head.Workers;
+        head.Joined = pages.Joined.Count > 0 ? [] : head.Joined;
+        head.Text = pages.Text is null ? head.Text : s_noText;
+        var json = FleetJson.Write(head, ControllerJson.Default.JobRecord);
+        if (!json.AsSpan().SequenceEqual(_stored))
+        {
+            _stored = json;
+            effects.Changes.Add(new StateChange(ControllerCore.Jobs, record.Job, json, IsManifest: true));
+        }
+    }
+
+    private string? StoreText(JobRecord record, Effects effects)
+    {
+        var text = JsonMarshal.GetRawUtf8Value(record.Text);
+        if (text.Length <= LongestText)
+        {
+            _text = null;
+        }
+        else if (!text.SequenceEqual(_text?.Content))
+        {
+            var content = text.ToArray();
+            _text = (ContentExchange.HashOf(content), content);
+            effects.Content.Add(_text.Value);
+        }
+
+        return _text?.Hash;
+    }
+}
