@@ -21,9 +21,12 @@ internal sealed class ControllerInbox(TimeProvider time)
     public ValueTask PostAsync(Action<Moment> step, CancellationToken cancellationToken) =>
         _steps.Writer.WriteAsync(new(step, IsNews: true), cancellationToken);
 
-    /// <summary>The same for a step that needs no review.</summary>
+    /// <summary>The same for a step that needs no review, unless it calls <see cref="AskForReview"/>.</summary>
     public ValueTask PostQuietAsync(Action<Moment> step, CancellationToken cancellationToken) =>
         _steps.Writer.WriteAsync(new(step, IsNews: false), cancellationToken);
+
+    /// <summary>Makes the next review come as soon as the pace allows. Only a step may call it.</summary>
+    public void AskForReview() => _hasNews = true;
 
     /// <summary>Adds a step without waiting. A full queue drops it.</summary>
     public void PostOrDrop(Action<Moment> step)

@@ -12,11 +12,14 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Subscribes to the fleet's topics, and passes each notice to the part of the controller that needs it.</summary>
 internal sealed class FleetListener
 {
+    // Agents that are read by name at the same time. Each read is a subscription, and every notice is compared with all of them.
+    private const int MostReads = 128;
     private readonly ControllerParts _parts;
     private readonly ControllerWork _work;
     private readonly BrokerEcho _echo;
     private readonly ListingReplies _listing;
     private readonly Wakeup _reconnected = new();
+    private int _reads;
     private int _connection;
     private bool _isWatchingModels;
 
@@ -75,9 +78,14 @@ internal sealed class FleetListener
         }
     }
 
-    private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) => notice.Topic.Kind == BulletinKind.Metrics
-        ? _parts.Inbox.PostQuietAsync(now => Take(notice, now), cancellationToken)
-        : _parts.Inbox.PostAsync(now => Take(notice, now), cancellationToken);
+    private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) => notice.Topic switch
+    {
+        { Job: null, Kind: BulletinKind.Metrics, Agent: { } agent } =>
+            _parts.Inbox.PostQuietAsync(now => TakeHeartbeat(agent, notice, now), cancellationToken),
+        { Job: null, Kind: BulletinKind.State, Agent: { } agent } =>
+            _parts.Inbox.PostQuietAsync(now => TakeState(agent, notice, now), cancellationToken),
+        _ => _parts.Inbox.PostAsync(now => Take(notice, now), cancellationToken),
+    };
 
     private async Task WatchAsync(BulletinTopic topic, CancellationToken cancellationToken)
     {
@@ -136,35 +144,68 @@ internal sealed class FleetListener
         {
             TakeOwnSign(notice.Json.Span, now);
         }
-        else if (notice.Topic is { Job: null, Kind: BulletinKind.Metrics, Agent: { } agent })
-        {
-            Meet(agent, now);
-            FleetMetrics.Take(Core.Fleet.Find(agent.Value), notice.Json);
-        }
         else
         {
             Core.Intake.Take(notice, now);
         }
     }
 
+    private void TakeState(AgentId agent, Bulletin notice, Moment now)
+    {
+        var before = Core.Fleet.Find(agent.Value)?.State;
+        Core.Intake.Take(notice, now);
+        if (Core.Fleet.Find(agent.Value)?.HasNewsSince(before) != false)
+        {
+            _parts.Inbox.AskForReview();
+        }
+    }
+
+    private void TakeHeartbeat(AgentId agent, Bulletin notice, Moment now)
+    {
+        if (Core.MayWork(agent.Value))
+        {
+            Meet(agent, now);
+        }
+
+        FleetMetrics.Take(Core.Fleet.Find(agent.Value), notice.Json);
+    }
+
     // RabbitMQ sends no retained messages to a wildcard. An agent that connected first is found by its heartbeat, and read by name.
     private void Meet(AgentId agent, Moment now)
     {
-        if (!Core.MayWork(agent.Value))
-        {
-            return;
-        }
-
         if (Core.Fleet.Find(agent.Value) is { IsSilent: true })
         {
-            _parts.Inbox.Wake();
+            _parts.Inbox.AskForReview();
         }
 
         Core.Fleet.Heard(agent.Value, now.Own);
         var isUnknown = Core.Fleet.Find(agent.Value) is null or { Birth: null } or { LostSince: not null };
-        if (isUnknown && SafeName.IsSafe(agent.Value) && !_work.IsRunning($"notices of {agent}"))
+        if (!isUnknown || !SafeName.IsSafe(agent.Value) || _work.IsRunning($"notices of {agent}"))
         {
-            _work.Start($"notices of {agent}", token => Retained.ReadAsync(agent, token));
+            return;
+        }
+
+        if (Volatile.Read(ref _reads) < MostReads)
+        {
+            _work.Start($"notices of {agent}", token => ReadAsync(agent, token));
+        }
+        else
+        {
+            // Its next heartbeat asks again. It must not lose its workers meanwhile.
+            Core.Fleet.Doubt(agent.Value, now.Own);
+        }
+    }
+
+    private async Task ReadAsync(AgentId agent, CancellationToken cancellationToken)
+    {
+        Interlocked.Increment(ref _reads);
+        try
+        {
+            await Retained.ReadAsync(agent, cancellationToken);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _reads);
         }
     }
 

@@ -23,7 +23,8 @@ internal sealed class FleetView(TimeSpan grace)
     private TimeSpan firstSeen;
 
     /// <summary>All agents, in the order of their names.</summary>
-    public IReadOnlyCollection<SeenAgent> Agents => sorted ??= [.. agents.Values.OrderBy(static agent => agent.Name, StringComparer.Ordinal)];
+    public IReadOnlyCollection<SeenAgent> Agents =>
+        sorted ??= [.. agents.Values.OrderBy(static agent => agent.Name, StringComparer.Ordinal)];
 
     /// <summary>Up to when losses are known to have lasted: the broker has since repeated something that was posted then.</summary>
     public TimeSpan ConfirmedUntil { get; private set; } = TimeSpan.MinValue;
@@ -100,6 +101,15 @@ internal sealed class FleetView(TimeSpan grace)
         if (agent.IsSilent)
         {
             (agent.LostSince, agent.IsSilent) = (null, false);
+        }
+    }
+
+    /// <summary>An agent that seems lost sends metrics, and its life sign cannot be read yet. Its loss begins anew.</summary>
+    public void Doubt(string name, TimeSpan now)
+    {
+        if (Find(name) is { IsUp: false } agent)
+        {
+            agent.LostSince = now + LongestSilence;
         }
     }
 

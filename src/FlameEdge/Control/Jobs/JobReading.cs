@@ -55,5 +55,6 @@ internal sealed class JobReading
         ? known
         : needs[worker.Role] = NeedsOf(worker.Role);
 
-    private RoleNeeds? NeedsOf(RoleName name) => Job?.Graph.Roles.FirstOrDefault(role => role.Name == name) is { } role ? new(Job, role) : null;
+    private RoleNeeds? NeedsOf(RoleName name) =>
+        Job?.Graph.Roles.FirstOrDefault(role => role.Name == name) is { } role ? new(Job, role) : null;
 }

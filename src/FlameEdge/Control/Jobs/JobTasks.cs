@@ -25,7 +25,8 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             .Select(worker => (Agent: worker.Agent!, Worker: worker is { RetryAt: null, IsLeaving: false } ? worker : null))
             .Concat(Refusers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
             .GroupBy(entry => entry.Agent, entry => entry.Worker, StringComparer.Ordinal)
-            .Select(group => (group.Key, TaskFor(fleet.Find(group.Key), [.. group.OfType<WorkerRecord>()], document, desired, hasOlderAgent)));
+            .Select(group => (Agent: group.Key, Workers: group.OfType<WorkerRecord>().ToList()))
+            .Select(part => (part.Agent, TaskFor(fleet.Find(part.Agent), part.Workers, document, desired, hasOlderAgent)));
     }
 
     /// <summary>Agents that have refused a trainer and may take it again. They keep its state, such as its spent privacy budget.</summary>
@@ -44,7 +45,8 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
     // The part that the agent already has is returned as the same object, so its task is not written again to compare it.
     private TaskJob TaskFor(SeenAgent? agent, List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent) =>
         agent?.Told?.Jobs.FirstOrDefault(work => work.Job == record.Job) is { } known
-        && (known.Generation, known.Document, known.Desired, known.HasCurrentRules) == (record.Generation, document, desired, !hasOlderAgent)
+        && (known.Generation, known.Document, known.Desired) == (record.Generation, document, desired)
+        && known.HasCurrentRules == !hasOlderAgent
         && known.LeaseSeconds.Equals(places.Reading.Terms.Lease.TotalSeconds)
         && Lists(known, workers)
             ? known

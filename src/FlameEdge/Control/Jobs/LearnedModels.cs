@@ -114,6 +114,7 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         (record.Runs?.Trial is { Model: { } tried } trial && trial.Agents.Contains(agent) ? [tried] : Array.Empty<string>()).Concat(record.Models).Concat(record.PinnedModels ?? []);
 
     private ILookup<string, string> Users(Func<LearnedModelName, bool> counts) => fleet.Agents
+        .Where(static agent => agent.Birth?.Uses is not null)
         .SelectMany(agent => NamesOf(agent).Where(counts).Select(name => (name.Job, agent.Name)))
         .Distinct()
         .ToLookup(use => use.Job, use => use.Name, StringComparer.Ordinal);

@@ -83,7 +83,8 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return null;
         }
 
-        if (FleetJson.Read(json, FleetJson.Default.ControllerBirth) is { } controller)
+        // A failed reading throws, which would be half of the work for an agent's birth.
+        if (json.IndexOf("\"controller\""u8) >= 0 && FleetJson.Read(json, FleetJson.Default.ControllerBirth) is { } controller)
         {
             return TakeController(name, controller, notice.Signature);
         }

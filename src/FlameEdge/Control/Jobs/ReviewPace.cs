@@ -13,7 +13,7 @@ internal readonly record struct ReviewPace(TimeSpan Least)
     // 10,000 agents with a worker each get one review a second.
     private static readonly TimeSpan s_forEach = TimeSpan.FromMicroseconds(50);
 
-    /// <summary>The pause while only heartbeats arrive. A review then finds what changes without a notice, such as the policy.</summary>
+    /// <summary>The pause while no notice brings news. A review then finds what changes without one, such as the policy.</summary>
     public TimeSpan Quiet => Least * QuietPauses;
 
     /// <summary>The pace for so many agents and workers together.</summary>

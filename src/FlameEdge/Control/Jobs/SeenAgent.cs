@@ -61,6 +61,11 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
         }
     }
 
+    /// <summary>False if its state differs from an earlier one only in what no decision needs soon, such as its workers' rounds.</summary>
+    public bool HasNewsSince(AgentState? before) => before is null || State is not { WorkCount: null } state || before.WorkCount is not null
+        || (before.Incarnation, before.Epoch, before.Revision) != (state.Incarnation, state.Epoch, state.Revision)
+        || !before.Work.Select(WithoutProgress).SequenceEqual(state.Work.Select(WithoutProgress));
+
     /// <summary>What it last said of a worker's placement; null for nothing.</summary>
     public WorkReport? ReportOf(string job, string generation, WorkerRecord worker) =>
         reports.GetValueOrDefault((job, generation, worker.Id, worker.Attempt)) ?? UnlistedReportOf(job, generation, worker);
@@ -78,6 +83,8 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     public bool Announces(string dataset) => Birth?.Datasets.Any(known => known.Name == dataset) == true;
 
+    private static WorkReport WithoutProgress(WorkReport report) => report with { Round = null, Known = null };
+
     private static bool IsUnderWay(WorkPhase? phase) => phase is WorkPhase.Starting or WorkPhase.Running or WorkPhase.Waiting;
 
     // A long state lists what fits and counts all: what is left out is in the one phase that has more than are listed.
@@ -89,7 +96,9 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
         }
 
         var listed = state.Work.CountBy(report => report.Phase).ToDictionary();
-        var more = Enum.GetValues<WorkPhase>().Where(phase => state.WorkCount.GetValueOrDefault(phase.ToString().ToLowerInvariant()) > listed.GetValueOrDefault(phase)).ToList();
+        var more = Enum.GetValues<WorkPhase>()
+            .Where(phase => state.WorkCount.GetValueOrDefault(phase.ToString().ToLowerInvariant()) > listed.GetValueOrDefault(phase))
+            .ToList();
         return more is [var only] ? only : null;
     }
 

@@ -162,7 +162,9 @@ internal sealed class ScriptedFleet
         Options = new() { Session = $"s{sessions++}" };
         Core = new(Options);
         Clock += after ?? TimeSpan.FromSeconds(2);
-        var jobs = state.ListAsync(ControllerCore.Jobs, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
+
+        // In memory: it is done already.
+        var jobs = state.ListAsync(ControllerCore.Jobs, CancellationToken.None).AsTask().GetAwaiter().GetResult();
         Core.Load(Read(ControllerCore.Self), jobs.Select(entry => entry.Value), Content);
         foreach (var (topic, json) in Board.ToList())
         {

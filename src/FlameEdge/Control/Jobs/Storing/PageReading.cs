@@ -16,7 +16,8 @@ internal static class PageReading
     public static async Task<Dictionary<string, byte[]>> ReadAsync(
         IEnumerable<byte[]> stored, IBlobStore blobs, CancellationToken cancellationToken)
     {
-        var named = Records(stored).SelectMany(static record => record.Pages is { Workers: not null, Joined: not null } pages ? pages.Hashes() : []);
+        var named = Records(stored)
+            .SelectMany(static record => record.Pages is { Workers: not null, Joined: not null } pages ? pages.Hashes() : []);
         var found = new Dictionary<string, byte[]>(StringComparer.Ordinal);
         foreach (var hash in named.Intersect(await blobs.ListAsync(cancellationToken), StringComparer.Ordinal))
         {

@@ -7,7 +7,7 @@ using FlameEdge.State;
 namespace FlameEdge.Control.Jobs.Storing;
 
 /// <summary>Stores what has changed in a job's record. Its large parts are content, which the record names by hash.</summary>
-/// <remarks>Content is durable before the record, and deleted only after it. So a kill leaves the old record or the new one, whole.</remarks>
+/// <remarks>Content is written before the record and deleted after it, so a kill leaves the old or the new record whole.</remarks>
 internal sealed class StoredJob
 {
     // The record changes with every round, and a text that lists thousands of datasets does not.
@@ -27,7 +27,8 @@ internal sealed class StoredJob
     public void Store(JobRecord record, Effects effects)
     {
         var before = record.Pages?.Hashes() ?? [];
-        var pages = new JobPages(_workers.Store(record.Workers, effects), _joined.Store(record.Joined, effects), StoreText(record, effects));
+        var pages = new JobPages(
+            _workers.Store(record.Workers, effects), _joined.Store(record.Joined, effects), StoreText(record, effects));
         record.Pages = pages.Hashes().Any() ? pages : null;
         effects.HasWaste |= !before.SequenceEqual(pages.Hashes(), StringComparer.Ordinal);
 

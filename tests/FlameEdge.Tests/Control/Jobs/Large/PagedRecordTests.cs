@@ -62,7 +62,7 @@ public sealed class PagedRecordTests
 
         var error = Assert.Throws<StateException>(() => fleet.Restart());
 
-        Assert.Contains($"the file {hash} of job 'demo' is missing or cannot be read). Restore a backup", error.Message, StringComparison.Ordinal);
+        Assert.Contains($"the file {hash} of job 'demo' is missing or cannot be read", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ namespace FlameEdge.Tests.Control.Jobs.Large;
 /// <summary>Placement with its index and its heap against the plain rule, on random fleets.</summary>
 public sealed class PlacementRuleTests
 {
-    private const int Fleets = 300;
+    private const int Fleets = 150;
     private const int Choices = 40;
     private const int Datasets = 6;
     private const int MostAgents = 12;

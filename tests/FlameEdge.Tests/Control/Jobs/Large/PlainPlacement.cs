@@ -75,10 +75,12 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
             job.Robust?.Own is not null ? "kinds" : null,
         ];
         var has = agent.Supports.Count > 0 ? string.Join(" and ", agent.Supports) : "nothing";
-        found.AddRange(supports.OfType<string>().Where(one => !agent.Supports.Contains(one)).Select(one => $"supports: needs {one}, has {has}"));
+        found.AddRange(supports.OfType<string>().Except(agent.Supports, StringComparer.Ordinal)
+            .Select(one => $"supports: needs {one}, has {has}"));
 
         here.Add((job, worker));
-        if (160 + (420 * here.DistinctBy(entry => entry.Job.Name).Count()) + here.Sum(entry => (2 * entry.Worker.Id.Length) + 24) > largestTask)
+        var jobs = here.DistinctBy(entry => entry.Job.Name).Count();
+        if (160 + (420 * jobs) + here.Sum(entry => (2 * entry.Worker.Id.Length) + 24) > largestTask)
         {
             found.Add("task: another worker does not fit its 4096 bytes");
         }

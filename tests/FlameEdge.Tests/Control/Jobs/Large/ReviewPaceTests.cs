@@ -18,11 +18,12 @@ public sealed class ReviewPaceTests
     private const int Steps = 80;
     private static readonly TimeSpan s_step = TimeSpan.FromMilliseconds(50);
 
-    // Four seconds: heartbeats get a review every two seconds, other notices five a second. The test's own question adds one.
+    // Four seconds: a review every two seconds, or five a second for news. The test's own question adds one.
     [Theory]
-    [InlineData(BulletinKind.Metrics, 2, 3)]
-    [InlineData(BulletinKind.State, 19, 21)]
-    public async Task A_stream_of_notices_gets_few_reviews(BulletinKind kind, int least, int most)
+    [InlineData(BulletinKind.Metrics, WorkPhase.Waiting, 2, 3)]
+    [InlineData(BulletinKind.State, WorkPhase.Running, 2, 3)]
+    [InlineData(BulletinKind.State, WorkPhase.Waiting, 19, 21)]
+    public async Task Only_news_get_five_reviews_a_second(BulletinKind kind, WorkPhase phase, int least, int most)
     {
         var clock = new VirtualClock();
         var board = new MemoryBulletin(clock);
@@ -32,6 +33,7 @@ public sealed class ReviewPaceTests
             var birth = FleetJson.Write(LargeFleet.Birth(number), FleetJson.Default.AgentBirth);
             board.Alive(new AgentId(LargeFleet.Name(number)), new AliveNote("s", 1, AliveNote.Online));
             await board.PostAsync(TopicOf(number, BulletinKind.Birth), birth, stopping.Token);
+            await board.PostAsync(TopicOf(number, BulletinKind.State), StateOf(number, WorkPhase.Running, round: 1), stopping.Token);
         }
 
         await using var state = new MemoryStateStore();
@@ -45,8 +47,7 @@ public sealed class ReviewPaceTests
 
         for (var number = 0; number < Steps; number++)
         {
-            var notice = new AgentState { Agent = LargeFleet.Name(number), Incarnation = 1, State = AgentCondition.Ready };
-            await board.PostAsync(TopicOf(number, kind), FleetJson.Write(notice, FleetJson.Default.AgentState), stopping.Token);
+            await board.PostAsync(TopicOf(number, kind), StateOf(number, phase, round: 2), stopping.Token);
             clock.Pass(s_step);
         }
 
@@ -63,5 +64,13 @@ public sealed class ReviewPaceTests
     public void The_pause_grows_with_the_fleet(int count, int milliseconds) =>
         Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), ReviewPace.Of(count).Least);
 
-    private static BulletinTopic TopicOf(int number, BulletinKind kind) => BulletinTopic.OfFleet(new AgentId(LargeFleet.Name(number)), kind);
+    private static byte[] StateOf(int number, WorkPhase phase, int round)
+    {
+        var report = new WorkReport { Job = "demo", Generation = "g", Worker = "trainer_0", Attempt = 1, Phase = phase, Round = round };
+        var state = new AgentState { Agent = LargeFleet.Name(number), Incarnation = 1, State = AgentCondition.Busy, Work = [report] };
+        return FleetJson.Write(state, FleetJson.Default.AgentState);
+    }
+
+    private static BulletinTopic TopicOf(int number, BulletinKind kind) =>
+        BulletinTopic.OfFleet(new AgentId(LargeFleet.Name(number)), kind);
 }

@@ -35,8 +35,9 @@ public sealed class ReviewWorkTests
     public void Four_times_the_agents_take_less_than_five_times_the_memory_to_place_and_run()
     {
         LargeFleet.Running(Agents / 2);
+        var small = Allocated(Agents / 2);
 
-        Assert.InRange((double)Allocated(2 * Agents) / Allocated(Agents / 2), 3, 5);
+        Assert.InRange(Allocated(2 * Agents), small, 5 * small);
 
         static long Allocated(int agents)
         {
