@@ -12,6 +12,7 @@ using FlameEdge.Benchmarks.Live;
 using FlameEdge.Benchmarks.Live.Detector;
 using FlameEdge.Benchmarks.Numbers;
 using FlameEdge.Benchmarks.Reading;
+using FlameEdge.Benchmarks.Recorded;
 using FlameEdge.Benchmarks.Rounds;
 using FlameEdge.Benchmarks.Trees;
 using FlameEdge.Benchmarks.Uneven;
@@ -43,6 +44,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   live-spoiled                                 spoiled models that take over (live-figures)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md); reading loader|library FILE: one of their processes
+//   recorded-agents [COUNT…]                     what a controller alone takes for many agents (docs/reports/scale.md)
 //   rounds …, rounds-killed …                    whole rounds without training (round-figures)
 //   storm BROKER AGENTS                          the connections of many agents (line-figures)
 //   tree-speed [ROWS…]                           what a round of boosted trees costs a device (docs/performance.md)
@@ -83,6 +85,10 @@ static async Task<int?> SpeedAsync(string[] args)
             return EngineComparison.Run(Console.Out, Number(rest, 0, 5), Number(rest, 1, 2), Number(rest, 2, 100_000)) ? 0 : 1;
         case ["kernels", .. var rest]:
             return KernelFigures.Run(Console.Out, Number(rest, 0, 15)) ? 0 : 1;
+        case ["recorded-agents", .. var rest]:
+            int[] sizes = rest is [] ? [1000, 2000, 10_000] : [.. rest.Select(count => Number([count], 0, 0))];
+            await ControllerFigures.RunAsync(Console.Out, sizes);
+            return 0;
         case ["tree-speed", .. var rest]:
             TreeSpeed.Run(Console.Out, rest is [] ? [100_000, 1_000_000] : [.. rest.Select(rows => Number([rows], 0, 0))]);
             return 0;
