@@ -82,8 +82,8 @@ internal sealed class FleetListener
     {
         { Job: null, Kind: BulletinKind.Metrics, Agent: { } agent } =>
             _parts.Inbox.PostQuietAsync(now => TakeHeartbeat(agent, notice, now), cancellationToken),
-        { Job: null, Kind: BulletinKind.State, Agent: { } agent } =>
-            _parts.Inbox.PostQuietAsync(now => TakeState(agent, notice, now), cancellationToken),
+        { Job: null, Kind: BulletinKind.State or BulletinKind.Task, Agent: { } agent } =>
+            _parts.Inbox.PostQuietAsync(now => TakeFrequent(agent, notice, now), cancellationToken),
         _ => _parts.Inbox.PostAsync(now => Take(notice, now), cancellationToken),
     };
 
@@ -150,11 +150,13 @@ internal sealed class FleetListener
         }
     }
 
-    private void TakeState(AgentId agent, Bulletin notice, Moment now)
+    // Most states only name a new round, and most tasks are the controller's own.
+    private void TakeFrequent(AgentId name, Bulletin notice, Moment now)
     {
-        var before = Core.Fleet.Find(agent.Value)?.State;
+        var agent = Core.Fleet.Find(name.Value);
+        var (state, foreign) = (agent?.State, agent?.Foreign);
         Core.Intake.Take(notice, now);
-        if (Core.Fleet.Find(agent.Value)?.HasNewsSince(before) != false)
+        if (agent is null || agent.HasNewsSince(state) || !ReferenceEquals(agent.Foreign, foreign) || Core.Claims.Superseded is not null)
         {
             _parts.Inbox.AskForReview();
         }

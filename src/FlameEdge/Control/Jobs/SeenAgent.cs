@@ -62,9 +62,10 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     }
 
     /// <summary>False if its state differs from an earlier one only in what no decision needs soon, such as its workers' rounds.</summary>
-    public bool HasNewsSince(AgentState? before) => before is null || State is not { WorkCount: null } state || before.WorkCount is not null
-        || (before.Incarnation, before.Epoch, before.Revision) != (state.Incarnation, state.Epoch, state.Revision)
-        || !before.Work.Select(WithoutProgress).SequenceEqual(state.Work.Select(WithoutProgress));
+    public bool HasNewsSince(AgentState? before) => !ReferenceEquals(before, State)
+        && (before is not { WorkCount: null } || State is not { WorkCount: null } state
+            || (before.Incarnation, before.Epoch, before.Revision) != (state.Incarnation, state.Epoch, state.Revision)
+            || !before.Work.Select(WithoutProgress).SequenceEqual(state.Work.Select(WithoutProgress)));
 
     /// <summary>What it last said of a worker's placement; null for nothing.</summary>
     public WorkReport? ReportOf(string job, string generation, WorkerRecord worker) =>
