@@ -23,10 +23,10 @@ internal static class ControllerFigures
     private static readonly TimeSpan s_watched = TimeSpan.FromSeconds(20);
 
     /// <summary>Writes a table with a row for each size. Seconds are those of the controller's processor time.</summary>
-    /// <remarks>All tasks and <c>running</c> count from the submission. In a round each agent posts a state.</remarks>
+    /// <remarks>All tasks and <c>running</c> count from the submission. In a round each agent posts a state. A restart follows a kill.</remarks>
     public static async Task RunAsync(TextWriter output, IReadOnlyList<int> sizes)
     {
-        await output.WriteLineAsync("| agents | start | all tasks | `running` | heartbeats | a round | restart | memory |");
+        await output.WriteLineAsync("| agents | start | all tasks | `running` | heartbeats | a round | memory | restart |");
         await output.WriteLineAsync("|---:|---:|---:|---:|---:|---:|---:|---:|");
         foreach (var count in sizes)
         {
@@ -34,57 +34,56 @@ internal static class ControllerFigures
             using var broker = await LoopbackBroker.StartAsync(folder.Path);
             using var agents = new RecordedAgents(count);
             await agents.JoinAsync(broker.Address, CancellationToken.None);
-            await TaskGroup.RunAsync(CancellationToken.None, agents.BeatAsync, async token =>
-            {
-                var figures = await MeasureAsync(agents, () => new(broker.Address, folder["controller"]), token);
-                await output.WriteLineAsync($"| {count} | {figures} |");
-            });
+            await output.WriteAsync($"| {count} |");
+            await TaskGroup.RunAsync(
+                CancellationToken.None,
+                agents.BeatAsync,
+                token => MeasureAsync(agents, () => new(broker.Address, folder["controller"]), output, token));
+            await output.WriteLineAsync();
         }
     }
 
-    private static async Task<string> MeasureAsync(
-        RecordedAgents agents, Func<ControllerProcess> start, CancellationToken cancellationToken)
+    private static async Task MeasureAsync(
+        RecordedAgents agents, Func<ControllerProcess> start, TextWriter output, CancellationToken cancellationToken)
     {
-        string figures;
-        double memory;
         using (var controller = start())
         {
             await Eventually.HoldsAsync(() => agents.AllHave(static task => task.Epoch == 1));
             await PassAsync(s_settling, cancellationToken);
-            figures = await MeasureJobAsync(agents, controller, cancellationToken);
-            memory = controller.PeakMegabytes;
+            await WriteAsync(output, controller.CpuSeconds, "s");
+            await MeasureJobAsync(agents, controller, output, cancellationToken);
+            await WriteAsync(output, controller.PeakMegabytes, "MB");
         }
 
         using var next = start();
         await Eventually.HoldsAsync(() => agents.Status is { Epoch: 2, State: JobPhase.Running, MissingCount: null });
-        await PassAsync(s_settling, cancellationToken);
-        memory = Math.Max(memory, next.PeakMegabytes);
-        return string.Create(CultureInfo.InvariantCulture, $"{figures} | {next.CpuSeconds:0.0} s | {memory:0} MB");
+        await WriteAsync(output, next.CpuSeconds, "s");
     }
 
-    private static async Task<string> MeasureJobAsync(
-        RecordedAgents agents, ControllerProcess controller, CancellationToken cancellationToken)
+    private static async Task MeasureJobAsync(
+        RecordedAgents agents, ControllerProcess controller, TextWriter output, CancellationToken cancellationToken)
     {
-        var started = controller.CpuSeconds;
+        var before = controller.CpuSeconds;
         await agents.SubmitAsync("recorded", Job, cancellationToken);
         await Eventually.HoldsAsync(() => agents.AllHave(static task => task.Jobs.Count == 1));
-        var tasks = controller.CpuSeconds - started;
+        await WriteAsync(output, controller.CpuSeconds - before, "s");
         await agents.ReportAsync(0, cancellationToken);
         await Eventually.HoldsAsync(() => agents.Status?.State == JobPhase.Running);
-        var running = controller.CpuSeconds - started;
+        await WriteAsync(output, controller.CpuSeconds - before, "s");
 
         await PassAsync(s_settling, cancellationToken);
-        var before = controller.CpuSeconds;
+        before = controller.CpuSeconds;
         await PassAsync(s_watched, cancellationToken);
-        var share = (controller.CpuSeconds - before) / s_watched.TotalSeconds;
+        await WriteAsync(output, 100 * (controller.CpuSeconds - before) / s_watched.TotalSeconds, "%");
 
         before = controller.CpuSeconds;
         await agents.ReportAsync(1, cancellationToken);
         await PassAsync(s_settling, cancellationToken);
-        var states = controller.CpuSeconds - before;
-        return string.Create(
-            CultureInfo.InvariantCulture, $"{started:0.0} s | {tasks:0.0} s | {running:0.0} s | {100 * share:0.0} % | {states:0.0} s");
+        await WriteAsync(output, controller.CpuSeconds - before, "s");
     }
+
+    private static Task WriteAsync(TextWriter output, double figure, string unit) =>
+        output.WriteAsync(string.Create(CultureInfo.InvariantCulture, $" {figure:0.0} {unit} |"));
 
     private static Task PassAsync(TimeSpan time, CancellationToken cancellationToken) =>
         Task.Delay(time, TimeProvider.System, cancellationToken);
