@@ -34,7 +34,7 @@ public sealed class ClusterFaults
         var (code, _, error) = await Command.CallAsync(
             "topology", "acl", "--any-job", "--agents", string.Join(',', ClusterFleet.Agents), "--controllers", "controller",
             "--operators", "operator,observer", "--people", "person", "--telemetry", "plant/#",
-            "--sensors", ClusterSensor.Name, "--sensor-topics", "plant/%u", "--sensor-topics", "flameedge/fleet/%u/alive",
+            "--sensors", ClusterSensor.Name, "--sensor-topics", "plant/%u", "--sensor-topics", $"{ClusterSensor.Prefix}/fleet/%u/alive",
             "--broker-type", "nats", "--out", folder["acl.conf"]);
         Assert.True(code == ExitCode.Ok, error);
         await using var cluster = new NatsCluster(identities.FilesOf("broker"), folder["acl.conf"]);

@@ -19,6 +19,9 @@ internal sealed class ClusterSensor : IAsyncDisposable
     /// <summary>Its name, in its topic and at the broker.</summary>
     public const string Name = "press";
 
+    /// <summary>The prefix of its life sign. A sensor has no rights below that of the fleet.</summary>
+    public const string Prefix = "outside";
+
     private static readonly TimeSpan s_period = TimeSpan.FromMilliseconds(250);
 
     private readonly CancellationTokenSource _stopping = new();
@@ -32,9 +35,13 @@ internal sealed class ClusterSensor : IAsyncDisposable
         _sending = SendAsync(_stopping.Token);
     }
 
-    public static async Task<ClusterSensor> StartAsync(Func<string, MqttOptions> optionsOf) => new(
-        await MqttSession.ConnectAsync(optionsOf(Name), new(Name)),
-        new FlameEdgeClient(new FlameEdgeClientOptions { Mqtt = optionsOf("person"), Name = "person", Timeout = Eventually.Limit }));
+    public static async Task<ClusterSensor> StartAsync(Func<string, MqttOptions> optionsOf)
+    {
+        var sensor = optionsOf(Name);
+        sensor.Prefix = Prefix;
+        var person = new FlameEdgeClientOptions { Mqtt = optionsOf("person"), Name = "person", Timeout = Eventually.Limit };
+        return new(await MqttSession.ConnectAsync(sensor, new(Name)), new(person));
+    }
 
     /// <summary>The device as its agent shows it.</summary>
     public async Task<LiveDevice> DeviceAsync(Func<LiveDevice, bool> fits)
