@@ -222,8 +222,9 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
 
     private async Task PostAsync(LiveDevice device, LiveKind kind, string text, CancellationToken cancellationToken)
     {
-        var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        var delivery = new RequestDelivery(session.Session.Live, _time);
+        await CallerThread.LeaveAsync();
+        var session = await _connection.OpenAsync(cancellationToken).ConfigureAwait(false);
+        var delivery = new RequestDelivery(session.Live, _time);
         await delivery.SendAsync(device.Key.Topic(kind), device.State, text, cancellationToken).ConfigureAwait(false);
     }
 
@@ -231,7 +232,9 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     private async Task<OperatorSession> OpenAsync(CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();
-        return new(await _connection.OpenAsync(cancellationToken).ConfigureAwait(false), new AgentId(_options.Controller), _options.Timeout) { Names = OptionNames.Client };
+        var session = await _connection.OpenAsync(cancellationToken).ConfigureAwait(false);
+        var controller = await _connection.ControllerAsync(session, cancellationToken).ConfigureAwait(false);
+        return new(session, controller, _options.Timeout) { Names = OptionNames.Client };
     }
 
     private async IAsyncEnumerable<T> StreamAsync<T>(Func<OperatorSession, CancellationToken, IAsyncEnumerable<T>> watch, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -32,26 +32,25 @@ internal static class JobWatch
     private static async Task<int> RunAsync(OperatorSession session, JobId job, TextWriter output, bool isLog, CancellationToken cancellationToken)
     {
         // People at a terminal want to know how the job is. Scripts also read its events and rounds, as JSON.
-        var state = BulletinTopic.OfJob(job, session.Controller, BulletinKind.State);
         var isText = isLog || !Terminal.IsInteractive(output);
-        BulletinTopic[] topics = isText ? [BulletinTopic.AnyOfJob(job, BulletinKind.Event), BulletinTopic.AnyOfJob(job, BulletinKind.Round), state] : [state];
+        BulletinTopic[] topics = [BulletinTopic.AnyOfJob(job, BulletinKind.Event), BulletinTopic.AnyOfJob(job, BulletinKind.Round)];
+        var notices = session.WatchJobAsync(job, isText ? topics : [], cancellationToken);
         if (isText)
         {
-            return await FollowAsync(session, topics, (_, line) => output.WriteLine(line), cancellationToken);
+            return await FollowAsync(session, notices, (_, line) => output.WriteLine(line));
         }
 
         return await AnsiConsole.Live(new Text("waiting for the job's state")).StartAsync(live =>
             FollowAsync(
                 session,
-                topics,
-                (status, line) => live.UpdateTarget(status is null ? new Text(PlainWriter.Plain(line)) : JobViews.Table([new(status)])),
-                cancellationToken));
+                notices,
+                (status, line) => live.UpdateTarget(status is null ? new Text(PlainWriter.Plain(line)) : JobViews.Table([new(status)]))));
     }
 
-    private static async Task<int> FollowAsync(OperatorSession session, BulletinTopic[] topics, Action<JobStatus?, string> show, CancellationToken cancellationToken)
+    private static async Task<int> FollowAsync(OperatorSession session, IAsyncEnumerable<Bulletin> notices, Action<JobStatus?, string> show)
     {
         string? last = null;
-        await foreach (var notice in session.WatchAsync(topics, cancellationToken))
+        await foreach (var notice in notices)
         {
             if (notice.Topic.Agent is { } sender && !session.Senders.MayWork(sender.Value) && !session.Senders.MayControl(sender.Value))
             {

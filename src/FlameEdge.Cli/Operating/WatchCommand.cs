@@ -8,7 +8,8 @@ internal static class WatchCommand
     /// <summary>The command line.</summary>
     /// <param name="options">How the controller meets its broker.</param>
     /// <param name="controller">Its name.</param>
-    public static string Of(MqttOptions options, string controller)
+    /// <param name="isStandby">True if another controller may be active, which the tool finds by itself.</param>
+    public static string Of(MqttOptions options, string controller, bool isStandby = false)
     {
         (string Option, string? Value)[] given =
         [
@@ -22,7 +23,7 @@ internal static class WatchCommand
             ("--prefix", options.Prefix == "flameedge" ? null : options.Prefix),
             ("--protocol", options.Protocol == "auto" ? null : options.Protocol),
             ("--broker-profile", FullPath(options.BrokerProfile)),
-            ("--controller", controller == "controller" ? null : controller),
+            ("--controller", controller == "controller" || isStandby ? null : controller),
         ];
         return $"flame-edge job list {string.Join(' ', given.Where(item => item.Value is not null).Select(item => $"{item.Option} {Quoted(item.Value!)}"))}"; // not null: looked at before
     }

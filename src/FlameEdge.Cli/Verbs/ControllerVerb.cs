@@ -41,7 +41,12 @@ internal static class ControllerVerb
             Description = "file with the address of a webhook; the controller reports agents there that are lost for five minutes",
             HelpName = "FILE",
         };
+        var standby = new Option<bool>("--standby")
+        {
+            Description = "copy the state of the active controller, and take over when that one is silent for 10 s",
+        };
         verb.Add(name);
+        verb.Add(standby);
         verb.Add(folder);
         verb.Add(policy);
         verb.Add(authority);
@@ -52,6 +57,7 @@ internal static class ControllerVerb
             new ControllerOptions
             {
                 Name = parsed.GetRequiredValue(name),
+                IsStandby = parsed.GetValue(standby),
                 State = parsed.GetRequiredValue(folder),
                 Policy = parsed.GetValue(policy),
                 NotifyFile = parsed.GetValue(notify),
@@ -85,7 +91,7 @@ internal static class ControllerVerb
 
         async Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
         {
-            streams.Output.WriteLine($"controller '{name}' at {string.Join(',', options.Brokers.Addresses)}, state in {Path.GetFullPath(folder)}; watch: {WatchCommand.Of(options, name)}");
+            streams.Output.WriteLine($"controller '{name}' at {string.Join(',', options.Brokers.Addresses)}, state in {Path.GetFullPath(folder)}; watch: {WatchCommand.Of(options, name, settings.IsStandby)}");
             await streams.Output.FlushAsync(cancellationToken);
             if (server is null)
             {

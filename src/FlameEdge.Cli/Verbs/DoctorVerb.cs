@@ -106,6 +106,7 @@ internal static class DoctorVerb
                 controller is null
                     ? new(false, "controller", $"'{session.Controller}' has never connected to this broker with this --prefix; start it with `flame-edge controller`, or name another with --controller", ExitCode.TimedOut)
                     : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),
+                .. StandbyFindings.Of([.. notices.Values]),
                 new(true, "agents", $"{agents.Count} have announced themselves"),
                 new(true, "clocks", "need not be the same: each side measures leases with its own clock"),
                 .. await CertificateFindings.ReadAsync(session.Session, notices.Values, asking.Timeout(parsed), cancellationToken),

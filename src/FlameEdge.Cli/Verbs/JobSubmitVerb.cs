@@ -2,6 +2,7 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Operating;
@@ -37,6 +38,11 @@ internal static class JobSubmitVerb
 
             var status = await JobSubmission.SendAsync(session, parcel, cancellationToken);
             JobViews.WriteStatus(parsed.InvocationConfiguration.Output, status, asking.IsJson(parsed));
+            if (status.Warning is { } warning)
+            {
+                await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {PlainText.Of(warning)}");
+            }
+
             return parsed.GetValue(watch) ? await JobWatch.RunAsync(session, plan.Job.Name, parsed.InvocationConfiguration, isLog: false, cancellationToken) : ExitCode.Ok;
         });
         return verb;

@@ -1,3 +1,4 @@
+using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Settings;
 using FlameEdge.Topology;
@@ -88,6 +89,9 @@ public static class AccessRules
             .. Announcements(discovery),
             $"{prefix}/data/+/spec/default/+/+/controller",
             $"{prefix}/data/+/spec/default/+/+/controller_0",
+
+            // A standby copies the state of the active controller.
+            $"{prefix}/data/{StateList.Channel}/#",
         ]);
 
     private static IEnumerable<string> Announcements(string discovery) =>

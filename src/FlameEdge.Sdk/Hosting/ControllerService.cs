@@ -33,7 +33,26 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     /// <param name="started">Called once the controller is connected. What it returns is disposed with the connection.</param>
     /// <param name="wait">Takes a sentence whenever the broker was not there; the next attempt follows.</param>
     /// <param name="cancellationToken">Stops it.</param>
-    public async Task RunAsync(Func<Controller, MqttSession, Task<IAsyncDisposable?>> started, Func<string, Task> wait, CancellationToken cancellationToken)
+    public async Task RunAsync(
+        Func<Controller, MqttSession, Task<IAsyncDisposable?>> started, Func<string, Task> wait, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                await RunOnceAsync(started, wait, cancellationToken);
+                return;
+            }
+            catch (ChannelException error) when (error.Fault == ChannelFault.Fenced && options.IsStandby)
+            {
+                // With a new connection, because the old one would post its tasks again after each reconnect.
+                await wait($"Another controller has taken over, so '{options.Name}' becomes a standby.");
+            }
+        }
+    }
+
+    private async Task RunOnceAsync(
+        Func<Controller, MqttSession, Task<IAsyncDisposable?>> started, Func<string, Task> wait, CancellationToken cancellationToken)
     {
         var folder = Path.GetFullPath(options.State);
         var policy = options.Policy is { } file ? AgentPolicy.ReadOfFleet(file) : new();

@@ -1,4 +1,6 @@
+using FlameEdge.Control.Fleet;
 using FlameEdge.Mqtt;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
@@ -7,8 +9,12 @@ namespace FlameEdge.Operating;
 /// <summary>The one connection of a client, made when it is first needed. Thread-safe.</summary>
 internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFactory? loggers, TimeProvider time) : IAsyncDisposable
 {
+    // Calls that follow each other need not all ask for the active controller.
+    private static readonly TimeSpan s_activeStays = TimeSpan.FromSeconds(2);
+
     private readonly AsyncLock _gate = new();
     private volatile MqttSession? _session;
+    private (AgentId Name, long At)? _active;
     private bool _isDisposed;
 
     public bool IsConnected => _session?.IsConnected == true;
@@ -31,6 +37,24 @@ internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFa
 
         Task<MqttSession> ConnectAsync() =>
             OperatorSession.VisitAsync(options.Mqtt, options.Name, options.Timeout, time, loggers, cancellationToken);
+    }
+
+    /// <summary>The controller that the options name, or else the active one.</summary>
+    public async Task<AgentId> ControllerAsync(MqttSession session, CancellationToken cancellationToken)
+    {
+        if (options.NamedController is { } name)
+        {
+            return new(name);
+        }
+
+        using var held = await _gate.EnterAsync(cancellationToken).ConfigureAwait(false);
+        if (_active is not { } known || time.GetElapsedTime(known.At) > s_activeStays)
+        {
+            var found = await ActiveController.FindAsync(session, SenderRules.Open, cancellationToken).ConfigureAwait(false);
+            _active = known = (found, time.GetTimestamp());
+        }
+
+        return known.Name;
     }
 
     public async ValueTask DisposeAsync()

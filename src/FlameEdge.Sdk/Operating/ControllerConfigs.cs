@@ -37,7 +37,14 @@ internal sealed class ControllerConfigs
             throw new TopologyException($"controller '{session.Controller}' has never connected to this broker with this {session.Names.Prefix}; {session.Names.Controller} names another one");
         }
 
+        // A standby has the active controller's state, so it gets that one's configuration.
+        var active = Of(session, notices, BulletinTopic.OfFleet(session.Controller, BulletinKind.Config));
         var known = topics.ToDictionary(topic => topic, topic => Of(session, notices, topic));
+        foreach (var other in notices.Values.Where(notice => IsPartner(notice, notices[birth])))
+        {
+            known[other.Topic with { Kind = BulletinKind.Config }] = active;
+        }
+
         return new(session, known, [.. FleetReading.Of(notices).Select(reading => reading.Birth.Agent)]);
     }
 
@@ -70,4 +77,13 @@ internal sealed class ControllerConfigs
 
         return changed[BulletinTopic.OfFleet(session.Controller, BulletinKind.Config)];
     }
+
+    // A controller that was active before returns as a standby.
+    private static bool IsPartner(Bulletin notice, Bulletin active) =>
+        notice.Topic.Kind == BulletinKind.Birth
+        && notice.Topic != active.Topic
+        && notice.Json.Span.IndexOf("\"controller\""u8) >= 0
+        && FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth) is { } birth
+        && birth.Controller == notice.Topic.Agent?.Value
+        && (birth.Standby is true || birth.Copy is not null);
 }

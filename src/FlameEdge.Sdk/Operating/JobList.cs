@@ -18,6 +18,10 @@ internal static class JobList
     {
         var all = notices.ToList();
         var jobs = all.Select(notice => (Status: StatusReading.StatusOf(notice, session.Senders)!, Notice: notice)).Where(job => job.Status is not null).OrderBy(job => job.Status.Job, StringComparer.Ordinal).ToList();
+
+        // A controller that has taken over may not have deleted the former one's state yet.
+        var epochs = jobs.ToLookup(static job => (job.Status.Job, job.Status.Generation), static job => job.Status.Epoch);
+        jobs.RemoveAll(job => job.Status.Epoch < epochs[(job.Status.Job, job.Status.Generation)].Max());
         var faults = FleetReading.Lost(all).ToDictionary(name => name, _ => IsLost, StringComparer.Ordinal);
         var asked = session.Controller.Value;
         if (!faults.ContainsKey(asked) && jobs.Exists(job => job.Status.Controller == asked && !new FleetJob(job.Status).HasEnded) && !await session.IsControllerAnsweringAsync(cancellationToken))

@@ -25,7 +25,7 @@ internal static class JobStates
             throw await UnknownAsync(session, job.Value, cancellationToken).ConfigureAwait(false);
         }
 
-        await foreach (var notice in session.WatchAsync([BulletinTopic.OfJob(job, session.Controller, BulletinKind.State)], cancellationToken).ConfigureAwait(false))
+        await foreach (var notice in session.WatchJobAsync(job, [], cancellationToken).ConfigureAwait(false))
         {
             if (notice.Json.IsEmpty)
             {

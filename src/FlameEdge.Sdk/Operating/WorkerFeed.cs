@@ -18,8 +18,8 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
     /// <summary>Each worker that is there or changes, until cancelled. Call it once.</summary>
     public async IAsyncEnumerable<IReadOnlyCollection<JobWorker>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        BulletinTopic[] topics = [BulletinTopic.OfJob(job, session.Controller, BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
-        await foreach (var notice in session.WatchAsync(topics, cancellationToken).ConfigureAwait(false))
+        BulletinTopic[] topics = [BulletinTopic.AnyOfFleet(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
+        await foreach (var notice in session.WatchJobAsync(job, topics, cancellationToken).ConfigureAwait(false))
         {
             if (Take(notice) is { Count: > 0 } changed)
             {

@@ -12,6 +12,12 @@ public sealed record ControllerBirth
     /// <summary>Random name of this run.</summary>
     public required string Session { get; init; }
 
+    /// <summary><c>true</c> for a standby, whose epoch is 0. Missing otherwise.</summary>
+    public bool? Standby { get; init; }
+
+    /// <summary>SHA-256 of the list of state that it offers to standbys, or that a standby has copied. Missing without a standby.</summary>
+    public string? Copy { get; init; }
+
     /// <summary>Program and version.</summary>
     public string? Version { get; init; }
 

@@ -14,6 +14,12 @@ internal sealed class BrokerEcho(ControllerParts parts)
 
     private string Number => _number.ToString(CultureInfo.InvariantCulture);
 
+    /// <summary>The echo by which a standby and the active controller know that the other is there.</summary>
+    public static byte[] Beat(ControllerOptions options) => Encoding.ASCII.GetBytes($$"""{"echo":0,"session":"{{options.Session}}"}""");
+
+    /// <summary>True for an echo of any controller.</summary>
+    public static bool Is(ReadOnlySpan<byte> json) => json.IndexOf("\"echo\":"u8) >= 0;
+
     /// <summary>Sends one, unless a recent one is on its way.</summary>
     public void Send()
     {

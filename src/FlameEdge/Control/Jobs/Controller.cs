@@ -27,6 +27,7 @@ public sealed class Controller(
 {
     private readonly ControllerInbox _inbox = new(time);
     private readonly ControllerCore _core = new(options);
+    private readonly TaskCompletionSource _loaded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Its epoch; 0 until it has claimed one.</summary>
     public long Epoch => _core.Epoch;
@@ -56,6 +57,7 @@ public sealed class Controller(
             TakeDownAsync = TakeDownAsync,
             MakeModel = MakeModel,
             Live = Live,
+            Loaded = _loaded,
         };
         await using var loop = new ControllerLoop(parts, channels, cancellationToken);
         await loop.RunAsync(cancellationToken);
@@ -76,6 +78,7 @@ public sealed class Controller(
     /// <summary>Runs a function in the controller's loop. It waits until the controller has read its state.</summary>
     internal async Task<T> AskAsync<T>(Func<ControllerCore, Moment, T> ask, CancellationToken cancellationToken)
     {
+        await _loaded.Task.WaitAsync(cancellationToken);
         var found = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
         await _inbox.PostAsync(now => found.TrySetResult(ask(_core, now)), cancellationToken);
         return await found.Task.WaitAsync(cancellationToken);

@@ -46,7 +46,10 @@ internal sealed class ControllerContent : IAsyncDisposable
         _channels.OpenAsync(_parts.Core.Desks(), _parts.Core.Epoch, cancellationToken);
 
     /// <summary>Starts the fetches and models that a review asks for, and deletes unused content.</summary>
-    public async Task FollowAsync(Effects effects, CancellationToken cancellationToken)
+    /// <param name="effects">Those of the review.</param>
+    /// <param name="kept">Content that a standby may still fetch.</param>
+    /// <param name="cancellationToken">Ends it.</param>
+    public async Task FollowAsync(Effects effects, IEnumerable<string> kept, CancellationToken cancellationToken)
     {
         foreach (var submission in effects.Fetches)
         {
@@ -64,7 +67,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         _hasWaste |= effects.HasWaste;
         if (_hasWaste && _making.Count == 0)
         {
-            await SweepAsync(cancellationToken);
+            await SweepAsync(kept, cancellationToken);
         }
     }
 
@@ -145,9 +148,9 @@ internal sealed class ControllerContent : IAsyncDisposable
         }
     }
 
-    private async Task SweepAsync(CancellationToken cancellationToken)
+    private async Task SweepAsync(IEnumerable<string> kept, CancellationToken cancellationToken)
     {
-        var used = _parts.Core.Used();
+        var used = _parts.Core.Used().Concat(kept).ToHashSet(StringComparer.Ordinal);
         foreach (var hash in (await _blobs.ListAsync(cancellationToken)).Where(hash => !used.Contains(hash) && !_arriving.Contains(hash)))
         {
             await _blobs.DeleteAsync(hash, cancellationToken);

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.State;
 
@@ -30,6 +31,9 @@ internal sealed class ControllerCore
         Roster = new(Fleet, _jobs);
         Requests = new(this, _jobs, _posted, options);
         Intake = new(this, options);
+        Controllers = new(options);
+        Former = new(this, _posted, options.Name);
+        IsStandby = options.IsStandby;
         Models = new(Fleet, _jobs);
         _trials = new(Fleet, Models, MayWork);
         _repeater = new(_jobs, Requests.NewGeneration, Requests.Begin);
@@ -40,6 +44,19 @@ internal sealed class ControllerCore
     public FleetRoster Roster { get; }
 
     public JobRequests Requests { get; }
+
+    public SeenControllers Controllers { get; }
+
+    public FormerWork Former { get; }
+
+    /// <summary>True until a standby has read its copy. It takes no requests so long.</summary>
+    public bool IsStandby { get; set; }
+
+    /// <inheritdoc cref="ControllerMemory.Origin"/>
+    public string? Origin { get; private set; }
+
+    /// <summary>The epoch that tools find at <see cref="StateList.Active"/>; 0 for none.</summary>
+    public long NamedEpoch { get; set; }
 
     /// <summary>Reads notices for it.</summary>
     public NoticeIntake Intake { get; }
@@ -94,7 +111,17 @@ internal sealed class ControllerCore
     public IReadOnlyList<StateChange> Claim()
     {
         Claims.Claim();
+        Origin ??= _options.Session;
         return TakeOwnChange() is { } change ? [change] : [];
+    }
+
+    /// <summary>Brings the stored jobs up to what earlier controllers have posted. Call it before the first review.</summary>
+    public void CatchUpWithFleet(Moment now)
+    {
+        foreach (var (job, life) in _jobs)
+        {
+            CatchUp.Apply(life.Record, Fleet, Former.StatusOf(job, Controllers.Active?.Controller), now);
+        }
     }
 
     /// <summary>True if this agent may get work.</summary>
@@ -120,6 +147,7 @@ internal sealed class ControllerCore
         _posted.Store(_jobs, effects);
         _posted.TellTasks(this, now, effects);
         _posted.TellJobs(_jobs, Epoch, now, effects);
+        Former.Post(effects);
         return effects;
     }
 
@@ -173,6 +201,7 @@ internal sealed class ControllerCore
             Claims.Load(memory.Epoch);
             Roster.Load(memory);
             Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
+            Origin = memory.Origin;
             ConfigNumber = memory.ConfigNumber;
             ConfigSignature = memory.ConfigSignature;
             _stored = self!; // not null: it was read
@@ -189,6 +218,7 @@ internal sealed class ControllerCore
     {
         var memory = Roster.ToMemory(Epoch) with
         {
+            Origin = Origin,
             Numbers = Numbers.Highest,
             ConfigNumber = ConfigNumber,
             ConfigSignature = ConfigSignature,

@@ -12,6 +12,18 @@ internal sealed partial class ControllerLog(ILogger logger)
         LogLevel.Warning, "controller '{Name}' uses epoch {Epoch}, because an agent followed a higher one and no other controller uses it")]
     public partial void LogClaimed(string name, long epoch);
 
+    [LoggerMessage(LogLevel.Information, "controller '{Name}' stands by, and takes over after {Seconds} s without an active controller")]
+    public partial void LogStandby(string name, double seconds);
+
+    [LoggerMessage(LogLevel.Information, "the standby has a copy of '{Active}' with {Jobs} jobs")]
+    public partial void LogCopied(string active, int jobs);
+
+    [LoggerMessage(LogLevel.Warning, "the standby cannot copy the state of '{Active}': {Why}")]
+    public partial void LogNotCopied(string active, string why);
+
+    [LoggerMessage(LogLevel.Warning, "controller '{Name}' takes over from {Former}")]
+    public partial void LogTakesOver(string name, string former);
+
     [LoggerMessage(LogLevel.Warning, "{What}")]
     public partial void LogWarning(string what);
 

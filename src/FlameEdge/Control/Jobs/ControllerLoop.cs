@@ -2,8 +2,10 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Diagnostics;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -18,6 +20,8 @@ internal sealed class ControllerLoop : IAsyncDisposable
     private readonly StandingNotices _retained;
     private readonly FleetListener _listener;
     private readonly FleetMetrics _metrics;
+    private readonly IChannelBackend _channels;
+    private readonly StandbyService _standbys;
     private bool _mustClaimAgain;
     private IReadOnlyList<WebhookReport>? _postedWebhooks;
 
@@ -26,6 +30,8 @@ internal sealed class ControllerLoop : IAsyncDisposable
         _parts = parts;
         _work = new(parts, cancellationToken);
         _content = new(parts, _work, channels);
+        _channels = channels;
+        _standbys = new(parts, channels);
         _listener = new(parts, _work);
         _retained = _listener.Retained;
         _metrics = new(parts.Options.MeasuredAgents, parts.Inbox.Wake);
@@ -38,9 +44,9 @@ internal sealed class ControllerLoop : IAsyncDisposable
     /// <inheritdoc cref="Controller.RunAsync"/>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        await LoadAsync(cancellationToken);
-        _listener.Start();
+        await (_parts.Options.IsStandby ? StandByAsync(cancellationToken) : BeginAsync(cancellationToken));
         await SettleAsync(cancellationToken);
+        Core.CatchUpWithFleet(Inbox.Now);
         _work.StartVital(_parts.Outbox.RunAsync);
         _metrics.Begin();
         while (true)
@@ -55,20 +61,41 @@ internal sealed class ControllerLoop : IAsyncDisposable
         _metrics.End();
         await _work.DisposeAsync();
         await _content.DisposeAsync();
+        await _standbys.DisposeAsync();
+    }
+
+    // It reads the retained messages before it claims an epoch.
+    private async Task BeginAsync(CancellationToken cancellationToken)
+    {
+        await LoadAsync(cancellationToken);
+        _listener.Start();
+        await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
+    }
+
+    // It follows the fleet all the time, so leases count from when it saw a loss.
+    private async Task StandByAsync(CancellationToken cancellationToken)
+    {
+        _listener.Start();
+        await new StandbyWait(_parts, _channels).RunAsync(cancellationToken);
+        await LoadAsync(cancellationToken);
+        Core.Intake.EndStandby(Inbox.Now);
     }
 
     private async Task LoadAsync(CancellationToken cancellationToken)
     {
         var state = _parts.State;
         var self = await state.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
-        var jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken)).Select(static entry => entry.Value).ToList();
+        var stored = await state.ListAsync(ControllerCore.Jobs, cancellationToken);
+        var jobs = stored.Select(static entry => entry.Value).ToList();
         Core.Load(self, jobs, await PageReading.ReadAsync(jobs, state.BlobsOf(ContentEndpoint.Controller), cancellationToken));
+        _standbys.Copies.Note(stored.Select(static job => new StateChange(ControllerCore.Jobs, job.Key, job.Value)));
+        _standbys.Begin();
+        _parts.Loaded.TrySetResult();
     }
 
-    // It reads the retained messages, claims the next epoch, and gives other controllers the time to object.
+    // It claims the next epoch, and gives other controllers the time to object.
     private async Task SettleAsync(CancellationToken cancellationToken)
     {
-        await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
         await ClaimAsync(cancellationToken);
         await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
         _parts.Log.LogStarted(_parts.Options.Name, Core.Epoch, Core.Lives.Count);
@@ -86,26 +113,17 @@ internal sealed class ControllerLoop : IAsyncDisposable
 
     private async Task ClaimAsync(CancellationToken cancellationToken)
     {
-        await _parts.State.CommitAsync(Core.Claim(), cancellationToken);
+        var claim = Core.Claim();
+        await _parts.State.CommitAsync(claim, cancellationToken);
+        _standbys.Copies.Note(claim);
         await _parts.Bulletin.PostAsync(_parts.OwnTopic(BulletinKind.Birth), Birth(), cancellationToken);
 
         // A birth with the former epoch may still be in the outbox, so another one follows it.
         _postedWebhooks = null;
     }
 
-    private byte[] Birth()
-    {
-        var options = _parts.Options;
-        var birth = new ControllerBirth
-        {
-            Controller = options.Name,
-            Epoch = Core.Epoch,
-            Session = options.Session,
-            Version = options.Version,
-            Notify = Core.Webhooks,
-        };
-        return FleetJson.Write(birth, FleetJson.Default.ControllerBirth);
-    }
+    private byte[] Birth() =>
+        FleetJson.Write(_parts.Birth() with { Notify = Core.Webhooks, Copy = _standbys.Copies.Offered }, FleetJson.Default.ControllerBirth);
 
     private async Task TurnAsync(CancellationToken cancellationToken)
     {
@@ -151,6 +169,14 @@ internal sealed class ControllerLoop : IAsyncDisposable
         }
 
         await _content.OpenChannelsAsync(cancellationToken);
+        var offered = _standbys.Copies.Offered;
+        await _standbys.FollowAsync(effects, cancellationToken);
+        if (_standbys.Copies.Offered != offered)
+        {
+            _parts.Outbox.Post(_parts.OwnTopic(BulletinKind.Birth), Birth());
+            effects.Notices.RemoveAll(notice => notice.Topic == _parts.OwnTopic(BulletinKind.Birth));
+        }
+
         effects.Notices.ForEach(notice => _parts.Outbox.Post(notice.Topic, notice.Json));
         effects.Warnings.ForEach(_parts.Log.LogWarning);
         foreach (var name in effects.Retired)
@@ -159,7 +185,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         }
 
         _listener.Follow(effects);
-        await _content.FollowAsync(effects, cancellationToken);
+        await _content.FollowAsync(effects, _standbys.Copies.Kept, cancellationToken);
     }
 
     // An agent follows a higher epoch. Either another controller has taken over, which its notices show, or this one has lost its state.

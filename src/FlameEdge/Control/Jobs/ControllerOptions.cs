@@ -6,8 +6,14 @@ public sealed class ControllerOptions
     /// <summary>Where these stand in a configuration.</summary>
     public const string SectionName = "FlameEdge:Controller";
 
+    /// <summary>The default of <see cref="Name"/>.</summary>
+    internal const string UsualName = "controller";
+
     /// <summary>Its name: one topic level, also its MQTT user.</summary>
-    public string Name { get; set; } = "controller";
+    public string Name { get; set; } = UsualName;
+
+    /// <summary>True to copy the state of the active controller, and to take over when that one is silent for 10 s.</summary>
+    public bool IsStandby { get; set; }
 
     /// <summary>Folder where it keeps its jobs.</summary>
     public string State { get; set; } = "controller-state";

@@ -20,6 +20,9 @@ internal sealed record ControllerParts(
 
     public ControllerLog Log { get; } = new(Logger);
 
+    /// <summary>Completes when the controller has read its state. A standby does so when it takes over.</summary>
+    public TaskCompletionSource Loaded { get; init; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <inheritdoc cref="Controller.TakeDownAsync"/>
     public Func<AgentId, CancellationToken, Task>? TakeDownAsync { get; init; }
 
@@ -28,6 +31,15 @@ internal sealed record ControllerParts(
 
     /// <inheritdoc cref="Controller.Live"/>
     public ILiveBoard? Live { get; init; }
+
+    /// <summary>What the controller posts of itself.</summary>
+    public ControllerBirth Birth() => new()
+    {
+        Controller = Options.Name,
+        Epoch = Core.Epoch,
+        Session = Options.Session,
+        Version = Options.Version,
+    };
 
     /// <summary>One of the controller's own topics.</summary>
     public BulletinTopic OwnTopic(BulletinKind kind) => BulletinTopic.OfFleet(new AgentId(Options.Name), kind);

@@ -21,11 +21,18 @@ internal sealed class EpochClaims
     /// <summary>The highest epoch read or remembered.</summary>
     public long Highest { get; private set; }
 
+    /// <summary>The highest epoch in a controller's own notice, which no agent can raise.</summary>
+    public long Proven { get; private set; }
+
     /// <summary>Why it must stop: another controller is in charge; null while none is.</summary>
     public string? Superseded { get; private set; }
 
     /// <summary>Takes up what was stored. Version 6f28c15 took any number from a notice, so one that cannot be counts as 0.</summary>
-    public void Load(long stored) => Highest = remembered = stored is >= 0 and <= NoticeValues.Largest ? stored : 0;
+    public void Load(long stored)
+    {
+        remembered = stored is >= 0 and <= NoticeValues.Largest ? stored : 0;
+        Highest = Math.Max(Highest, remembered);
+    }
 
     /// <summary>Claims the next epoch.</summary>
     public void Claim() => Epoch = Highest = remembered = Math.Min(Math.Min(Highest, remembered + LargestStep), NoticeValues.Largest - 1) + 1;
@@ -33,7 +40,7 @@ internal sealed class EpochClaims
     /// <summary>A controller claims an epoch, or has given work with it.</summary>
     public void See(long epoch, string by)
     {
-        Highest = Math.Max(Highest, epoch);
+        (Highest, Proven) = (Math.Max(Highest, epoch), Math.Max(Proven, epoch));
         if (Epoch > 0 && epoch > Epoch)
         {
             Superseded ??= $"{by} has taken over with epoch {epoch}, this controller has {Epoch}; it stops without changing anything";

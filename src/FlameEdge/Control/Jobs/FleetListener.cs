@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -130,7 +131,18 @@ internal sealed class FleetListener
 
     private void Take(Bulletin notice, Moment now)
     {
-        if (notice.Topic == _parts.OwnTopic(BulletinKind.Event))
+        if (notice.Topic is { Job: null, Kind: BulletinKind.Event, Agent: { } sender } && BrokerEcho.Is(notice.Json.Span))
+        {
+            Core.Controllers.Hear(sender.Value, now.Own);
+        }
+
+        if (notice.Topic == StateList.Active)
+        {
+            Core.Controllers.IsPaired = true;
+            Core.NamedEpoch = FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth) is { } named
+                && named.Controller == _parts.Options.Name ? named.Epoch : 0;
+        }
+        else if (notice.Topic == _parts.OwnTopic(BulletinKind.Event))
         {
             _echo.Take(notice.Json.Span);
         }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.Rounds;
 
@@ -123,11 +124,15 @@ internal enum DesiredState
 [JsonSerializable(typeof(ControllerMemory))]
 [JsonSerializable(typeof(TopAggregatorReport))]
 [JsonSerializable(typeof(ModelNote))]
+[JsonSerializable(typeof(StateList))]
 internal sealed partial class ControllerJson : JsonSerializerContext;
 
 /// <summary>What a controller remembers of itself.</summary>
 internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draining)
 {
+    /// <summary>A random name that the state keeps through all its copies; null in that of an earlier version.</summary>
+    public string? Origin { get; init; }
+
     /// <summary>Devices that were retired; null for none.</summary>
     public IReadOnlyList<string>? Forgotten { get; init; }
 

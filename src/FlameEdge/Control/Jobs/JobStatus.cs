@@ -85,6 +85,9 @@ public sealed record JobStatus
 
     /// <summary>Why it refused that request.</summary>
     public string? Refusal { get; init; }
+
+    /// <summary>Why that request would be lost with the controller: its standby has no copy of it.</summary>
+    public string? Warning { get; init; }
 }
 
 /// <summary>A worker that does nothing at present.</summary>
@@ -157,4 +160,8 @@ public enum JobPhase
     /// <summary>It never started: it cannot work as written, or no agent can run it.</summary>
     [JsonStringEnumMemberName("refused")]
     Refused,
+
+    /// <summary>Agents work on it, but the controller has no record of it. The reason has the remedy.</summary>
+    [JsonStringEnumMemberName("unknown")]
+    Unknown,
 }

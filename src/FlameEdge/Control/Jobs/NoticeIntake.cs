@@ -16,6 +16,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     private const string WasRetired = "this device was retired; `flame-edge fleet forget NAME --undo` takes it back";
     private const string TooMany = "the fleet has more agents than a controller takes";
     private readonly OperatorIntake operators = new(core);
+    private Bulletin? heldConfig;
 
     /// <summary>Notices that had no effect.</summary>
     public IgnoredNotices Ignored { get; } = new();
@@ -52,6 +53,16 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         }
     }
 
+    /// <summary>A standby has read its copy, and takes requests from here on.</summary>
+    public void EndStandby(Moment now)
+    {
+        core.IsStandby = false;
+        if (heldConfig is { } config)
+        {
+            Take(config, now);
+        }
+    }
+
     // These return why a notice has no effect, and null where it has.
     private string? TakeOfFleet(string name, Bulletin notice, Moment now) => notice.Topic.Kind switch
     {
@@ -59,16 +70,22 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         BulletinKind.State => notice.Json.IsEmpty ? null : TakeState(name, notice.Json.Span, now),
         BulletinKind.Alive => notice.Json.IsEmpty ? null : TakeAlive(name, notice.Json.Span, now),
         BulletinKind.Task => notice.Json.IsEmpty ? null : TakeTask(name, notice, now),
-        BulletinKind.Config => name == options.Name ? operators.TakeConfig(notice, now) : null,
+        BulletinKind.Config => name == options.Name ? TakeConfig(notice, now) : null,
         _ => null,
     };
 
     private string? TakeOfJob(string job, string agent, Bulletin notice, Moment now) => notice.Topic.Kind switch
     {
-        BulletinKind.Desired => operators.TakeRequest(job, agent, notice, now),
+        BulletinKind.Desired => core.IsStandby ? null : operators.TakeRequest(job, agent, notice, now),
         BulletinKind.State or BulletinKind.Round => notice.Json.IsEmpty ? null : TakeJobNote(job, agent, notice.Json.Span),
         _ => null,
     };
+
+    private string? TakeConfig(Bulletin notice, Moment now)
+    {
+        heldConfig = core.IsStandby ? notice : null;
+        return core.IsStandby ? null : operators.TakeConfig(notice, now);
+    }
 
     private string? TakeBirth(string name, Bulletin notice, Moment now)
     {
@@ -86,7 +103,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         // A failed reading throws, which would be half of the work for an agent's birth.
         if (json.IndexOf("\"controller\""u8) >= 0 && FleetJson.Read(json, FleetJson.Default.ControllerBirth) is { } controller)
         {
-            return TakeController(name, controller, notice.Signature);
+            return TakeController(name, controller, notice.Signature, now);
         }
 
         if (FleetJson.Read(json, FleetJson.Default.AgentBirth) is not { } birth)
@@ -120,7 +137,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
 
     private string? AgentFault(string name, string said) => said != name ? OtherName : core.MayWork(name) ? null : NoAgent;
 
-    private string? TakeController(string name, ControllerBirth controller, NoticeSignature? signature)
+    private string? TakeController(string name, ControllerBirth controller, NoticeSignature? signature, Moment now)
     {
         if (controller.Controller != name)
         {
@@ -137,6 +154,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return fault;
         }
 
+        core.Controllers.Take(controller, now.Own);
         var isSelf = name == options.Name && controller.Session == options.Session;
         core.Claims.See(isSelf ? Math.Min(controller.Epoch, core.Claims.Highest) : controller.Epoch, $"controller '{name}'");
         if (!isSelf && core.Epoch > 0 && controller.Epoch == core.Epoch && string.CompareOrdinal($"{name}/{controller.Session}", $"{options.Name}/{options.Session}") > 0)
@@ -215,6 +233,11 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         if (core.Epoch == 0 || task.Epoch < core.Epoch)
         {
             agent.Foreign = [.. task.Jobs.Where(work => SafeName.IsSafe(work.Job) && work.Workers.Count > 0)];
+            agent.HasTask = true;
+            if (agent.Told is not null)
+            {
+                core.Former.Overwritten(agent);
+            }
         }
 
         return null;
@@ -234,6 +257,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
                 return NoController;
             }
 
+            core.Former.Take(job, status);
             core.Claims.Hear(status.Epoch, BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth));
             return null;
         }

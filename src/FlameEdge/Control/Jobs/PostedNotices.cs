@@ -63,6 +63,9 @@ internal sealed class PostedNotices(string controller)
         }
     }
 
+    /// <summary>True while the state of a job that is not here is a refusal.</summary>
+    public bool IsRefused(string job) => refusedAlone.ContainsKey(job);
+
     public void Happened(string job, JobEvent what) => happened.Add((job, what));
 
     /// <summary>The job's notices are to be taken down.</summary>

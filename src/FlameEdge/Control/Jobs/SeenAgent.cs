@@ -34,6 +34,9 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// <summary>Work in its task that another controller gave it.</summary>
     public IReadOnlyList<TaskJob> Foreign { get; set; } = [];
 
+    /// <summary>True if the broker has shown a task for it, also one without work.</summary>
+    public bool HasTask { get; set; }
+
     /// <summary>The task it was last told by this controller; null for none.</summary>
     public AgentTask? Told { get; set; }
 

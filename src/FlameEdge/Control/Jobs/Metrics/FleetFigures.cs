@@ -36,7 +36,7 @@ internal sealed record FleetFigures(
         var up = agents.Where(agent => !IsLost(agent)).ToList();
         return new(
             Sum(AgentConditions, [new("up", up.Count), new("lost", agents.Count - up.Count)]),
-            Phases.ToDictionary(NameOf, phase => core.Lives.Values.Count(life => life.Record.Phase == phase), StringComparer.Ordinal),
+            Phases.ToDictionary(NameOf, phase => CountOf(core, phase), StringComparer.Ordinal),
             Sum(AlarmKinds, up.SelectMany(static agent => agent.Figures?.Last.Alarms ?? new Dictionary<string, int>())),
             Sum(DeviceConditions, up.Where(static agent => !LiveMetrics.IsHere(agent.Name)).SelectMany(static agent => agent.Figures?.Last.Devices ?? new Dictionary<string, int>())),
             [.. core.Lives.Values.Select(static life => new JobFigures(life.Record.Job, life.Record.Round, life.Record.Accuracy))],
@@ -44,6 +44,9 @@ internal sealed record FleetFigures(
 
         bool IsLost(SeenAgent agent) => agent.LostSince <= now.Own;
     }
+
+    private static int CountOf(ControllerCore core, JobPhase phase) =>
+        phase == JobPhase.Unknown ? core.Former.UnknownCount : core.Lives.Values.Count(life => life.Record.Phase == phase);
 
     private static string NameOf(JobPhase phase) => phase.ToString().ToLowerInvariant();
 

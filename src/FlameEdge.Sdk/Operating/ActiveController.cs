@@ -1,0 +1,45 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Standby;
+using FlameEdge.Mqtt;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Operating;
+
+/// <summary>Finds the controller that is in charge of a fleet with a standby.</summary>
+internal static class ActiveController
+{
+    private static readonly AgentId s_usual = new(ControllerOptions.UsualName);
+
+    /// <summary>The one with the highest epoch; the usual name if there is no other, or if the broker does not let this client read it.</summary>
+    public static async Task<AgentId> FindAsync(MqttSession session, SenderRules senders, CancellationToken cancellationToken)
+    {
+        var gate = new Lock();
+        ControllerBirth? highest = null;
+        var active = session.Topics.Notice(StateList.Active);
+
+        // A broker sends the retained message of a subscription before it confirms the next, so the last one only marks the end.
+        string[] filters = [active, session.Topics.Notice(BulletinTopic.OfFleet(s_usual, BulletinKind.Birth)), active];
+        await session.Short.ListenAsync("active", filters, Take, static _ => Task.CompletedTask, cancellationToken).ConfigureAwait(false);
+        lock (gate)
+        {
+            return highest is null ? s_usual : new(highest.Controller);
+        }
+
+        void Take(TopicMessage message)
+        {
+            if (FleetJson.Read(message.Payload.Span, FleetJson.Default.ControllerBirth) is { Epoch: > 0 } birth
+                && (message.Topic == active || birth.Controller == s_usual.Value)
+                && SafeName.IsSafe(birth.Controller)
+                && senders.MayControl(birth.Controller))
+            {
+                lock (gate)
+                {
+                    highest = highest?.Epoch >= birth.Epoch ? highest : birth;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using System.Globalization;
+using FlameEdge.Control.Fleet;
+
+namespace FlameEdge.Control.Jobs.Standby;
+
+/// <summary>Brings a job's record up to what agents have been given. A copy or a backup may be behind.</summary>
+internal static class CatchUp
+{
+    /// <summary>Takes the highest attempt of each worker from tasks and states, and the job's end from its former state.</summary>
+    /// <param name="record">The job as it was stored.</param>
+    /// <param name="fleet">Has the tasks of earlier epochs.</param>
+    /// <param name="former">What an earlier controller last posted of the job; null for nothing.</param>
+    /// <param name="now">Now.</param>
+    public static void Apply(JobRecord record, FleetView fleet, JobStatus? former, Moment now)
+    {
+        if (record.Outcome is not null)
+        {
+            return;
+        }
+
+        if (former is { State: JobPhase.Completed or JobPhase.Failed or JobPhase.Stopped } && former.Generation == record.Generation)
+        {
+            (record.Outcome, record.OverSince, record.Reason, record.Round) = (former.State, now.World, former.Reason, former.Round);
+            record.Workers.ForEach(static worker => worker.Phase = WorkPhase.Done);
+            return;
+        }
+
+        var workers = record.Workers.ToDictionary(static worker => worker.Id, StringComparer.Ordinal);
+        var given = fleet.Agents.SelectMany(agent => Given(record, agent));
+        foreach (var (agent, id, attempt, task) in given.Concat(fleet.Agents.SelectMany(agent => Reported(record, agent, workers))))
+        {
+            if (!workers.TryGetValue(id, out var worker))
+            {
+                Reserve(record, id);
+            }
+            else if (attempt > worker.Attempt)
+            {
+                Place(record, worker, agent, attempt, task, now);
+            }
+        }
+    }
+
+    private static IEnumerable<(string Agent, string Id, int Attempt, TaskJob? Task)> Given(JobRecord record, SeenAgent agent) =>
+        from task in agent.Foreign
+        where task.Job == record.Job && task.Generation == record.Generation
+        from worker in task.Workers
+        select (agent.Name, worker.Key, worker.Value, (TaskJob?)task);
+
+    // An agent may claim anything, so its word counts only for a broker that has lost its task, and for a worker without data.
+    private static IEnumerable<(string Agent, string Id, int Attempt, TaskJob? Task)> Reported(
+        JobRecord record, SeenAgent agent, Dictionary<string, WorkerRecord> workers) =>
+        from report in agent is { HasTask: false, Birth: not null, State: { } state } ? state.Work : []
+        where report.Job == record.Job && report.Generation == record.Generation && report.Attempt < int.MaxValue / 2
+        where workers.GetValueOrDefault(report.Worker) is { Dataset: null }
+        select (agent.Name, report.Worker, report.Attempt, (TaskJob?)null);
+
+    private static void Place(JobRecord record, WorkerRecord worker, string agent, int attempt, TaskJob? task, Moment now)
+    {
+        (worker.Agent, worker.Attempt) = (agent, attempt);
+        (worker.BeganAt, worker.BeganAfterRound, worker.DoneSince, worker.WasShort) = (now.World, record.Round, null, false);
+        (worker.Phase, worker.Why, worker.RetryAt, worker.IsLeaving) = (null, null, null, false);
+
+        // A worker without data is leased from its beginning. Others count as leased when their agent has confirmed it.
+        worker.IsLeaseSure = worker.Dataset is null;
+        worker.LeaseSeconds = task?.Leased.Contains(worker.Id) == true ? task.LeaseSeconds : worker.IsLeaseSure ? 0 : null;
+        worker.Checkpoint = attempt > 1 ? record.Checkpoints.Find(checkpoint => checkpoint.Worker == worker.Id)?.Hash : null;
+    }
+
+    // A device has joined after the copy. It joins again under another name, so that no name is given twice.
+    private static void Reserve(JobRecord record, string id)
+    {
+        var at = id.LastIndexOf('_');
+        if (at > 0 && ushort.TryParse(id.AsSpan(at + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var index))
+        {
+            record.NextIndex[id[..at]] = Math.Max(record.NextIndex.GetValueOrDefault(id[..at]), index + 1);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+using FlameEdge.Control.Fleet;
+
+namespace FlameEdge.Control.Jobs.Standby;
+
+/// <summary>The other controllers of the fleet, and when their echoes came.</summary>
+internal sealed class SeenControllers(ControllerOptions options)
+{
+    /// <summary>The time between two echoes of a standby. The active controller answers each.</summary>
+    public static readonly TimeSpan Beat = TimeSpan.FromSeconds(2);
+
+    /// <summary>A controller without an echo for this long is away.</summary>
+    public static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
+
+    private const int Most = 64;
+
+    // One echo may be late.
+    private static readonly TimeSpan s_longestGap = 2 * Beat;
+
+    private readonly Dictionary<string, ControllerBirth> _births = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TimeSpan> _heard = new(StringComparer.Ordinal);
+    private TimeSpan _listensSince;
+    private TimeSpan? _ownEcho;
+
+    /// <summary>The other controller with the highest epoch; null if there is none.</summary>
+    public ControllerBirth? Active => _births.Values.Where(static birth => birth.Standby is not true).MaxBy(static birth => birth.Epoch);
+
+    /// <summary>The standbys that have sent an echo since this controller started.</summary>
+    public IEnumerable<ControllerBirth> Standbys => _births.Values.Where(birth => birth.Standby is true && _heard.ContainsKey(birth.Controller));
+
+    /// <summary>True once a standby has announced itself, or the active controller was named for tools.</summary>
+    public bool IsPaired { get; set; } = options.IsStandby;
+
+    /// <summary>True if a standby waits for an echo.</summary>
+    public bool OwesEcho { get; set; }
+
+    /// <summary>Takes a birth whose sender was checked.</summary>
+    public void Take(ControllerBirth birth, TimeSpan now)
+    {
+        var known = _births.GetValueOrDefault(birth.Controller);
+        if (birth.Controller == options.Name || (known is null && _births.Count >= Most))
+        {
+            return;
+        }
+
+        _births[birth.Controller] = birth;
+        IsPaired |= birth.Standby is true;
+        if (birth.Standby is not true && (known?.Session, known?.Epoch) != (birth.Session, birth.Epoch))
+        {
+            _heard[birth.Controller] = now;
+        }
+    }
+
+    /// <summary>Takes the echo of a controller, also of this one.</summary>
+    public void Hear(string name, TimeSpan now)
+    {
+        if (name == options.Name)
+        {
+            _listensSince = now - _ownEcho <= s_longestGap ? _listensSince : now;
+            _ownEcho = now;
+        }
+        else if (_births.TryGetValue(name, out var birth))
+        {
+            _heard[name] = now;
+            OwesEcho |= birth.Standby is true;
+        }
+    }
+
+    /// <summary>True if a standby has sent an echo lately.</summary>
+    public bool IsPresent(ControllerBirth standby, TimeSpan now) => now - _heard[standby.Controller] < Silence;
+
+    /// <summary>True if no active controller was heard for <see cref="Silence"/>, although the broker returned all own echoes.</summary>
+    public bool IsActiveSilent(TimeSpan now) =>
+        now - _ownEcho <= s_longestGap
+        && now - _listensSince >= Silence
+        && (Active is not { } active || now - _heard[active.Controller] >= Silence);
+}

@@ -1,0 +1,119 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Control.Jobs.Standby;
+
+/// <summary>The life of a standby until it takes over: it reads all notices, copies the state, and decides nothing.</summary>
+internal sealed class StandbyWait
+{
+    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(250);
+
+    private readonly ControllerParts _parts;
+    private readonly StateCopy _copy;
+    private readonly CopyFetcher _fetcher;
+    private string? _reported;
+
+    public StandbyWait(ControllerParts parts, IChannelBackend channels)
+    {
+        _parts = parts;
+        _copy = new(parts.State);
+        _fetcher = new(parts, channels, _copy);
+    }
+
+    private SeenControllers Others => _parts.Core.Controllers;
+
+    private TimeSpan Now => _parts.Inbox.Now.Own;
+
+    /// <summary>Returns when this controller is to take over.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await _copy.OpenAsync(cancellationToken);
+        await _fetcher.AnnounceAsync(cancellationToken);
+        _parts.Log.LogStandby(_parts.Options.Name, SeenControllers.Silence.TotalSeconds);
+        await using var beats = new TaskGroup(_parts.Inbox.Fail, cancellationToken);
+        beats.Add(BeatAsync);
+        while (!await FollowAsync(Others.Active, cancellationToken))
+        {
+            // Another controller is active.
+        }
+
+        _parts.Log.LogTakesOver(_parts.Options.Name, Others.Active is { } former ? $"'{former.Controller}'" : "no controller");
+    }
+
+    // True to take over, and false when another run of a controller is active.
+    private async Task<bool> FollowAsync(ControllerBirth? active, CancellationToken cancellationToken)
+    {
+        await using var copying = new TaskGroup(_parts.Inbox.Fail, cancellationToken);
+        var since = Now;
+        _fetcher.Want(null);
+        if (active is not null)
+        {
+            copying.AddOnPool(token => _fetcher.RunAsync(active.Controller, token));
+        }
+
+        while (Others.Active?.Session == active?.Session)
+        {
+            _fetcher.Want(Others.Active?.Copy);
+            if (Others.IsActiveSilent(Now))
+            {
+                if (HasNewestState)
+                {
+                    return true;
+                }
+
+                Report("no controller answers this standby, but it does not take over: it has no copy of the newest state. "
+                    + "Start or upgrade the former controller, or start this one without --standby to go on with what it has");
+            }
+            else if (Others.Active is { Copy: null } && Now - since > SeenControllers.Silence)
+            {
+                Report($"'{Others.Active.Controller}' offers no copy of its state; check its log and its policy");
+            }
+
+            await Deadline.TryAsync(s_look, _parts.Time, ReadAsync, cancellationToken);
+        }
+
+        return false;
+    }
+
+    // An empty folder must not even pass an epoch that only agents remember.
+    private bool HasNewestState =>
+        _copy.Epoch >= (_copy.Epoch == 0 ? _parts.Core.Claims.Highest : _parts.Core.Claims.Proven)
+        || (Others.Active is { } active && active.Controller == _fetcher.Source && active.Epoch >= _parts.Core.Claims.Proven);
+
+    private async Task ReadAsync(CancellationToken cancellationToken)
+    {
+        var offered = Others.Active?.Copy;
+        while (Others.Active?.Copy == offered)
+        {
+            await _parts.Inbox.WaitAsync(cancellationToken);
+            _parts.Inbox.RunNext();
+        }
+    }
+
+    private async Task BeatAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                await _parts.Bulletin.PostAsync(_parts.OwnTopic(BulletinKind.Event), BrokerEcho.Beat(_parts.Options), cancellationToken);
+            }
+            catch (ChannelException)
+            {
+                // The connection logs the refusal. Without its echo the standby does not take over.
+            }
+
+            await Task.Delay(SeenControllers.Beat, _parts.Time, cancellationToken);
+        }
+    }
+
+    private void Report(string why)
+    {
+        if (why != _reported)
+        {
+            _parts.Log.LogWarning(_reported = why);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+using FlameEdge.Control.Content;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
+using FlameEdge.State;
+
+namespace FlameEdge.Control.Jobs.Standby;
+
+/// <summary>The state folder of a standby. It changes from one whole list of the active controller to the next.</summary>
+internal sealed class StateCopy(IStateStore state)
+{
+    private readonly IBlobStore _blobs = state.BlobsOf(ContentEndpoint.Controller);
+    private Dictionary<string, string> _jobs = [];
+    private string? _self;
+    private string? _origin;
+    private long _number;
+    private long _epoch;
+
+    /// <summary>The epoch with which the state was written; 0 for an empty folder.</summary>
+    public long Epoch => Interlocked.Read(ref _epoch);
+
+    /// <summary>Reads what the folder has.</summary>
+    public async Task OpenAsync(CancellationToken cancellationToken)
+    {
+        var self = await state.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
+        var memory = FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory);
+        (_epoch, _origin) = (memory?.Epoch ?? 0, memory?.Origin);
+        _jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken))
+            .ToDictionary(static job => job.Key, static job => ContentExchange.HashOf(job.Value), StringComparer.Ordinal);
+    }
+
+    /// <summary>Fetches what the folder lacks of a list, then replaces the state in one commit.</summary>
+    /// <exception cref="FlameEdgeException">A part did not come, or the list must not replace the state.</exception>
+    public async Task ReplaceAsync(StateList list, Func<string, Task<byte[]>> fetch, CancellationToken cancellationToken)
+    {
+        RequireNewer(list);
+        var present = (await _blobs.ListAsync(cancellationToken)).ToHashSet(StringComparer.Ordinal);
+        foreach (var hash in list.Content.Where(hash => !present.Contains(hash)))
+        {
+            await _blobs.PutAsync(new(await fetch(hash)), cancellationToken);
+        }
+
+        List<StateChange> changes =
+            [.. _jobs.Keys.Except(list.Jobs.Keys).Select(static job => new StateChange(ControllerCore.Jobs, job, null, IsManifest: true))];
+        foreach (var (job, hash) in list.Jobs.Where(job => job.Value != _jobs.GetValueOrDefault(job.Key)))
+        {
+            changes.Add(new(ControllerCore.Jobs, job, await fetch(hash), IsManifest: true));
+        }
+
+        if (list.Self != _self)
+        {
+            changes.Add(new(ControllerCore.Self, ControllerCore.Self, await fetch(list.Self), IsManifest: true));
+        }
+
+        if (changes.Count > 0)
+        {
+            await state.CommitAsync(changes, cancellationToken);
+        }
+
+        (_jobs, _self, _origin, _number) = (new(list.Jobs), list.Self, list.Origin, list.Number);
+        Interlocked.Exchange(ref _epoch, list.Epoch);
+        foreach (var hash in present.Except(list.Content))
+        {
+            await _blobs.DeleteAsync(hash, cancellationToken);
+        }
+    }
+
+    private void RequireNewer(StateList list)
+    {
+        // A controller that has lost its folder must not empty the only copy.
+        if (_jobs.Count > 0 && list.Origin != _origin)
+        {
+            throw new StateException(
+                $"this folder has {_jobs.Count} jobs from another state. To keep them, start this controller once without --standby. "
+                + "To drop them, delete its state folder");
+        }
+
+        if (list.Origin == _origin && (list.Epoch, list.Number).CompareTo((Epoch, _number)) < 0)
+        {
+            throw new StateException("its list is older than this folder");
+        }
+    }
+}

@@ -1,0 +1,35 @@
+using FlameEdge.Channels;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Control.Jobs.Standby;
+
+/// <summary>All that a controller has stored at one moment, each part by its SHA-256.</summary>
+/// <param name="Epoch">The controller's epoch.</param>
+/// <param name="Number">Counts the lists of this epoch.</param>
+/// <param name="Origin">The name that this state keeps through all its copies.</param>
+/// <param name="Self">What the controller remembers of itself.</param>
+/// <param name="Jobs">The records, by job.</param>
+/// <param name="Content">Files, documents, checkpoints and models.</param>
+internal sealed record StateList(
+    long Epoch, long Number, string? Origin, string Self, IReadOnlyDictionary<string, string> Jobs, IReadOnlyList<string> Content)
+{
+    /// <summary>Takes the place of the job in the topics of copies. No job can have this name.</summary>
+    public static readonly JobId Channel = new("_controllers");
+
+    /// <summary>Where the active controller repeats its birth for tools. Only controllers may write under a name that is not theirs.</summary>
+    public static readonly BulletinTopic Active = BulletinTopic.OfFleet(new AgentId("_active"), BulletinKind.Birth);
+
+    private const int HashDigits = 64;
+
+    /// <summary>Reads a list; null if it is none.</summary>
+    public static StateList? Read(byte[] json) =>
+        Fleet.FleetJson.ReadStored(json, ControllerJson.Default.StateList) is { Jobs: not null, Content: not null } list
+        && list.Jobs.Keys.All(SafeName.IsSafe)
+        && list.Content.Concat(list.Jobs.Values).Append(list.Self).All(IsHash)
+            ? list
+            : null;
+
+    /// <summary>True for a SHA-256 in lower-case hexadecimal digits.</summary>
+    public static bool IsHash(string? text) => text is { Length: HashDigits } && text.All(char.IsAsciiHexDigitLower);
+}
