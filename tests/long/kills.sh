@@ -77,6 +77,25 @@ cluster_faults() {
   return "$code"
 }
 
+# ./test long takeovers [--times N] [--base BASE]
+# Kills the active controller and the aggregator's agent N times (100 by default; half a minute each), and deletes their folders.
+# BASE is a built checkout of 59fe7813, whose agent then runs on two of the five devices. Without it, writes docs/reports/takeovers.md.
+# Fails if a job has other bits, a worker ran twice at once, or a pause exceeds 15 s.
+takeovers() {
+  local times=100 base=''
+  read_options '--times --base' '' "$@"
+  require mosquitto
+  build tests/FlameEdge.Scenarios
+  FLAMEEDGE_TAKEOVERS=$times FLAMEEDGE_RELEASED_AGENT=${base:+$(realpath "$base")/$agent_dll} \
+    run_explicit Scenarios -trait long=takeovers -showLiveOutput | tee "$work/log"
+  code=${PIPESTATUS[0]}
+  sed -n 's/.*\[OUTPUT\] |/|/p' "$work/log" >"$work/table"
+  if [ -s "$work/table" ] && [ -z "$base" ]; then
+    write_report takeovers arguments="--times $times"
+  fi
+  return "$code"
+}
+
 # ./test long canoe-kills
 # Kills target, helper, directory and broker at every labelled point and at random, each ten times or more.
 # Writes docs/reports/canoe-kills.md. Needs the reference data. NO_BUILD=1 skips the build.

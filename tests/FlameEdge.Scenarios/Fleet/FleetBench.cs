@@ -141,7 +141,10 @@ internal sealed class FleetBench : IAsyncDisposable
     }
 
     /// <summary>Starts a controller, or starts it again.</summary>
-    public void StartController(string name = "controller") => Start(name, Tool, ["controller", "--name", name, "--broker", Url, "--state", folder[name, "state"], .. Adapted, .. identities?.ToolArguments(name) ?? []]);
+    public void StartController(string name = "controller", params string[] more) => Start(
+        name,
+        Tool,
+        ["controller", "--name", name, "--broker", Url, "--state", folder[name, "state"], .. Adapted, .. identities?.ToolArguments(name) ?? [], .. more]);
 
     /// <summary>True while a process runs.</summary>
     public bool IsRunning(string name) => running.TryGetValue(name, out var process) && !process.HasEnded;
@@ -200,6 +203,10 @@ internal sealed class FleetBench : IAsyncDisposable
     public Task ReadyAsync(params string[] names) => UntilAsync(
         () => names.All(name => agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy),
             $"{string.Join(", ", names)} to be ready");
+
+    /// <summary>Waits until a program has written a text, after the first characters of <see cref="History"/>.</summary>
+    public Task LoggedAsync(string text, int after = 0) =>
+        Eventually.HoldsAsync(() => History.IndexOf(text, after, StringComparison.Ordinal) >= 0, () => History, text);
 
     /// <summary>Waits for whatever can be read off the last states.</summary>
     public Task UntilAsync(Func<IReadOnlyDictionary<string, JobStatus>, IReadOnlyDictionary<string, AgentState>, bool> isMet, string what) =>

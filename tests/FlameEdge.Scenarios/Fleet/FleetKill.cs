@@ -126,7 +126,8 @@ internal static class FleetKill
         return taken;
     }
 
-    private static string HomeOf(IEnumerable<KeyValuePair<string, AgentState>> agents, string job) =>
+    /// <summary>The agent that runs a job's aggregator; empty for none.</summary>
+    public static string HomeOf(IEnumerable<KeyValuePair<string, AgentState>> agents, string job) =>
         agents.FirstOrDefault(agent => agent.Value.Work.Any(work => work.Job == job && work.Worker == KillJob.Aggregator && work.Phase == WorkPhase.Running)).Key ?? string.Empty;
 
     private static Task Moment(Random random, int most) => KillCycle.MomentAsync(TimeSpan.FromMilliseconds(random.Next(50, most)));

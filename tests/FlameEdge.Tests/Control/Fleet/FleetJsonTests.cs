@@ -124,6 +124,7 @@ public sealed class FleetJsonTests
                 Workers = new Dictionary<string, int> { ["unplaced"] = 1 },
                 Missing = [new("w", DateTimeOffset.UnixEpoch, "lost", "a")], MissingCount = 1,
                 Run = 3, NextRun = DateTimeOffset.UnixEpoch, FormerAccuracy = 0.25, FormerNumbers = [new("power", null, 4, 2, 3, null)], Model = "j@12345678", Trial = new(["a"], 2, 1) { Model = "j@87654321", Until = DateTimeOffset.UnixEpoch }, RefusedModel = "worse", Controller = "c", Epoch = 2, Request = "r", Refusal = "no",
+                Warning = "alone",
             },
             """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true,"accuracy":0.5"""
             + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
@@ -134,7 +135,7 @@ public sealed class FleetJsonTests
             + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
             + ""","rmse":3}],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
             + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""
-            + ""","request":"r","refusal":"no"}""",
+            + ""","request":"r","refusal":"no","warning":"alone"}""",
             """{"job":"j","generation":"g","state":"waiting","controller":"c","epoch":2}"""
         },
         {
@@ -157,8 +158,8 @@ public sealed class FleetJsonTests
         },
         {
             FleetJson.Default.ControllerBirth,
-            new ControllerBirth { Controller = "c", Epoch = 2, Session = "s", Version = "v", Notify = [Webhook] },
-            """{"controller":"c","epoch":2,"session":"s","version":"v",""" + WebhookJson + "}",
+            new ControllerBirth { Controller = "c", Epoch = 2, Session = "s", Standby = true, Copy = "h", Version = "v", Notify = [Webhook] },
+            """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v",""" + WebhookJson + "}",
             """{"controller":"c","epoch":2,"session":"s"}"""
         },
         { FleetJson.Default.ControllerConfig, new ControllerConfig { Draining = ["gw1"], Forgotten = new Dictionary<string, bool> { ["gw2"] = true }, Replaced = new Dictionary<string, string> { ["gw3"] = "gw4" } }, """{"draining":["gw1"],"forgotten":{"gw2":true},"replaced":{"gw3":"gw4"}}""", "{}" },

@@ -1,0 +1,96 @@
+using System.Diagnostics;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Scenarios.Kill;
+
+namespace FlameEdge.Scenarios.Fleet;
+
+/// <summary>Two controllers and five agents, of which two have no data and can take the aggregator.</summary>
+internal sealed class StandbyFleet(FleetBench fleet)
+{
+    /// <summary>The agents; the first three have the data.</summary>
+    public static readonly string[] Agents = ["gw-0", "gw-1", "gw-2", "spare-a", "spare-b"];
+
+    /// <summary>The controllers.</summary>
+    public static readonly string[] Controllers = ["controller", "controller-b"];
+
+    // The round that was under way, and one whose report may come late.
+    private const int RoundsThatProve = 2;
+    private const int FirstRounds = 5;
+
+    private static readonly KillJob s_job = KillJob.OnFleet(trainers: 3, rounds: 60, TimeSpan.FromSeconds(6), "with-standby");
+
+    private int _takeovers;
+
+    /// <summary>The controller that is active.</summary>
+    public string Active => Controllers[_takeovers % 2];
+
+    private string Standby => Controllers[(_takeovers + 1) % 2];
+
+    /// <summary>Starts all programs.</summary>
+    /// <param name="released">The program of the agents <c>gw-2</c> and <c>spare-b</c>; null for today's.</param>
+    public async Task StartAsync(string? released = null)
+    {
+        fleet.StartController(Active);
+        Array.ForEach(Agents, agent => StartAgent(agent, released));
+        await fleet.ReadyAsync(Agents);
+        await fleet.LoggedAsync($"controller '{Active}' is in charge");
+    }
+
+    /// <summary>Runs a job. The active controller and the aggregator's agent are killed in its middle, and their folders deleted.</summary>
+    /// <returns>The time until rounds went on.</returns>
+    public async Task<TimeSpan> TakeOverAsync(string? released = null)
+    {
+        var expected = await Undisturbed.Of(s_job);
+        var known = fleet.History.Length;
+        fleet.StartController(Standby, "--standby");
+        await fleet.LoggedAsync($"the standby has a copy of '{Active}'", known);
+        var home = await SubmitAsync();
+
+        var start = Stopwatch.GetTimestamp();
+        await Task.WhenAll(fleet.KillAsync(Active), fleet.KillAsync(home));
+        Array.ForEach([Active, home], fleet.Wipe);
+        _takeovers++;
+        var round = fleet.RoundOf(s_job.Name);
+        await fleet.UntilAsync((_, _) => fleet.RoundOf(s_job.Name) >= round + RoundsThatProve || fleet.IsOver(s_job.Name), "further rounds");
+        var pause = Stopwatch.GetElapsedTime(start);
+
+        StartAgent(home, released);
+        Assert.Equal(Active, (await fleet.UntilAsync(s_job.Name, JobPhase.Completed)).Controller);
+        Undisturbed.RequireSame(expected, fleet.ResultOf(s_job.Name), fleet.History);
+        Assert.Empty(fleet.Twice);
+        return pause;
+    }
+
+    /// <summary>Deletes the job with the tool, which must find the active controller by itself.</summary>
+    public async Task DeleteAsync()
+    {
+        var (code, _, error) = await fleet.CallAsync("job", "delete", s_job.Name, "--timeout", "60");
+        Assert.True(code == ExitCode.Ok, $"{error}\n{fleet.History}");
+    }
+
+    private void StartAgent(string name, string? released)
+    {
+        if (released is not null && name is ("gw-2" or "spare-b"))
+        {
+            fleet.StartProgram(name, released, fleet.Url);
+        }
+        else
+        {
+            fleet.StartAgent(name);
+        }
+    }
+
+    // Returns the aggregator's agent.
+    private async Task<string> SubmitAsync()
+    {
+        var former = fleet.StatusOf(s_job.Name)?.Generation;
+        var home = string.Empty;
+        await fleet.SubmitAsync(s_job.Text);
+        await fleet.UntilAsync(
+            (jobs, agents) => jobs.GetValueOrDefault(s_job.Name) is { Warning: null } job && job.Generation != former
+                && fleet.RoundOf(s_job.Name) >= FirstRounds
+                && (home = FleetKill.HomeOf(agents, s_job.Name)).Length > 0,
+            "the first rounds");
+        return home;
+    }
+}

@@ -1,0 +1,103 @@
+using FlameEdge.Control.Content;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Standby;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Tests.Control.Jobs.Standby;
+
+/// <summary>When a standby takes over, and with what.</summary>
+[Collection(VirtualClock.Alone)]
+public sealed class StandbyTests
+{
+    private static readonly TimeSpan s_long = TimeSpan.FromSeconds(40);
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task It_has_a_job_before_that_is_answered_and_goes_on_with_it_when_the_active_one_is_silent()
+    {
+        await using var pair = new ControllerPair();
+        var standby = await pair.StartBothAsync();
+
+        var answer = await pair.SubmitAsync();
+        Assert.Equal((null, 1), (answer.Warning, await pair.JobsOfAsync("b")));
+        pair.Clock.Pass(s_long);
+        Assert.Equal(0, standby.Epoch);
+        Assert.Equal(await ContentOfAsync(pair, "a"), await ContentOfAsync(pair, "b"));
+
+        await pair.StopAsync("a");
+        var stopped = pair.Clock.Elapsed;
+        await pair.UntilAsync(() => pair.StatusOf("b") is not null && pair.StatusOf("a") is null);
+
+        Assert.InRange((pair.Clock.Elapsed - stopped).TotalSeconds, 8, 13);
+        Assert.Equal((answer.Generation, 2), (pair.StatusOf("b")?.Generation, standby.Epoch));
+        var named = pair.Board.Posted.Last(static notice => notice.Topic == StateList.Active);
+        Assert.Equal("b", FleetJson.Read(named.Json.Span, FleetJson.Default.ControllerBirth)?.Controller);
+    }
+
+    [Fact]
+    public async Task A_submission_that_no_standby_has_copied_is_answered_with_a_warning()
+    {
+        await using var pair = new ControllerPair();
+        await pair.StartBothAsync();
+        await pair.StopAsync("b");
+
+        var answer = await pair.SubmitAsync();
+
+        Assert.StartsWith("no standby has copied this request within 2 s", answer.Warning, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_first_of_a_fleet_takes_over_but_one_without_a_copy_does_not()
+    {
+        await using var pair = new ControllerPair();
+        var first = await pair.StartAsync("a", isStandby: true, "is in charge");
+        await pair.StopAsync("a");
+
+        var empty = await pair.StartAsync("b", isStandby: true, "it has no copy of the newest state");
+        pair.Clock.Pass(s_long);
+        var again = await pair.StartAsync("a", isStandby: true, "has a copy of 'a'");
+
+        Assert.Equal((1, 0, 2), (first.Epoch, empty.Epoch, again.Epoch));
+    }
+
+    [Fact]
+    public async Task A_controller_that_has_lost_its_folder_calls_the_job_unknown_and_does_not_empty_the_copy()
+    {
+        await using var pair = new ControllerPair();
+        await pair.StartBothAsync();
+        await pair.SubmitAsync();
+        await pair.StopAsync("a");
+        pair.States.Remove("a");
+
+        await pair.StartAsync("a", isStandby: false, "this folder has 1 jobs from another state");
+
+        await pair.UntilAsync(() => pair.StatusOf("a")?.State == JobPhase.Unknown);
+        Assert.Contains("Start the controller that has its state folder", pair.StatusOf("a")?.Reason, StringComparison.Ordinal);
+        Assert.Equal(1, await pair.JobsOfAsync("b"));
+    }
+
+    [Fact]
+    public void Silence_counts_only_while_the_own_echo_returns()
+    {
+        var seen = new SeenControllers(new() { Name = "b", IsStandby = true });
+        seen.Take(new() { Controller = "a", Epoch = 1, Session = "s" }, TimeSpan.Zero);
+        int[] echoes = [0, 2, 4, 30, 32, 34, 36, 38, 40];
+
+        var silent = Enumerable.Range(0, 50).Where(second =>
+        {
+            if (echoes.Contains(second))
+            {
+                seen.Hear("b", TimeSpan.FromSeconds(second));
+            }
+
+            return seen.IsActiveSilent(TimeSpan.FromSeconds(second));
+        });
+
+        Assert.Equal([40, 41, 42, 43, 44], silent);
+    }
+
+    private static async Task<string[]> ContentOfAsync(ControllerPair pair, string name) =>
+        [.. (await pair.States[name].BlobsOf(ContentEndpoint.Controller).ListAsync(Token)).Order(StringComparer.Ordinal)];
+}
