@@ -1,35 +1,38 @@
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Counts how often a program has left a node of a cluster. The count selects the address of all its connections.</summary>
+/// <remarks>One connection leads. Another one follows once the first is connected, so it receives sensors' messages meanwhile.</remarks>
 internal sealed class BrokerTurn
 {
     private readonly Lock _gate = new();
-    private TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private (long Number, int Addresses, TaskCompletionSource Left)? _follower;
     private long _number;
 
     /// <summary>The present turn, from 0.</summary>
     public long Number => Interlocked.Read(ref _number);
 
-    /// <summary>Completes when the present turn is over.</summary>
-    public Task Over
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _over.Task;
-            }
-        }
-    }
-
     /// <summary>Leaves the present address for the next.</summary>
-    public void Move()
+    public void Move() => Interlocked.Increment(ref _number);
+
+    /// <summary>The follower connects in the present turn. The task completes when the leader is connected to another node.</summary>
+    public Task Follow(int addresses)
     {
         lock (_gate)
         {
-            Interlocked.Increment(ref _number);
-            _over.SetResult();
-            _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _follower = (Number, addresses, new(TaskCreationOptions.RunContinuationsAsynchronously));
+            return _follower.Value.Left.Task;
+        }
+    }
+
+    /// <summary>The leader is connected in the present turn. Behind one address, each turn may lead to another node.</summary>
+    public void Settle()
+    {
+        lock (_gate)
+        {
+            if (_follower is var (turn, addresses, left) && Number != turn && (addresses == 1 || (Number - turn) % addresses != 0))
+            {
+                left.TrySetResult();
+            }
         }
     }
 }

@@ -132,7 +132,7 @@ internal sealed partial class ConnectionKeeper(
     {
         try
         {
-            return await connector.ConnectAsync(failure => LastFailure = $"{failure.Message.TrimEnd('.')}{At}", cancellationToken);
+            return await connector.ConnectAsync(failure => LastFailure = $"{ReasonOf(failure)}{At}", cancellationToken);
         }
         catch (Exception exception)
         {
@@ -148,6 +148,9 @@ internal sealed partial class ConnectionKeeper(
         }
     }
 
+    private static string ReasonOf(Exception failure) =>
+        failure is CredentialsException or MqttRefusedException ? failure.Message.TrimEnd('.') : ConnectFault.ReasonOf(failure);
+
     // The 1st, the 10th, the 100th and so on: a broker may be away for days.
     private void CountFailure()
     {
@@ -158,12 +161,12 @@ internal sealed partial class ConnectionKeeper(
         }
     }
 
-    private static async Task UntilLostAsync(MqttConnection connection, Task left, CancellationToken stopping)
+    private static async Task UntilLostAsync(MqttConnection connection, Task? left, CancellationToken stopping)
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var lost = connection.Lost.Register(() => ended.TrySetResult());
         using var stopped = stopping.Register(() => ended.TrySetResult());
-        await Task.WhenAny(ended.Task, left);
+        await Task.WhenAny(ended.Task, left ?? ended.Task);
     }
 
     /// <summary>Notes why a connection was lost, and returns the pause before the next.</summary>

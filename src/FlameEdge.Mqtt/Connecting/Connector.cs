@@ -28,8 +28,8 @@ internal sealed partial class Connector(
     /// <summary>False for a client that uses the address which another client of the program has chosen.</summary>
     public bool Leads { get; init; } = true;
 
-    /// <summary>Completes when the program leaves the address of the last connection.</summary>
-    public Task Left { get; private set; } = Task.CompletedTask;
+    /// <summary>Completes when the program has left the node of the last connection; null for a client that follows no other.</summary>
+    public Task? Left { get; private set; }
 
     /// <summary>Leaves the present node of a cluster.</summary>
     public void Leave()
@@ -50,9 +50,14 @@ internal sealed partial class Connector(
             Leave();
         }
 
-        Left = options.Turn.Over;
+        Left = options.IsCluster && !Leads ? options.Turn.Follow(options.OtherBrokers.Count + 1) : null;
         var connection = await NegotiateAsync(failed, cancellationToken);
         misses = 0;
+        if (Leads)
+        {
+            options.Turn.Settle();
+        }
+
         return connection;
     }
 
