@@ -31,7 +31,9 @@ internal static class BrokerAddress
 
     /// <summary>The address of its WebSocket, with the usual path if it has none; null for plain MQTT.</summary>
     public static string? WebSocketOf(Uri broker) =>
-        IsWebSocket(broker) ? $"{broker.Scheme}://{broker.Authority}{(broker.AbsolutePath.Length > 1 ? broker.AbsolutePath : "/mqtt")}" : null;
+        IsWebSocket(broker)
+            ? $"{broker.Scheme}://{broker.Authority}{(broker.AbsolutePath.Length > 1 ? broker.AbsolutePath : "/mqtt")}"
+            : null;
 
     /// <summary>The same address with TLS.</summary>
     public static string WithTls(Uri broker) => IsWebSocket(broker) ? $"wss://{broker.Host}" : $"mqtts://{broker.Host}";

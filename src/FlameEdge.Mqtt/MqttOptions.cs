@@ -191,7 +191,10 @@ public sealed class MqttOptions
     {
         foreach (var broker in Brokers.Addresses.Where(static broker => broker is null || !BrokerAddress.IsUsable(broker)))
         {
-            throw new ChannelException($"'{broker}' is no broker address; write {BrokerAddress.Form}") { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException($"'{broker}' is no broker address; write {BrokerAddress.Form}")
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
         }
 
         if (Brokers.Fault is { } fault)

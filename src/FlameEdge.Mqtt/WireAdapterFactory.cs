@@ -28,8 +28,8 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
     public IMqttChannelAdapter CreateClientAdapter(MqttClientOptions options, MqttPacketInspector packetInspector, IMqttNetLogger logger)
     {
         IMqttChannel channel = options.ChannelOptions is MqttClientWebSocketOptions address ? new MqttWebSocketChannel(address) : new MqttTcpChannel(options);
-        var adapter = new WireAdapter(
-            channel, new MqttPacketFormatterAdapter(options.ProtocolVersion, new MqttBufferWriter(WriterBytes, WriterBytesAtMost)), received, skipped, watch)
+        var formatter = new MqttPacketFormatterAdapter(options.ProtocolVersion, new MqttBufferWriter(WriterBytes, WriterBytesAtMost));
+        var adapter = new WireAdapter(channel, formatter, received, skipped, watch)
         {
             OpenTimeout = OpenTimeout ?? Timeout.InfiniteTimeSpan,
         };

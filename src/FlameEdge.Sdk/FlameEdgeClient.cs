@@ -22,7 +22,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     private readonly CancellationTokenSource _ended = new();
 
     /// <summary>A client of a broker without a login.</summary>
-    /// <param name="broker">Its address: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS; several with commas for a cluster.</param>
+    /// <param name="broker">Its address: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS; a cluster has several.</param>
     /// <exception cref="ArgumentException">It is no address.</exception>
     public FlameEdgeClient(string broker = "mqtt://localhost:1883")
         : this(new FlameEdgeClientOptions { Mqtt = { Brokers = BrokersOf(broker) } })

@@ -28,7 +28,9 @@ public sealed class ConfigurationTests : IDisposable
         var topic = TopicConfiguration.Of(read, read, new AgentPolicy(), """{ "limits": { "threads": 4 }, "labels": { "site": "north" } }"""u8.ToArray());
 
         Assert.Empty(read.Problems);
-        Assert.Equal(("file", "first", "file", "variable", 3), (read.Settings.Name, read.Settings.Prefix, read.Settings.Broker.User, read.Settings.Broker.Url.Addresses[0].Host, read.Settings.Limits.Threads));
+        var (settings, broker) = (read.Settings, read.Settings.Broker);
+        Assert.Equal(("file", "first", "file", 3), (settings.Name, settings.Prefix, broker.User, settings.Limits.Threads));
+        Assert.Equal("mqtt://variable:1", broker.Url.ToString());
         Assert.Equal(("drop-in", folder["agent.d", "10-a.json"] + ":1:13"), (read.Values["prefix"].Layer, read.Values["prefix"].Place));
         Assert.Equal(("environment", "FLAMEEDGE_AGENT_BROKER__URL"), (read.Values["broker.url"].Layer, read.Values["broker.url"].Place));
         Assert.Equal((4, "north"), (topic.Configuration.Settings.Limits.Threads, topic.Configuration.Settings.Labels["site"]));

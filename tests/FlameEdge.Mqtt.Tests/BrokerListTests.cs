@@ -62,7 +62,12 @@ public sealed class BrokerListTests
     public void A_cluster_has_a_keep_alive_of_4_s_unless_one_is_set()
     {
         MqttOptions[] all =
-            [new(), new() { IsCluster = true }, new() { OtherBrokers = [new("mqtt://b")] }, new() { KeepAlive = TimeSpan.Zero, IsCluster = true }];
+        [
+            new(),
+            new() { IsCluster = true },
+            new() { OtherBrokers = [new("mqtt://b")] },
+            new() { KeepAlive = TimeSpan.Zero, IsCluster = true },
+        ];
 
         Assert.Equal([10, 4, 4, 0], all.Select(static options => options.KeepAlive.TotalSeconds));
     }

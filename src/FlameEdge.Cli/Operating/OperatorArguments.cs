@@ -14,7 +14,13 @@ internal sealed class OperatorArguments
 {
     private readonly BrokerArguments broker;
     private readonly Option<string?> name = new("--name") { Description = "your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" };
-    private readonly Option<string> controller = new("--controller") { Description = "name of the controller; without it, a standby that has taken over is found too", DefaultValueFactory = _ => "controller", HelpName = "NAME" };
+    private readonly Option<string> controller = new("--controller")
+    {
+        Description = "name of the controller; without it, a standby that has taken over is found too",
+        DefaultValueFactory = _ => "controller",
+        HelpName = "NAME",
+    };
+
     private readonly Option<string?> policy = new("--policy") { Description = "the fleet's policy file; what a controller posts counts only if the file lists it", HelpName = "FILE" };
     private readonly Option<double> timeout = new("--timeout") { Description = "seconds to wait for the broker and for an answer", DefaultValueFactory = _ => 10, HelpName = "SECONDS", CustomParser = RunOptionChecks.Number(0.001, 86_400) };
     private readonly Option<string> format = new("--format") { Description = "format of the output", DefaultValueFactory = _ => "table" };

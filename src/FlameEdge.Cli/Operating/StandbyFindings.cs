@@ -25,7 +25,8 @@ internal static class StandbyFindings
     {
         var what = $"standby {PlainText.Of(standby.Controller)}";
         return isLost ? new(true, what, "is away, and cannot take over") { IsNote = true }
-            : standby.Copy is null ? new(false, what, "has no copy of the active controller's state; its log has the reason", ExitCode.BadState)
+            : standby.Copy is null
+                ? new(false, what, "has no copy of the active controller's state; its log has the reason", ExitCode.BadState)
             : new(true, what, "has a copy of the active controller's state");
     }
 }

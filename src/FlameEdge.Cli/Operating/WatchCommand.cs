@@ -30,5 +30,8 @@ internal static class WatchCommand
 
     private static string? FullPath(string? file) => file is null ? null : Path.GetFullPath(file);
 
-    private static string Quoted(string text) => text.All(letter => char.IsAsciiLetterOrDigit(letter) || "/:.,-_@%+[]\\".Contains(letter, StringComparison.Ordinal)) ? text : $"'{text}'";
+    private static string Quoted(string text) => text.All(IsPlain) ? text : $"'{text}'";
+
+    private static bool IsPlain(char letter) =>
+        char.IsAsciiLetterOrDigit(letter) || "/:.,-_@%+[]\\".Contains(letter, StringComparison.Ordinal);
 }

@@ -91,7 +91,8 @@ internal static class ControllerVerb
 
         async Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
         {
-            streams.Output.WriteLine($"controller '{name}' at {string.Join(',', options.Brokers.Addresses)}, state in {Path.GetFullPath(folder)}; watch: {WatchCommand.Of(options, name, settings.IsStandby)}");
+            var (at, watch) = (string.Join(',', options.Brokers.Addresses), WatchCommand.Of(options, name, settings.IsStandby));
+            streams.Output.WriteLine($"controller '{name}' at {at}, state in {Path.GetFullPath(folder)}; watch: {watch}");
             await streams.Output.FlushAsync(cancellationToken);
             if (server is null)
             {

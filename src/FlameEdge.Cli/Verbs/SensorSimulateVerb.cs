@@ -63,11 +63,14 @@ internal static class SensorSimulateVerb
         };
     }
 
-    private static async Task PublishAsync(BrokerList broker, List<SensorSimulator> sensors, double speed, TextWriter output, CancellationTokenSource ending, CancellationToken cancellationToken)
+    private static async Task PublishAsync(
+        BrokerList broker, List<SensorSimulator> sensors, double speed, TextWriter output,
+        CancellationTokenSource ending, CancellationToken cancellationToken)
     {
         // A name of its own: people start one for each machine.
         var name = $"sensor-simulator-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
-        await using var session = await MqttSession.ConnectAsync(new() { Brokers = broker, IsVisit = true, SessionExpiry = TimeSpan.Zero }, new(name), cancellationToken: cancellationToken);
+        MqttOptions options = new() { Brokers = broker, IsVisit = true, SessionExpiry = TimeSpan.Zero };
+        await using var session = await MqttSession.ConnectAsync(options, new(name), cancellationToken: cancellationToken);
         var period = TimeSpan.FromTicks(Math.Max(1, (sensors[0].Period / speed).Ticks));
 
         // A timer ticks at most once a millisecond, so shorter periods share a tick.

@@ -13,7 +13,7 @@ internal static class ActiveController
 {
     private static readonly AgentId s_usual = new(ControllerOptions.UsualName);
 
-    /// <summary>The one with the highest epoch; the usual name if there is no other, or if the broker does not let this client read it.</summary>
+    /// <summary>The one with the highest epoch; the usual name if the broker shows this client no other.</summary>
     public static async Task<AgentId> FindAsync(MqttSession session, SenderRules senders, CancellationToken cancellationToken)
     {
         var gate = new Lock();

@@ -16,7 +16,8 @@ internal static class JobNoticeFeed
         JobStatus? last = null;
 
         // Some brokers send no retained message to a wildcard.
-        BulletinTopic[] topics = [BulletinTopic.OfJob(job, controller, BulletinKind.State), BulletinTopic.AnyOfJob(job, BulletinKind.State)];
+        BulletinTopic[] topics =
+            [BulletinTopic.OfJob(job, controller, BulletinKind.State), BulletinTopic.AnyOfJob(job, BulletinKind.State)];
         await foreach (var notice in session.WatchAsync([.. others, .. topics], cancellationToken).ConfigureAwait(false))
         {
             if (notice.Topic is { Job: not null, Kind: BulletinKind.State, Agent: { } sender })

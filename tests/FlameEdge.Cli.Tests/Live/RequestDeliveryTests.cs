@@ -78,7 +78,8 @@ public sealed class RequestDeliveryTests
             return Task.CompletedTask;
         }
 
-        public IAsyncEnumerable<LiveMessage> WatchAsync(AgentId? agent, IReadOnlyList<LiveKind> kinds, CancellationToken cancellationToken) =>
+        public IAsyncEnumerable<LiveMessage> WatchAsync(
+            AgentId? agent, IReadOnlyList<LiveKind> kinds, CancellationToken cancellationToken) =>
             _pongs.Reader.ReadAllAsync(cancellationToken);
 
         public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken) => throw new NotSupportedException();

@@ -58,7 +58,7 @@ public sealed class ClusterModeTests : IAsyncLifetime
         await session.PublishAsync("plant/press", "1"u8.ToArray(), retain: false, Token);
 
         Assert.Equal([0, 0, Connections], _nodes.Select(static node => node.Present));
-        await Eventually.HoldsAsync(() => _log.ToString().Contains($"press is back at 127.0.0.1:{_nodes[2].Port}", StringComparison.Ordinal));
+        await _log.UntilAsync(line => line.Contains($"press is back at 127.0.0.1:{_nodes[2].Port}", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -155,5 +155,6 @@ public sealed class ClusterModeTests : IAsyncLifetime
         _clock.SkipPausesAsync(s_quickPause, MqttSession.ConnectAsync(options, s_agent, _clock, _log, Token));
 
     private Task UntilAtAsync(MqttSession session, int node) =>
-        _clock.SkipPausesAsync(s_quickPause, () => _nodes[node].Present == Connections && session is { IsConnected: true, IsListening: true });
+        _clock.SkipPausesAsync(
+            s_quickPause, () => _nodes[node].Present == Connections && session is { IsConnected: true, IsListening: true });
 }

@@ -36,7 +36,8 @@ internal sealed class FleetBench : IAsyncDisposable
     private readonly Task watching;
     private readonly Changes changes = new() { Limit = Bound };
 
-    private FleetBench(BrokerProcess broker, FleetIdentities? identities, string? profile, MqttSession observer, BrokerCluster? cluster = null)
+    private FleetBench(
+        BrokerProcess broker, FleetIdentities? identities, string? profile, MqttSession observer, BrokerCluster? cluster = null)
     {
         Broker = broker;
         Cluster = cluster;
@@ -128,7 +129,8 @@ internal sealed class FleetBench : IAsyncDisposable
     {
         Directory.CreateDirectory(folder[name, "data"]);
         string[] adapted = profile is null ? [] : ["--set", $"broker.profile={profile}"];
-        Start(name, program, ["serve", "--name", name, "--broker", url, "--state", folder[name, "state"], "--data", folder[name, "data"], .. adapted, .. identities?.AgentArguments(name) ?? [], .. more]);
+        string[] serve = ["serve", "--name", name, "--broker", url, "--state", folder[name, "state"], "--data", folder[name, "data"]];
+        Start(name, program, [.. serve, .. adapted, .. identities?.AgentArguments(name) ?? [], .. more]);
     }
 
     /// <summary>Starts an agent with a configuration; <paramref name="program"/> is another version of the agent.</summary>
@@ -141,10 +143,11 @@ internal sealed class FleetBench : IAsyncDisposable
     }
 
     /// <summary>Starts a controller, or starts it again.</summary>
-    public void StartController(string name = "controller", params string[] more) => Start(
-        name,
-        Tool,
-        ["controller", "--name", name, "--broker", Url, "--state", folder[name, "state"], .. Adapted, .. identities?.ToolArguments(name) ?? [], .. more]);
+    public void StartController(string name = "controller", params string[] more)
+    {
+        string[] command = ["controller", "--name", name, "--broker", Url, "--state", folder[name, "state"]];
+        Start(name, Tool, [.. command, .. Adapted, .. identities?.ToolArguments(name) ?? [], .. more]);
+    }
 
     /// <summary>True while a process runs.</summary>
     public bool IsRunning(string name) => running.TryGetValue(name, out var process) && !process.HasEnded;

@@ -51,7 +51,8 @@ internal sealed class StandbyFleet(FleetBench fleet)
         Array.ForEach([Active, home], fleet.Wipe);
         _takeovers++;
         var round = fleet.RoundOf(s_job.Name);
-        await fleet.UntilAsync((_, _) => fleet.RoundOf(s_job.Name) >= round + RoundsThatProve || fleet.IsOver(s_job.Name), "further rounds");
+        await fleet.UntilAsync(
+            (_, _) => fleet.RoundOf(s_job.Name) >= round + RoundsThatProve || fleet.IsOver(s_job.Name), "further rounds");
         var pause = Stopwatch.GetElapsedTime(start);
 
         StartAgent(home, released);

@@ -13,7 +13,8 @@ public sealed class StandbyTests
     [Fact]
     public async Task A_standby_ends_the_job_with_the_same_bits_under_generated_rights_and_signed_messages()
     {
-        using var identities = await FleetIdentities.MakeAsync([.. StandbyFleet.Agents, .. StandbyFleet.Controllers, "operator", "observer"]);
+        using var identities =
+            await FleetIdentities.MakeAsync([.. StandbyFleet.Agents, .. StandbyFleet.Controllers, "operator", "observer"]);
         using var folder = new TemporaryFolder();
         var (code, _, error) = await Command.CallAsync(
             "topology", "acl", "--any-job", "--agents", string.Join(',', StandbyFleet.Agents), "--operators", "operator,observer",
@@ -49,9 +50,8 @@ public sealed class StandbyTests
         }
 
         pauses.Sort();
-        var row = string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {times} | {pauses[times / 2].TotalSeconds:0.0} | {pauses[^1].TotalSeconds:0.0} | {pauses.Count(pause => pause > s_goal)} |");
+        var (median, longest, late) = (pauses[times / 2].TotalSeconds, pauses[^1].TotalSeconds, pauses.Count(static one => one > s_goal));
+        var row = string.Create(CultureInfo.InvariantCulture, $"| {times} | {median:0.0} | {longest:0.0} | {late} |");
         TestContext.Current.TestOutputHelper?.WriteLine(row);
         Assert.True(released is not null || pauses[^1] <= s_goal, row);
     }

@@ -44,7 +44,8 @@ public class HostedAgentTests
         var client = host.Program.Services.GetRequiredService<FlameEdgeClient>();
 
         Assert.True((await FleetHost.BirthOfAsync(broker.Uri, "press-1")).IsCluster);
-        await Eventually.HoldsAsync(async () => await client.ListAgentsAsync(TestContext.Current.CancellationToken) is [{ Name: "press-1" }]);
+        await Eventually.HoldsAsync(
+            async () => await client.ListAgentsAsync(TestContext.Current.CancellationToken) is [{ Name: "press-1" }]);
     }
 
     [Fact]

@@ -20,7 +20,8 @@ internal static class ConfigKeys
     [
         new("name", "the machine's name", "name of the agent", (_, node, to) => Text(node, SafeName.IsSafe, "1 to 36 of a-z, 0-9 and dashes", value => to.Name = value)),
         new("prefix", "flameedge", "first level of every topic of FlameEdge", (_, node, to) => Text(node, SafeName.IsSafe, "1 to 36 of a-z, 0-9 and dashes", value => to.Prefix = value)),
-        new("broker.url", "mqtt://localhost:1883", "address of the broker, or several of a cluster with commas", (_, node, to) => Url(node, to)),
+        new("broker.url", "mqtt://localhost:1883", "address of the broker, or several of a cluster with commas",
+            (_, node, to) => Url(node, to)),
         new(
             "broker.cluster",
             "false",
@@ -33,7 +34,9 @@ internal static class ConfigKeys
         new("broker.keyFile", "none", "PEM file with the private key of that certificate", (_, node, to) => File(node, value => to.Broker.KeyFile = value)),
         new("broker.protocol", "auto", "version of MQTT; auto takes 5, or 3.1.1 if the broker does not know 5", (_, node, to) => Word(node, ["auto", "5", "3.1.1"], value => to.Broker.Protocol = value)),
         new("broker.profile", "a broker that follows the standard", "file that describes what the broker can do, written by 'flame-edge broker probe'", (_, node, to) => File(node, value => to.Broker.Profile = value)),
-        new("broker.keepAliveSeconds", "the profile's, or 10; 4 in a cluster unless metered", "seconds of silence after which the agent asks whether the broker is still there", (_, node, to) => Whole(node, 1, 65535, value => to.Broker.KeepAliveSeconds = (int)value)),
+        new("broker.keepAliveSeconds", "the profile's, or 10; 4 in a cluster unless metered",
+            "seconds of silence after which the agent asks whether the broker is still there",
+            (_, node, to) => Whole(node, 1, 65535, value => to.Broker.KeepAliveSeconds = (int)value)),
         new("broker.sessionExpirySeconds", "the broker profile's, or 3600", "seconds for which the broker keeps messages for an agent that is away", (_, node, to) => Whole(node, 0, 30 * 24 * 3600, value => to.Broker.SessionExpirySeconds = (int)value)),
         new("peer.listen", "the address that the agent uses towards the broker", "address on which the agent accepts connections of other agents, for channels with the backend tcp", Listen),
         new("peer.announce", "the address of peer.listen", "host, or host:port, at which other agents reach this one", (_, node, to) => Text(node, value => value.Length <= LongestHost && !value.Any(char.IsWhiteSpace), "a host, or host:port", value => to.Peer.Announce = value)),
@@ -105,7 +108,8 @@ internal static class ConfigKeys
     {
         if (node is not SpecScalar scalar || !BrokerList.TryParse(scalar.Text, out var url))
         {
-            return $"is {(node is SpecScalar address ? $"'{BrokerAddress.Shown(address.Text)}'" : node.Kind)}, but must be {BrokerList.Form}; the password belongs in a file (broker.passwordFile)";
+            var given = node is SpecScalar address ? $"'{BrokerAddress.Shown(address.Text)}'" : node.Kind;
+            return $"is {given}, but must be {BrokerList.Form}; the password belongs in a file (broker.passwordFile)";
         }
 
         to.Broker.Url = url.Fault is null ? url : to.Broker.Url;

@@ -46,7 +46,15 @@ public sealed class FleetJsonTests
                 IsCluster = true,
                 Notify = [Webhook],
             },
-            """{"agent":"gw1","incarnation":3,"session":"s","version":"v","profile":"pi","isCluster":true,"hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6,"model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4,"largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true,"power":"solar","leastBatteryPercent":8,"trainingWindows":["22:00-06:00"],"temperatureLimitCelsius":80,"workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"],"supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}],"datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"uses":["j"],"""
+            """{"agent":"gw1","incarnation":3,"session":"s","version":"v","profile":"pi","isCluster":true"""
+                + ""","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6"""
+                + ""","model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4"""
+                + ""","largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true"""
+                + ""","power":"solar","leastBatteryPercent":8,"trainingWindows":["22:00-06:00"],"temperatureLimitCelsius":80"""
+                + ""","workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"]"""
+                + ""","supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}]"""
+                + ""","datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9"""
+                + ""","rows":{"ok":2},"dropped":{"malformed speed":1}}},"uses":["j"],"""
                 + "\"lostState\":\"rows\",\"stateFault\":\"full\"," + WebhookJson
                 + ",\"log\":[{\"time\":\"1970-01-01T00:00:00Z\",\"text\":\"late\"}]}",
             """{"agent":"gw1","incarnation":3,"version":"v","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
@@ -158,7 +166,10 @@ public sealed class FleetJsonTests
         },
         {
             FleetJson.Default.ControllerBirth,
-            new ControllerBirth { Controller = "c", Epoch = 2, Session = "s", Standby = true, Copy = "h", Version = "v", Notify = [Webhook] },
+            new ControllerBirth
+            {
+                Controller = "c", Epoch = 2, Session = "s", Standby = true, Copy = "h", Version = "v", Notify = [Webhook],
+            },
             """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v",""" + WebhookJson + "}",
             """{"controller":"c","epoch":2,"session":"s"}"""
         },

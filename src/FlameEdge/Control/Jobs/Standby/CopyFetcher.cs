@@ -63,7 +63,8 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
     private async Task FollowAsync(string active, CancellationToken cancellationToken)
     {
         var end = ContentEndpoint.OfAgent(StateList.Channel, new(parts.Options.Name), new(active), incarnation: 1);
-        await using var exchange = new ContentExchange(await backend.OpenAsync(end, cancellationToken), parts.Time, static (_, _) => default);
+        var channel = await backend.OpenAsync(end, cancellationToken);
+        await using var exchange = new ContentExchange(channel, parts.Time, static (_, _) => default);
         await exchange.JoinAsync(cancellationToken);
         while (true)
         {

@@ -44,7 +44,7 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
         }
 
         _overwritten.Clear();
-        foreach (var (job, former) in _states.Where(state => IsReplaced(state.Key.Job, state.Value)).Select(static state => state.Key).ToList())
+        foreach (var (job, former) in _states.Keys.Where(key => IsReplaced(key.Job, _states[key])).ToList())
         {
             _states.Remove((job, former));
             effects.Notices.Add((TopicOf(job, former, BulletinKind.State), null));

@@ -18,7 +18,9 @@ internal sealed class HeldAnswers(ControllerCore core, string controller)
     {
         var known = _requests;
         _requests = core.Lives.ToDictionary(static job => job.Key, static job => job.Value.Record.Request, StringComparer.Ordinal);
-        return known is null ? [] : [.. _requests.Where(job => job.Value != known.GetValueOrDefault(job.Key)).Select(static job => job.Key)];
+        return known is null
+            ? []
+            : [.. _requests.Where(job => job.Value != known.GetValueOrDefault(job.Key)).Select(static job => job.Key)];
     }
 
     /// <summary>Holds the state of a job until the list with this number is copied.</summary>

@@ -25,7 +25,8 @@ internal sealed class SeenControllers(ControllerOptions options)
     public ControllerBirth? Active => _births.Values.Where(static birth => birth.Standby is not true).MaxBy(static birth => birth.Epoch);
 
     /// <summary>The standbys that have sent an echo since this controller started.</summary>
-    public IEnumerable<ControllerBirth> Standbys => _births.Values.Where(birth => birth.Standby is true && _heard.ContainsKey(birth.Controller));
+    public IEnumerable<ControllerBirth> Standbys =>
+        _births.Values.Where(birth => birth.Standby is true && _heard.ContainsKey(birth.Controller));
 
     /// <summary>True once a standby has announced itself, or the active controller was named for tools.</summary>
     public bool IsPaired { get; set; } = options.IsStandby;

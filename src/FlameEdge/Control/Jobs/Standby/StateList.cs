@@ -17,7 +17,7 @@ internal sealed record StateList(
     /// <summary>Takes the place of the job in the topics of copies. No job can have this name.</summary>
     public static readonly JobId Channel = new("_controllers");
 
-    /// <summary>Where the active controller repeats its birth for tools. Only controllers may write under a name that is not theirs.</summary>
+    /// <summary>Where the active controller repeats its birth for tools. Only controllers have the right to write there.</summary>
     public static readonly BulletinTopic Active = BulletinTopic.OfFleet(new AgentId("_active"), BulletinKind.Birth);
 
     private const int HashDigits = 64;

@@ -33,7 +33,8 @@ internal sealed class ControllerPair : IAsyncDisposable
     {
         var options = new ControllerOptions { Name = name, IsStandby = isStandby, Session = $"s{_sessions++}" };
         States.TryAdd(name, new());
-        var controller = new Controller(Board, new MemoryChannelBackend(_hub), States[name], options, Clock, Log.CreateLogger<Controller>());
+        var controller =
+            new Controller(Board, new MemoryChannelBackend(_hub), States[name], options, Clock, Log.CreateLogger<Controller>());
         var stopping = new CancellationTokenSource();
         var before = Log.Lines.Count();
         _runs[name] = (stopping, controller.RunAsync(stopping.Token));
