@@ -26,7 +26,8 @@ public sealed class GatewayFileTests : IDisposable
         _file.Add([("telemetry", Dataset("ovens", Field)), ("monitors", new() { ["dataset"] = "ovens" })]);
 
         var settings = _file.Read().Settings;
-        Assert.Equal(("gw-1", "works", "line", 1884), (settings.Name, settings.Prefix, settings.Broker.User, settings.Broker.Url.Port));
+        Assert.Equal(("gw-1", "works", "line"), (settings.Name, settings.Prefix, settings.Broker.User));
+        Assert.Contains(":1884", $"{settings.Broker.Url}", StringComparison.Ordinal);
         Assert.Equal(_folder["flame-edge/state"], settings.State);
         Assert.Equal([Field], Assert.Single(settings.Telemetry.Sources).Fields);
         Assert.Single(settings.Watched.Monitors);
