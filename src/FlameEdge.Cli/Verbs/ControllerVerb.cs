@@ -11,6 +11,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Operating;
 using FlameEdge.Topology.Reading;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -80,7 +81,9 @@ internal static class ControllerVerb
     {
         var (name, folder) = (settings.Name, settings.State);
         PrivateFiles.Keep(folder);
-        using var loggers = Loggers.ToError(streams.Error);
+
+        // People want to see when a standby has a copy, and which controller is in charge.
+        using var loggers = new Loggers(streams.Error) { Least = settings.IsStandby ? LogLevel.Information : LogLevel.Warning };
         settings.MeasuredAgents = metrics.Agents;
 
         // Before anything connects, so that all is measured.

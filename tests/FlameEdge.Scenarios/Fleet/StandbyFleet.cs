@@ -26,14 +26,14 @@ internal sealed class StandbyFleet(FleetBench fleet)
 
     private string Standby => Controllers[(_takeovers + 1) % 2];
 
-    /// <summary>Starts all programs.</summary>
+    /// <summary>Starts the agents and the first controller, and waits for its first task.</summary>
     /// <param name="released">The program of the agents <c>gw-2</c> and <c>spare-b</c>; null for today's.</param>
     public async Task StartAsync(string? released = null)
     {
         fleet.StartController(Active);
         Array.ForEach(Agents, agent => StartAgent(agent, released));
         await fleet.ReadyAsync(Agents);
-        await fleet.LoggedAsync($"controller '{Active}' is in charge");
+        await fleet.LoggedAsync($"\"controller\":\"{Active}\"");
     }
 
     /// <summary>Runs a job. The active controller and the aggregator's agent are killed in its middle, and their folders deleted.</summary>
