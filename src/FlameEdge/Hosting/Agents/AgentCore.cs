@@ -29,7 +29,7 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     public ComputeGate Compute { get; } = compute;
 
     /// <summary>Gives back what ended workers had.</summary>
-    public MemoryReturn Memory { get; } = new();
+    public MemoryReturn Memory { get; } = MemoryReturn.Shared;
 
     /// <summary>How often a task was read in this session.</summary>
     public long TaskReads => Interlocked.Read(ref taskReads);

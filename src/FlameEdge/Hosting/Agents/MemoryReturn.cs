@@ -4,34 +4,50 @@ using FlameEdge.Channels.Transfer;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>Gives the memory of workers that have ended back to the system: neither the collector nor the C library does so by itself while the process is idle.</summary>
-internal sealed class MemoryReturn
+/// <param name="collect">Does it once.</param>
+internal sealed class MemoryReturn(Action collect)
 {
     private const int PauseMilliseconds = 10_000;
     private readonly Lock gate = new();
-    private long asked;
-    private long served;
+    private Task newest = Task.CompletedTask;
+    private bool hasBegun = true;
     private long last;
 
-    /// <summary>Completes when what nobody refers to any more is given back. Those who ask at the same time share one collection.</summary>
+    /// <summary>The one of this process. A collection stops all its agents, so they share each.</summary>
+    public static MemoryReturn Shared { get; } = new(Collect);
+
+    /// <summary>Completes when unused memory is given back. All callers share the next collection, and hold no thread meanwhile.</summary>
     public Task GiveBackAsync()
     {
-        var number = Interlocked.Increment(ref asked);
-        return Task.Run(() =>
+        lock (gate)
         {
-            lock (gate)
+            if (hasBegun)
             {
-                if (served < number)
-                {
-                    served = Interlocked.Read(ref asked);
-                    Collect();
-                    Interlocked.Exchange(ref last, Environment.TickCount64);
-                }
+                hasBegun = false;
+                var former = newest;
+                newest = Task.Run(() => CollectAfterAsync(former));
             }
-        });
+
+            return newest;
+        }
     }
 
-    /// <summary>For whoever waits for memory, and asks every second: does so only where nobody has for a while, since all workers stand still meanwhile.</summary>
-    public Task GiveBackAgainAsync() => Environment.TickCount64 - Interlocked.Read(ref last) < PauseMilliseconds ? Task.CompletedTask : GiveBackAsync();
+    /// <summary>For a worker that waits for memory and asks every second. It collects rarely, since all workers stop meanwhile.</summary>
+    public Task GiveBackAgainAsync() =>
+        Environment.TickCount64 - Interlocked.Read(ref last) < PauseMilliseconds ? Task.CompletedTask : GiveBackAsync();
+
+    private async Task CollectAfterAsync(Task former)
+    {
+        // Its failure belongs to its own callers.
+        await Task.WhenAny(former);
+        lock (gate)
+        {
+            hasBegun = true;
+        }
+
+        collect();
+        Interlocked.Exchange(ref last, Environment.TickCount64);
+    }
 
     private static void Collect()
     {

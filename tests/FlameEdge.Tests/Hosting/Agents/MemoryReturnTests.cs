@@ -11,9 +11,32 @@ public sealed class MemoryReturnTests
     {
         var model = Forgotten();
 
-        await new MemoryReturn().GiveBackAsync();
+        await MemoryReturn.Shared.GiveBackAsync();
 
         Assert.False(model.IsAlive);
+    }
+
+    [Fact]
+    public async Task All_that_ask_during_a_collection_share_the_next_one()
+    {
+        var stop = TestContext.Current.CancellationToken;
+        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var mayEnd = new ManualResetEventSlim();
+        var collections = 0;
+        var memory = new MemoryReturn(() =>
+        {
+            Interlocked.Increment(ref collections);
+            begun.TrySetResult();
+            mayEnd.Wait(stop);
+        });
+        var first = memory.GiveBackAsync();
+        await begun.Task.WaitAsync(stop);
+
+        var later = Enumerable.Range(0, 200).Select(_ => memory.GiveBackAsync()).ToList();
+        mayEnd.Set();
+        await Task.WhenAll([first, .. later]);
+
+        Assert.Equal(2, collections);
     }
 
     // In a method of its own: no local refers to it any more.
