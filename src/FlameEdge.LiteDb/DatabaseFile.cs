@@ -1,24 +1,37 @@
 using LiteDB;
 using LiteDB.Engine;
+using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.LiteDb;
 
 /// <summary>An open database with its two files: the data, and the log that a transaction is written to first.</summary>
 internal sealed class DatabaseFile : IDisposable
 {
+    // LiteDB keeps the log's pages in memory. It starts with room for 12 pages, and takes 400 kB more when these are used up.
+    // A small database avoids that with a short log.
+    private const int SmallDataBytes = 12 * DatabaseStream.PageBytes;
+    private const int ShortLogBytes = 4 * DatabaseStream.PageBytes;
+    private const int LongLogBytes = 32 * DatabaseStream.PageBytes;
+
+    // After this time a commit waits in LiteDB's own way, with a checkpoint.
+    private static readonly TimeSpan SlowWrite = TimeSpan.FromSeconds(10);
+
     private readonly WriteFault fault = new();
     private readonly DatabaseStream data;
-    private readonly DatabaseStream log;
+    private readonly LogStream log;
     private long? cutAt;
 
     /// <summary>Opens or creates a database.</summary>
+    /// <param name="path">Its data.</param>
+    /// <param name="flush">Waits until a file is on the disk; null for the system's call.</param>
     /// <exception cref="IOException">It cannot be written.</exception>
-    public DatabaseFile(string path)
+    public DatabaseFile(string path, Action<SafeFileHandle>? flush = null)
     {
-        data = new DatabaseStream(path, fault);
+        flush ??= RandomAccess.FlushToDisk;
+        data = new DatabaseStream(path, fault, flush);
         try
         {
-            log = new DatabaseStream(LogOf(path), fault);
+            log = new LogStream(LogOf(path), fault, flush);
         }
         catch
         {
@@ -28,6 +41,11 @@ internal sealed class DatabaseFile : IDisposable
 
         try
         {
+            if (data.Length == 0 && log.Length > 0)
+            {
+                throw new InvalidDataException("it is empty, and only its log is left");
+            }
+
             // Keys differ by letter case too. A file keeps the collation that it was made with.
             Database = new LiteDatabase(new LiteEngine(new EngineSettings { DataStream = data, LogStream = log, Collation = data.Length == 0 ? Collation.Binary : null }));
             ThrowFault();
@@ -46,21 +64,22 @@ internal sealed class DatabaseFile : IDisposable
     /// <summary>True after a failed commit or write: then it must be closed and opened anew.</summary>
     public bool IsBroken => cutAt is not null || fault.First is not null;
 
+    /// <summary>True after a failed commit if the log holds earlier ones. To fold them in may free the space that was missing.</summary>
+    public bool MayFreeSpace => cutAt > 0;
+
     /// <summary>The log of a database.</summary>
     public static string LogOf(string path) => Path.ChangeExtension(path, null) + "-log.db";
 
     /// <summary>Does some changes together and durably, or none of them.</summary>
+    /// <param name="change">Makes the changes. It returns false if it has changed nothing.</param>
     /// <exception cref="IOException">The disk is full or fails; nothing was changed.</exception>
-    public void Commit(Action<LiteDatabase> change)
+    public void Commit(Func<LiteDatabase, bool> change)
     {
         var before = log.Length;
         Exception? failure = null;
         try
         {
-            Database.BeginTrans();
-            change(Database);
-            Database.Commit();
-            Database.Checkpoint();
+            WriteToLog(change);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
@@ -73,6 +92,24 @@ internal sealed class DatabaseFile : IDisposable
         {
             cutAt = before;
             throw new IOException(cause.Message, cause);
+        }
+
+        if (!IsBroken && log.Length >= (data.Length <= SmallDataBytes ? ShortLogBytes : LongLogBytes))
+        {
+            Fold();
+        }
+    }
+
+    /// <summary>Moves the log into the data. If that fails, the log stays and the database <see cref="IsBroken"/>.</summary>
+    public void Fold()
+    {
+        try
+        {
+            Database.Checkpoint();
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            fault.First ??= (data, error);
         }
     }
 
@@ -89,6 +126,24 @@ internal sealed class DatabaseFile : IDisposable
         }
 
         Close();
+    }
+
+    private void WriteToLog(Func<LiteDatabase, bool> change)
+    {
+        log.Begin();
+        Database.BeginTrans();
+        if (!change(Database))
+        {
+            Database.Rollback();
+            return;
+        }
+
+        // It may return before its pages are written.
+        Database.Commit();
+        if (!log.WaitForEnd(SlowWrite))
+        {
+            Database.Checkpoint();
+        }
     }
 
     private void Close()

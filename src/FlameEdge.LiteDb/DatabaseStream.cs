@@ -7,10 +7,12 @@ namespace FlameEdge.LiteDb;
 /// </summary>
 /// <param name="path">The file; it is made where it is absent.</param>
 /// <param name="fault">Shared by the files of a database.</param>
-internal sealed class DatabaseStream(string path, WriteFault fault) : Stream
+/// <param name="flush">Waits until a file is on the disk.</param>
+internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHandle> flush) : Stream
 {
-    // Of LiteDB's pages: a file that ends within one is not opened again.
-    private const int PageBytes = 8192;
+    /// <summary>Of LiteDB's pages: a file that ends within one is not opened again.</summary>
+    public const int PageBytes = 8192;
+
     private readonly SafeFileHandle file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
 
     public override bool CanRead => true;
@@ -32,16 +34,14 @@ internal sealed class DatabaseStream(string path, WriteFault fault) : Stream
         return read;
     }
 
-    public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
-
-    public override void Write(ReadOnlySpan<byte> buffer)
+    public override void Write(byte[] buffer, int offset, int count)
     {
-        var (bytes, place) = (buffer.ToArray(), Position);
-        Position += buffer.Length;
-        Try(() => RandomAccess.Write(file, bytes, place));
+        var place = Position;
+        Position += count;
+        Try(() => RandomAccess.Write(file, buffer.AsSpan(offset, count), place));
     }
 
-    public override void Flush() => Try(() => RandomAccess.FlushToDisk(file));
+    public override void Flush() => Try(() => flush(file));
 
     public override void SetLength(long value) => Try(() => RandomAccess.SetLength(file, value));
 
@@ -55,7 +55,7 @@ internal sealed class DatabaseStream(string path, WriteFault fault) : Stream
         {
             var present = Length;
             RandomAccess.SetLength(file, Math.Min(length, present - (present % PageBytes)));
-            RandomAccess.FlushToDisk(file);
+            flush(file);
         }
         catch (IOException)
         {

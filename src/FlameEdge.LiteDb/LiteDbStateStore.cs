@@ -11,7 +11,8 @@ namespace FlameEdge.LiteDb;
 /// <summary>Stores the state of workers in a folder: documents in the LiteDB file <c>state.db</c>, large content in files beside it. Only one process can open it.</summary>
 /// <remarks>
 /// LiteDB corrupts its pages under concurrent writers and returns from a commit before the pages are on disk. So there is one writer, only the
-/// BsonDocument API is used (it also works ahead of time compiled), and every commit ends with a checkpoint.
+/// BsonDocument API is used (it also works ahead of time compiled), and every commit waits until it is in the log <c>state-log.db</c>.
+/// The log is part of the state. It is folded into the database when it has grown, and when the store is disposed.
 /// </remarks>
 public sealed partial class LiteDbStateStore : IStateStore
 {
@@ -67,7 +68,9 @@ public sealed partial class LiteDbStateStore : IStateStore
 
     /// <summary>When the state in a folder was last written; null if there is none. Ask before you open it.</summary>
     public static DateTimeOffset? LastWriteIn(string folder) =>
-        new FileInfo(PathIn(folder)) is { Exists: true } file ? new DateTimeOffset(file.LastWriteTimeUtc) : null;
+        new[] { PathIn(folder), DatabaseFile.LogOf(PathIn(folder)) }
+            .Select(static path => new FileInfo(path) is { Exists: true, Length: > 0 } file ? file.LastWriteTimeUtc : (DateTimeOffset?)null)
+            .Max();
 
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken)
@@ -96,7 +99,7 @@ public sealed partial class LiteDbStateStore : IStateStore
             // A manifest may be older than its row, never newer, and never of a row that is gone: what it lacks is what the database tells.
             manifests.Remove(changes.Where(change => change is { IsManifest: true, Document: null }));
             CrashPoint.Reach("state-before-commit");
-            Apply(Opened(), changes);
+            Write(changes);
             CrashPoint.Reach("state-after-commit");
             manifests.Keep(changes.Where(change => change is { IsManifest: true, Document: not null }));
             contents.Add(changes.Where(static change => change is { IsManifest: false, Document: not null })
@@ -145,6 +148,20 @@ public sealed partial class LiteDbStateStore : IStateStore
 
         contents.Set(names.Where(name =>
             file.Database.GetCollection(name).FindAll().Any(row => !manifests.Has(name, DocumentRow.Key(row)))));
+    }
+
+    private void Write(IReadOnlyList<StateChange> changes)
+    {
+        var file = Opened();
+        try
+        {
+            Apply(file, changes);
+        }
+        catch (IOException) when (file.MayFreeSpace)
+        {
+            Opened().Fold();
+            Apply(Opened(), changes);
+        }
     }
 
     // After a failed write the files are opened anew: what was committed is in them.
@@ -274,18 +291,22 @@ public sealed partial class LiteDbStateStore : IStateStore
 
         file.Commit(database =>
         {
+            var hasChanged = false;
             foreach (var change in changes)
             {
                 var collection = database.GetCollection(change.Collection);
                 if (change.Document is { } document)
                 {
                     collection.Upsert(DocumentRow.Of(change.Key, document.Span));
+                    hasChanged = true;
                 }
                 else
                 {
-                    collection.Delete(change.Key);
+                    hasChanged |= collection.Delete(change.Key);
                 }
             }
+
+            return hasChanged;
         });
     }
 
