@@ -20,11 +20,11 @@ public class KillCycles
         var stopAfter = TimeSpan.FromMinutes(Setting("FLAMEEDGE_KILL_MINUTES", 24 * 60));
         var start = Stopwatch.GetTimestamp();
         var firstSeed = Setting("FLAMEEDGE_KILL_SEED", 1);
-        foreach (var points in Setting("FLAMEEDGE_KILL_MATRIX", 1) == 0 ? [] : Matrix())
+        foreach (var (points, hasFiles) in Setting("FLAMEEDGE_KILL_MATRIX", 1) == 0 ? [] : Matrix(true).Concat(Matrix(false)))
         {
             if (Stopwatch.GetElapsedTime(start) < stopAfter)
             {
-                await LabelledAsync(points);
+                await LabelledAsync(points, hasFiles);
             }
         }
 
@@ -44,20 +44,23 @@ public class KillCycles
     }
 
     // One point of each role per run: all of them in as few runs as the role with the most points needs.
-    private static IEnumerable<List<(string Worker, string Label)>> Matrix()
+    private static IEnumerable<(List<(string Worker, string Label)> Points, bool HasFiles)> Matrix(bool hasFiles)
     {
-        var roles = KillPoints.All.GroupBy(point => point.Worker).Select(points => points.ToList()).ToList();
-        return Enumerable.Range(0, roles.Max(points => points.Count)).Select(at => roles.Where(points => at < points.Count).Select(points => points[at]).ToList());
+        var roles = KillPoints.OfJob(hasFiles).GroupBy(point => point.Worker).Select(points => points.ToList()).ToList();
+        return Enumerable.Range(0, roles.Max(points => points.Count))
+            .Select(at => (roles.Where(points => at < points.Count).Select(points => points[at]).ToList(), hasFiles));
     }
 
-    private Task LabelledAsync(List<(string Worker, string Label)> points) =>
-        RunAsync(KillJob.Tree(), string.Join(", ", points.Select(point => $"{Role(point.Worker)} at {point.Label}")), async (fleet, _) =>
+    private Task LabelledAsync(List<(string Worker, string Label)> points, bool hasFiles) => RunAsync(
+        KillJob.Tree(hasFiles: hasFiles),
+        string.Join(", ", points.Select(point => $"{Role(point.Worker)} at {point.Label}")),
+        async (fleet, _) =>
         {
             await KillCycle.AtPointsAsync(fleet, [.. points.Select(point => (point.Worker, KillPoints.LivesOf(point.Label)))]);
             return [.. points.SelectMany(point => KillPoints.LivesOf(point.Label).Select(_ => (Role(point.Worker), point.Label)))];
         });
 
-    private Task AtRandomAsync(int seed) => RunAsync(KillJob.Tree(), $"random {seed}", async (fleet, _) =>
+    private Task AtRandomAsync(int seed) => RunAsync(KillJob.Tree(hasFiles: seed % 2 == 0), $"random {seed}", async (fleet, _) =>
         [.. (await KillCycle.AtRandomAsync(fleet, new Random(seed), KillsPerRun)).Select(worker => (Role(worker), "random"))]);
 
     private Task BrokerAsync(int seed) => RunAsync(KillJob.Large(), $"broker {seed}", async (fleet, broker) =>

@@ -18,9 +18,19 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(4);
 
     /// <summary>One aggregator over two middle aggregators over four trainers; everybody must be counted.</summary>
-    public static KillJob Tree(int rounds = 6) => new(
+    /// <param name="rounds">Rounds to run.</param>
+    /// <param name="hasFiles">True for updates above 16 KiB, which are stored in files and not in rows.</param>
+    public static KillJob Tree(int rounds = 6, bool hasFiles = false) => new(
         "kill-tree",
-        Job("kill-tree", TreeTopology, Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"), "\"hidden\": [12]", epochs: 6, rounds, "all", Long),
+        Job(
+            "kill-tree",
+            TreeTopology,
+            Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"),
+            hasFiles ? "\"hidden\": [64, 64]" : "\"hidden\": [12]",
+            epochs: hasFiles ? 2 : 6,
+            rounds,
+            "all",
+            Long),
         [Aggregator, "middle_0", "middle_1", "trainer_0", "trainer_1", "trainer_2", "trainer_3"],
         rounds);
 

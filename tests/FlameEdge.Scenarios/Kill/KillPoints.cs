@@ -6,12 +6,16 @@ internal static class KillPoints
     private static readonly string[] OfEverybody = ["file-before-rename", "state-before-commit", "state-after-commit"];
     private static readonly string[] OfUpperSides = ["update-blob-stored", "update-stored"];
 
-    public static IReadOnlyList<(string Worker, string Label)> All { get; } =
+    private static IReadOnlyList<(string Worker, string Label)> All { get; } =
     [
         .. Of("trainer_1", ["trained", "update-kept", "update-sent", .. OfEverybody]),
         .. Of("middle_0", ["middle-ended", .. OfUpperSides, "middle-aggregated", "middle-kept", "middle-sent", .. OfEverybody]),
         .. Of(KillJob.Aggregator, [.. OfUpperSides, "round-aggregated", "model-stored", "round-committed", "job-ended", .. OfEverybody]),
     ];
+
+    /// <summary>The points of a job. With updates in rows only the top aggregator writes files.</summary>
+    public static IEnumerable<(string Worker, string Label)> OfJob(bool hasFiles) =>
+        All.Where(point => hasFiles || point.Label != "file-before-rename" || point.Worker == KillJob.Aggregator);
 
     /// <summary>The turns of a point somebody dies at, one life after the other. State is written at the start already: its later turns fall into rounds.</summary>
     public static string[] LivesOf(string label) => label switch

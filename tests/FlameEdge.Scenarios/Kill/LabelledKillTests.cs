@@ -7,13 +7,15 @@ namespace FlameEdge.Scenarios.Kill;
 [Trait("group", "all")]
 public class LabelledKillTests
 {
-    public static TheoryData<string, string> Points { get; } = new(KillPoints.All.Select(point => (point.Worker, point.Label)));
+    public static TheoryData<string, string, bool> Points { get; } = new(
+        KillPoints.OfJob(hasFiles: false).Select(point => (point.Worker, point.Label, false))
+            .Concat(KillPoints.OfJob(hasFiles: true).Select(point => (point.Worker, point.Label, true))));
 
     [Theory(Explicit = true)]
     [MemberData(nameof(Points))]
-    public async Task A_worker_killed_at_a_point_resumes_to_the_undisturbed_bits(string worker, string label)
+    public async Task A_worker_killed_at_a_point_resumes_to_the_undisturbed_bits(string worker, string label, bool hasFiles)
     {
-        var job = KillJob.Tree();
+        var job = KillJob.Tree(hasFiles: hasFiles);
         var expected = await Undisturbed.Of(job);
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(job, broker.Port);

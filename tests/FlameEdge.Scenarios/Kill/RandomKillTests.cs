@@ -14,7 +14,7 @@ public class RandomKillTests
     [InlineData(4)]
     public async Task Workers_killed_at_random_resume_to_the_undisturbed_bits(int seed)
     {
-        var job = KillJob.Tree();
+        var job = KillJob.Tree(hasFiles: seed % 2 == 0);
         var expected = await Undisturbed.Of(job);
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(job, broker.Port);

@@ -7,10 +7,12 @@ namespace FlameEdge.Scenarios.Kill;
 [Trait("group", "all")]
 public class ShortKillTests
 {
-    [Fact]
-    public async Task Each_role_killed_at_a_point_and_two_at_once_resume_to_the_undisturbed_bits()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Each_role_killed_at_a_point_and_two_at_once_resume_to_the_undisturbed_bits(bool hasFiles)
     {
-        var job = KillJob.Tree(rounds: 5);
+        var job = KillJob.Tree(rounds: 5, hasFiles);
         var expected = await Undisturbed.Of(job);
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(job, broker.Port);

@@ -110,7 +110,7 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
         return mean;
     }
 
-    private Task<VerdictHead> JudgeAsync(UpdateHead? head = null, int number = 3, float[]? values = null, int cut = 0, byte[]? json = null, WorkerId? from = null)
+    private async Task<VerdictHead> JudgeAsync(UpdateHead? head = null, int number = 3, float[]? values = null, int cut = 0, byte[]? json = null, WorkerId? from = null)
     {
         var body = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(Layout, values ?? [1, -2], body);
@@ -121,7 +121,10 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
             Head = json ?? FederatedJson.Write(head ?? Head(), FederatedJson.Default.UpdateHead),
             Body = new ReadOnlySequence<byte>(body.WrittenMemory[..^cut]),
         };
-        return intake.JudgeAsync(round, Layout, [Trainer], new MessageArrived(from ?? Trainer, 1, message), 0, null, TestContext.Current.CancellationToken);
+        using var arrived = new MessageArrived(from ?? Trainer, 1, message);
+        var verdict = await intake.JudgeAsync(round, Layout, [Trainer], arrived, 0, null, TestContext.Current.CancellationToken);
+        await intake.CommitAsync(TestContext.Current.CancellationToken);
+        return verdict;
     }
 
     private async Task<UpdateIntake> IntakeAsync()

@@ -195,11 +195,10 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
             Effort = since is { } taken ? new(taken.TotalSeconds, body.Length, head.Trained ?? 0) : null,
             Report = head.HasReport ? report : null,
             Loss = head.Loss is { } loss && double.IsFinite(loss) ? loss : null,
-            Blob = await _store.SaveBodyAsync(body, cancellationToken),
+            Blob = string.Empty,
         };
-        CrashPoint.Reach("update-blob-stored");
-        await _store.SaveAsync(update, cancellationToken);
-        CrashPoint.Reach("update-stored");
+        update = await _store.AddAsync(update, body, cancellationToken);
+        await _store.CommitAsync(cancellationToken);
         step.Buffer.Fold(step.Change, number - 1);
         Count(step, update, body.Length);
         return new VerdictHead("counted", null);

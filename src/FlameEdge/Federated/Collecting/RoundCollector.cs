@@ -57,16 +57,23 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
 
         SendModel(round, delivery);
         var takeovers = new ReplicaTakeovers(round, inbox, delivery);
+        using var verdicts = new WaitingVerdicts(intake, delivery, round.Updates, context.Time);
         while (!round.IsOver())
         {
-            round.ReportProgress();
+            if (verdicts.IsEmpty)
+            {
+                round.ReportProgress();
+            }
+
             var item = await inbox.NextAsync(round.LongestWait(), cancellationToken);
             delivery.AskAgain(round.Updates);
-            await HandleAsync(item, round, delivery, layout, cancellationToken);
+            await HandleAsync(item, round, delivery, verdicts, layout, cancellationToken);
             takeovers.Review();
             round.Recount();
+            await verdicts.ReviewAsync(inbox.HasNext, cancellationToken);
         }
 
+        await verdicts.ConfirmAsync(cancellationToken);
         round.ReportProgress();
         if (round.HasReachedGoal)
         {
@@ -162,7 +169,13 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         }
     }
 
-    private async Task HandleAsync(ChannelEvent? item, OpenRound round, ModelDelivery delivery, ParameterLayout layout, CancellationToken cancellationToken)
+    private async Task HandleAsync(
+        ChannelEvent? item,
+        OpenRound round,
+        ModelDelivery delivery,
+        WaitingVerdicts verdicts,
+        ParameterLayout layout,
+        CancellationToken cancellationToken)
     {
         if (item is null)
         {
@@ -192,14 +205,20 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
             case MessageArrived arrived:
                 using (arrived)
                 {
-                    await TakeAsync(arrived, round, delivery, layout, cancellationToken);
+                    await TakeAsync(arrived, round, delivery, verdicts, layout, cancellationToken);
                 }
 
                 break;
         }
     }
 
-    private async Task TakeAsync(MessageArrived arrived, OpenRound round, ModelDelivery delivery, ParameterLayout layout, CancellationToken cancellationToken)
+    private async Task TakeAsync(
+        MessageArrived arrived,
+        OpenRound round,
+        ModelDelivery delivery,
+        WaitingVerdicts verdicts,
+        ParameterLayout layout,
+        CancellationToken cancellationToken)
     {
         switch (arrived.Message.Kind)
         {
@@ -219,7 +238,13 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
                 }
                 else
                 {
-                    delivery.SendVerdict(arrived.Worker, arrived.Message.Round, verdict);
+                    verdicts.Add(arrived.Worker, arrived.Message.Round, verdict);
+                }
+
+                // A large update is stored at once: a crash would cost a long transfer.
+                if (arrived.Message.Body.Length > UpdateBody.MostBytesInRow)
+                {
+                    await verdicts.ConfirmAsync(cancellationToken);
                 }
 
                 break;

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>What becomes of an update that came in: refused in one line, or stored and folded into its round. Each is durable before it is acknowledged.</summary>
+/// <summary>What becomes of an update that came in: refused in one line, or folded into its round and stored with the next commit.</summary>
 internal sealed partial class UpdateIntake(RoleContext context, IChannel channel)
 {
     private readonly WorkerId self = context.Worker.Id;
@@ -24,6 +24,12 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
 
     /// <summary>The changes that forget a round's updates.</summary>
     public IEnumerable<StateChange> Forget(CollectedRound round) => store.Forget(round.Counted);
+
+    /// <summary>Stores the updates that were counted since the last commit. Send their verdicts only afterwards.</summary>
+    public Task CommitAsync(CancellationToken cancellationToken) => store.CommitAsync(cancellationToken);
+
+    /// <summary>Drops the updates of a round that was given up before their commit.</summary>
+    public void DropWaiting() => store.DropWaiting();
 
     /// <summary>Folds what was stored before this process began.</summary>
     public Task FoldStoredAsync(CollectedRound round, ParameterLayout layout, HashSet<WorkerId> required, CancellationToken cancellationToken) =>
@@ -141,12 +147,10 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             Sampled = sinceSent is not null && head.Sampled is { IsSound: true } sampled ? sampled : null,
             Effort = (round.Choice?.SinceSent(worker) ?? sinceSent) is { } since ? new(since.TotalSeconds, modelBytes + arrived.Message.Body.Length, head.Trained ?? 0) : null,
             Plan = head.Plan,
-            Blob = await store.SaveBodyAsync(arrived.Message.Body, cancellationToken),
+            Blob = string.Empty,
             Report = head.HasReport ? report : null,
         };
-        CrashPoint.Reach("update-blob-stored");
-        await store.SaveAsync(update, cancellationToken);
-        CrashPoint.Reach("update-stored");
+        update = await store.AddAsync(update, arrived.Message.Body, cancellationToken);
         round.Count(worker, update, arrived.Message.Body.Length);
         return new VerdictHead("counted", null) { OnTheWay = sinceSent is null ? null : update.Effort?.OnTheWay };
     }

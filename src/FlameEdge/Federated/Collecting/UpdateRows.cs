@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Aggregation.Robust;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.State;
@@ -47,12 +48,13 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
 
     private async Task<List<BlobContent>> OpenAsync(CollectedRound collected, CancellationToken cancellationToken)
     {
+        var store = new UpdateStore(state, owner);
         var opened = new List<BlobContent>();
         try
         {
             foreach (var update in collected.Counted.OrderBy(update => update.Member, StringComparer.Ordinal))
             {
-                opened.Add(await state.BlobsOf(owner).OpenAsync(update.Blob, cancellationToken) ?? throw new StateException(
+                opened.Add(await store.OpenAsync(update, cancellationToken) ?? throw new StateException(
                     $"the update of {update.Member} in round {update.Round} is gone from the state folder; "
                     + "go on with --resume, and it is asked for again"));
             }

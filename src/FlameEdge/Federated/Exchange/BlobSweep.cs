@@ -9,6 +9,13 @@ internal static class BlobSweep
 {
     public static async Task RunAsync(IStateStore state, WorkerId owner, CancellationToken cancellationToken)
     {
+        var blobs = state.BlobsOf(owner);
+        var stored = await blobs.ListAsync(cancellationToken);
+        if (stored.Count == 0)
+        {
+            return;
+        }
+
         var named = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (key, json) in await state.ListAsync(Checkpoints.Collection, cancellationToken))
         {
@@ -35,8 +42,7 @@ internal static class BlobSweep
             named.UnionWith(new[] { FederatedJson.Read(held, HybridJson.Default.GroupMemberState).Blob }.OfType<string>());
         }
 
-        var blobs = state.BlobsOf(owner);
-        foreach (var blob in await blobs.ListAsync(cancellationToken))
+        foreach (var blob in stored)
         {
             if (!named.Contains(blob))
             {

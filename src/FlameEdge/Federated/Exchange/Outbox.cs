@@ -14,6 +14,9 @@ internal sealed record OutboxEntry
 
     public required string Blob { get; init; }
 
+    /// <summary>The bytes of a small update; null if they are in the blob.</summary>
+    public byte[]? Body { get; init; }
+
     /// <summary>What the codec left out; null for one that keeps nothing.</summary>
     public CarriedBlobs? Error { get; init; }
 
@@ -45,7 +48,9 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
     {
         var entry = await LastAsync(cancellationToken);
         return entry is not null && entry.Round == round && entry.Head.Base == request.Base && entry.Head.Run == request.Run && entry.Head.Ticket == request.Ticket && entry.Head.Plan == request.Plan
-            && await state.BlobsOf(owner).ReadAsync(entry.Blob, cancellationToken) is { } body ? (entry, new ReadOnlySequence<byte>(body)) : null;
+            && (entry.Body ?? await state.BlobsOf(owner).ReadAsync(entry.Blob, cancellationToken)) is { } body
+            ? (entry, new ReadOnlySequence<byte>(body))
+            : null;
     }
 
     /// <summary>The kept update, whatever it answers.</summary>
@@ -55,8 +60,17 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
     /// <summary>Keeps an update in place of the former one, together with <paramref name="also"/>.</summary>
     public async Task<OutboxEntry> SaveAsync(int round, UpdateHead head, ReadOnlySequence<byte> body, List<Rounds.WorkerVerdict>? report, CarriedState? carry, IReadOnlyList<StateChange> also, CancellationToken cancellationToken)
     {
-        var blob = await state.BlobsOf(owner).PutAsync(body, cancellationToken);
-        var entry = new OutboxEntry { Round = round, Head = head, Blob = blob, Error = carry?.Error, Carried = carry?.Carried, Report = report };
+        var (blob, inRow) = await UpdateBody.PlaceAsync(state, owner, body, cancellationToken);
+        var entry = new OutboxEntry
+        {
+            Round = round,
+            Head = head,
+            Blob = blob,
+            Body = inRow,
+            Error = carry?.Error,
+            Carried = carry?.Carried,
+            Report = report,
+        };
         await state.CommitAsync([new StateChange(Collection, owner.Value, FederatedJson.Write(entry, FederatedJson.Default.OutboxEntry)), .. also], cancellationToken);
         await BlobSweep.RunAsync(state, owner, cancellationToken);
         return entry;

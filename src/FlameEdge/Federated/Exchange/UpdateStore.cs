@@ -1,11 +1,12 @@
 using System.Buffers;
 using System.Text.Json.Serialization;
+using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>An update an aggregator holds durably; its parameters are a blob.</summary>
+/// <summary>An update an aggregator holds durably. Its parameters are in its row or in a blob.</summary>
 internal sealed record StoredUpdate
 {
     public required string Member { get; init; }
@@ -34,6 +35,9 @@ internal sealed record StoredUpdate
 
     public required string Blob { get; init; }
 
+    /// <summary>The bytes of a small update, only in its row. A round holds its updates without them.</summary>
+    public byte[]? Body { get; init; }
+
     /// <summary>Mean of the squared losses of its rows, as it said; null where it said none.</summary>
     public double? SquaredLoss { get; init; }
 
@@ -54,6 +58,8 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
 {
     public const string Collection = "updates";
 
+    private readonly List<StateChange> waiting = [];
+
     /// <summary>Tells updates that are wanted and whose bytes are still whole, one after the other; all others are forgotten.</summary>
     public async Task LoadAsync(Func<StoredUpdate, bool> isWanted, Action<StoredUpdate, ReadOnlySequence<byte>> take, CancellationToken cancellationToken)
     {
@@ -66,10 +72,10 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
             }
 
             var update = FederatedJson.Read(json, FederatedJson.Default.StoredUpdate);
-            using var body = isWanted(update) ? await state.BlobsOf(owner).OpenAsync(update.Blob, cancellationToken) : null;
+            using var body = isWanted(update) ? await BodyOfAsync(update, cancellationToken) : null;
             if (body is not null)
             {
-                take(update, body.Bytes);
+                take(update with { Body = null }, body.Bytes);
             }
             else
             {
@@ -80,14 +86,44 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
         await state.CommitAsync(stale, cancellationToken);
     }
 
-    public async Task<string> SaveBodyAsync(ReadOnlySequence<byte> body, CancellationToken cancellationToken) =>
-        await state.BlobsOf(owner).PutAsync(body, cancellationToken);
+    /// <summary>The bytes of a committed update; null if they are gone.</summary>
+    public async Task<BlobContent?> OpenAsync(StoredUpdate update, CancellationToken cancellationToken) =>
+        await state.ReadAsync(Collection, KeyOf(update), cancellationToken) is { } json
+            ? await BodyOfAsync(FederatedJson.Read(json, FederatedJson.Default.StoredUpdate), cancellationToken)
+            : null;
 
-    public async Task SaveAsync(StoredUpdate update, CancellationToken cancellationToken) =>
-        await state.CommitAsync([new StateChange(Collection, KeyOf(update), FederatedJson.Write(update, FederatedJson.Default.StoredUpdate))], cancellationToken);
+    /// <summary>Adds an update to the next commit, and returns it with the name of its bytes.</summary>
+    public async Task<StoredUpdate> AddAsync(StoredUpdate update, ReadOnlySequence<byte> body, CancellationToken cancellationToken)
+    {
+        var (blob, inRow) = await UpdateBody.PlaceAsync(state, owner, body, cancellationToken);
+        CrashPoint.Reach("update-blob-stored");
+        var row = FederatedJson.Write(update with { Blob = blob, Body = inRow }, FederatedJson.Default.StoredUpdate);
+        waiting.Add(new StateChange(Collection, KeyOf(update), row));
+        return update with { Blob = blob };
+    }
+
+    /// <summary>Makes all added updates durable together.</summary>
+    public async Task CommitAsync(CancellationToken cancellationToken)
+    {
+        if (waiting.Count == 0)
+        {
+            return;
+        }
+
+        StateChange[] rows = [.. waiting];
+        waiting.Clear();
+        await state.CommitAsync(rows, cancellationToken);
+        Array.ForEach(rows, static _ => CrashPoint.Reach("update-stored"));
+    }
+
+    /// <summary>Drops the updates that were added and not committed.</summary>
+    public void DropWaiting() => waiting.Clear();
 
     /// <summary>The changes that forget a round's updates, to be committed with what replaces them.</summary>
     public IEnumerable<StateChange> Forget(IEnumerable<StoredUpdate> updates) => updates.Select(update => new StateChange(Collection, KeyOf(update), null));
+
+    private async Task<BlobContent?> BodyOfAsync(StoredUpdate row, CancellationToken cancellationToken) =>
+        row.Body is { } bytes ? new BlobContent(new(bytes)) : await state.BlobsOf(owner).OpenAsync(row.Blob, cancellationToken);
 
     private string Prefix => $"{owner}.";
 

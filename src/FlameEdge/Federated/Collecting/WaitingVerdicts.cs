@@ -1,0 +1,38 @@
+using FlameEdge.Federated.Exchange;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Collecting;
+
+/// <summary>Holds the verdicts of a round until their updates are stored. Updates that wait together share one commit.</summary>
+internal sealed class WaitingVerdicts(UpdateIntake intake, ModelDelivery delivery, CollectedRound round, TimeProvider time) : IDisposable
+{
+    // Bounds a commit, to about 1 MB, and the time for which a busy channel can delay it.
+    private const int MostEvents = 64;
+
+    private readonly List<(WorkerId Worker, int Round, VerdictHead Verdict)> _verdicts = [];
+    private int _events;
+
+    /// <summary>True if all counted updates are stored.</summary>
+    public bool IsEmpty => _verdicts.Count == 0;
+
+    /// <summary>Holds a verdict.</summary>
+    public void Add(WorkerId worker, int number, VerdictHead verdict) => _verdicts.Add((worker, number, verdict));
+
+    /// <summary>Call it after each event. It confirms unless another event waits.</summary>
+    public Task ReviewAsync(bool hasNext, CancellationToken cancellationToken) =>
+        IsEmpty || (hasNext && ++_events < MostEvents) ? Task.CompletedTask : ConfirmAsync(cancellationToken);
+
+    /// <summary>Stores the updates, then sends their verdicts.</summary>
+    public async Task ConfirmAsync(CancellationToken cancellationToken)
+    {
+        var began = time.GetTimestamp();
+        await intake.CommitAsync(cancellationToken);
+        round.Busy += time.GetElapsedTime(began);
+        _verdicts.ForEach(held => delivery.SendVerdict(held.Worker, held.Round, held.Verdict));
+        _verdicts.Clear();
+        _events = 0;
+    }
+
+    /// <summary>A round that is given up leaves nothing for the commits of the next one.</summary>
+    public void Dispose() => intake.DropWaiting();
+}

@@ -1,0 +1,85 @@
+using System.Buffers;
+using System.Text;
+using FlameEdge.Federated.Collecting;
+using FlameEdge.Federated.Exchange;
+using FlameEdge.Parameters;
+using FlameEdge.State;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Tests.Federated.Storing;
+
+/// <summary>Small updates are stored in their rows, large ones in files.</summary>
+public sealed class UpdateBodyTests : IAsyncDisposable
+{
+    private static readonly WorkerId Owner = new("middle_0");
+    private readonly MemoryStateStore _state = new();
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _state.DisposeAsync();
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(16_384, 0)]
+    [InlineData(16_385, 1)]
+    public async Task An_aggregator_reads_the_bytes_that_it_has_stored(int length, int files)
+    {
+        var body = Body(length);
+        var store = new UpdateStore(_state, Owner);
+        var update = new StoredUpdate { Member = "trainer_0", Round = 1, Run = "run", Base = "base", Samples = 4, Blob = string.Empty };
+
+        update = await store.AddAsync(update, new(body), Stop);
+        await store.CommitAsync(Stop);
+        await BlobSweep.RunAsync(_state, Owner, Stop);
+
+        using var opened = await store.OpenAsync(update, Stop);
+        Assert.Equal(body, opened?.Bytes.ToArray());
+        Assert.Equal(body, Assert.Single(await LoadAsync()));
+        Assert.Equal(files, (await _state.BlobsOf(Owner).ListAsync(Stop)).Count);
+    }
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(16_384, 0)]
+    [InlineData(16_385, 1)]
+    public async Task An_outbox_has_the_bytes_of_its_last_update_and_no_file_of_the_one_before(int length, int files)
+    {
+        var body = Body(length);
+        var outbox = new Outbox(_state, Owner);
+        var head = new UpdateHead { Run = "run", Base = "base", Samples = 4 };
+        await outbox.SaveAsync(1, head, new(Body(20_000)), null, null, [], Stop);
+
+        await outbox.SaveAsync(2, head, new(body), null, null, [], Stop);
+
+        var request = new RoundTerms("run", 2, "base", SumStep.For(100, 10)).Head(TimeSpan.Zero, null, default);
+        Assert.Equal(body, (await outbox.FindAsync(request, 2, Stop))?.Body.ToArray());
+        Assert.Equal(files, (await _state.BlobsOf(Owner).ListAsync(Stop)).Count);
+    }
+
+    [Fact]
+    public async Task A_small_update_that_a_released_version_has_put_into_a_file_is_read()
+    {
+        var body = Body(100);
+        var blob = await _state.BlobsOf(Owner).PutAsync(new(body), Stop);
+        var row = $$"""{"member":"trainer_0","round":1,"run":"run","base":"base","samples":4,"blob":"{{blob}}"}""";
+        await _state.CommitAsync([new("updates", "middle_0.trainer_0", Encoding.UTF8.GetBytes(row))], Stop);
+
+        await BlobSweep.RunAsync(_state, Owner, Stop);
+
+        Assert.Equal(body, Assert.Single(await LoadAsync()));
+    }
+
+    private static byte[] Body(int length)
+    {
+        var body = new byte[length];
+        new Random(length).NextBytes(body);
+        return body;
+    }
+
+    private async Task<List<byte[]>> LoadAsync()
+    {
+        var bodies = new List<byte[]>();
+        await new UpdateStore(_state, Owner).LoadAsync(_ => true, (_, body) => bodies.Add(body.ToArray()), Stop);
+        return bodies;
+    }
+}
