@@ -239,6 +239,31 @@ measure_crowd_memory() {
   table_row 'broker: resident' "$(megabytes "$(resident_bytes "$broker_pid")") MB" '' ''
 }
 
+# ./test long storage-figures [--agents N] [--rounds N] [--no-build]
+# Counts the calls of fsync in all agents of the job of fleet-figures, from the first reported round to the last. Needs strace.
+# By default 100 agents run 20 rounds. Fails above 3 calls an update.
+storage_figures() {
+  local agents=100 rounds=20 processes=1 no_build='' controller crowds=() tracer
+  read_options '--agents --rounds' '--no-build' "$@"
+  require mosquitto mosquitto_sub strace
+  allow_many_connections
+  [ -n "$no_build" ] || build tests/FlameEdge.Benchmarks
+  start_broker "$(random_port)" 'max_queued_messages 0'
+  measure_crowd_start >/dev/null
+  strace -f -qq -ttt -e trace=fsync,fdatasync -e signal=none -o "$work/flushes" -p "${crowds[0]}" &
+  tracer=$!
+  measure_crowd_job >/dev/null
+  stop TERM "$tracer"
+  sed -nE 's|^([0-9.]+) [^ ]+/round .*"round":([0-9]+),.*"workers":([0-9]+),.*|\1 \2 \3|p' "$work/heard" >"$work/rounds"
+  awk 'NR == FNR { if (NR == 1) { from = $1; first = $2 } if ($2 > last) { to = $1; last = $2; updates = ($2 - first) * $3 } next }
+    $3 ~ /^f(data)?sync\(/ && $2 > from && $2 <= to { calls++ }
+    END {
+      if (!updates || !calls) { print "Nothing was counted. Ask for more rounds, or allow strace to attach."; exit 1 }
+      printf "%d calls of fsync for %d updates: %.2f an update\n", calls, updates, calls / updates
+      exit calls > 3 * updates
+    }' "$work/rounds" "$work/flushes"
+}
+
 # ./test long status-traffic [BUILT [OTHER]]
 # Three trainers learn a model of 8 features and 3 classes for 2,000 rounds. ROUNDS and PORT change the rounds and the broker's port.
 # BUILT is a built checkout, this one by default. To mix versions, the controller comes from OTHER. Needs jq.

@@ -47,6 +47,7 @@ round-floor         transport  The time that the clients of mosquitto need for t
 runtime-curves      learning   Both runtimes in one job, and LeNet on all of MNIST
 same-bits           same-bits  Checks that jobs give the same bits as with another version, also after a kill
 status-traffic      fleet      The bytes that a long job costs the device of the aggregator
+storage-figures     fleet      How often a small update waits for the disk
 takeovers           kills      Kills the active controller and the aggregator, and lets a standby take over
 tree-figures        learning   Boosted trees with their defaults on five data sets of plants, beside forests and boosting
 uneven-figures      learning   Time to 90 % accuracy with slow lines, a slow aggregator and stragglers
