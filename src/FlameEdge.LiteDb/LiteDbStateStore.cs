@@ -69,8 +69,9 @@ public sealed partial class LiteDbStateStore : IStateStore
     /// <summary>When the state in a folder was last written; null if there is none. Ask before you open it.</summary>
     public static DateTimeOffset? LastWriteIn(string folder) =>
         new[] { PathIn(folder), DatabaseFile.LogOf(PathIn(folder)) }
-            .Select(static path => new FileInfo(path) is { Exists: true, Length: > 0 } file ? file.LastWriteTimeUtc : (DateTimeOffset?)null)
-            .Max();
+            .Select(static path => new FileInfo(path))
+            .Where(static file => file is { Exists: true, Length: > 0 })
+            .Max(static file => (DateTimeOffset?)new DateTimeOffset(file.LastWriteTimeUtc));
 
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken)

@@ -110,7 +110,8 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
         return mean;
     }
 
-    private async Task<VerdictHead> JudgeAsync(UpdateHead? head = null, int number = 3, float[]? values = null, int cut = 0, byte[]? json = null, WorkerId? from = null)
+    private async Task<VerdictHead> JudgeAsync(
+        UpdateHead? head = null, int number = 3, float[]? values = null, int cut = 0, byte[]? json = null, WorkerId? from = null)
     {
         var body = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(Layout, values ?? [1, -2], body);

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>What becomes of an update that came in: refused in one line, or folded into its round and stored with the next commit.</summary>
+/// <summary>Refuses an update with a reason, or folds it into its round and stores it with the next commit.</summary>
 internal sealed partial class UpdateIntake(RoleContext context, IChannel channel)
 {
     private readonly WorkerId self = context.Worker.Id;
