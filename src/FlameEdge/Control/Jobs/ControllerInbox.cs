@@ -13,9 +13,11 @@ internal sealed class ControllerInbox(TimeProvider time)
     private readonly Channel<Step> _steps = Channel.CreateBounded<Step>(Capacity);
     private readonly long _start = time.GetTimestamp();
     private ExceptionDispatchInfo? _failure;
-    private bool _hasNews;
 
     public Moment Now => new(time.GetElapsedTime(_start), time.GetUtcNow());
+
+    /// <summary>How many steps have asked for a review so far.</summary>
+    public long News { get; private set; }
 
     /// <summary>Adds a step, and waits while the queue is full.</summary>
     public ValueTask PostAsync(Action<Moment> step, CancellationToken cancellationToken) =>
@@ -26,7 +28,7 @@ internal sealed class ControllerInbox(TimeProvider time)
         _steps.Writer.WriteAsync(new(step, IsNews: false), cancellationToken);
 
     /// <summary>Makes the next review come as soon as the pace allows. Only a step may call it.</summary>
-    public void AskForReview() => _hasNews = true;
+    public void AskForReview() => News++;
 
     /// <summary>Adds a step without waiting. A full queue drops it.</summary>
     public void PostOrDrop(Action<Moment> step)
@@ -57,12 +59,12 @@ internal sealed class ControllerInbox(TimeProvider time)
     public async Task RunUntilReviewAsync(TimeSpan? dueIn, ReviewPace pace, CancellationToken cancellationToken)
     {
         var start = Now.Own;
-        _hasNews = false;
+        var known = News;
         await (dueIn is { } due
             ? Deadline.TryAsync(due < s_longestWait ? due : s_longestWait, time, WaitAsync, cancellationToken)
             : WaitAsync(cancellationToken));
-        await RunUntilAsync(start + (dueIn < pace.Quiet ? dueIn.Value : pace.Quiet), endsWithNews: true, cancellationToken);
-        await RunUntilAsync(start + pace.Least, endsWithNews: false, cancellationToken);
+        await RunUntilAsync(start + (dueIn < pace.Quiet ? dueIn.Value : pace.Quiet), () => News > known, cancellationToken);
+        await RunUntilAsync(start + pace.Least, static () => false, cancellationToken);
         while (RunNext())
         {
             // One review follows all that has arrived.
@@ -78,12 +80,12 @@ internal sealed class ControllerInbox(TimeProvider time)
             return false;
         }
 
-        _hasNews |= step.IsNews;
+        News += step.IsNews ? 1 : 0;
         step.Run(Now);
         return true;
     }
 
-    private async Task RunUntilAsync(TimeSpan end, bool endsWithNews, CancellationToken cancellationToken)
+    private async Task RunUntilAsync(TimeSpan end, Func<bool> isDone, CancellationToken cancellationToken)
     {
         if (end - Now.Own is { Ticks: > 0 } left)
         {
@@ -92,7 +94,7 @@ internal sealed class ControllerInbox(TimeProvider time)
 
         async Task RunAsync(CancellationToken token)
         {
-            while (!(endsWithNews && _hasNews))
+            while (!isDone())
             {
                 await _steps.Reader.WaitToReadAsync(token);
                 RunNext();

@@ -14,6 +14,9 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>The controller's one loop: it takes what has arrived, reviews the fleet, and carries out what follows.</summary>
 internal sealed class ControllerLoop : IAsyncDisposable
 {
+    // The retained messages of a large fleet take seconds to arrive. A review before their end would send tasks that it takes back.
+    private const int BusyTurnNews = 100;
+    private const int MostSettlingTurns = 30;
     private readonly ControllerParts _parts;
     private readonly ControllerWork _work;
     private readonly ControllerContent _content;
@@ -97,7 +100,16 @@ internal sealed class ControllerLoop : IAsyncDisposable
     private async Task SettleAsync(CancellationToken cancellationToken)
     {
         await ClaimAsync(cancellationToken);
-        await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
+        for (var turn = 0; turn < MostSettlingTurns; turn++)
+        {
+            var known = Inbox.News;
+            await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
+            if (Inbox.News - known < BusyTurnNews)
+            {
+                break;
+            }
+        }
+
         _parts.Log.LogStarted(_parts.Options.Name, Core.Epoch, Core.Lives.Count);
     }
 

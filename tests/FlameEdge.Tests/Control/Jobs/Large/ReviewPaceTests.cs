@@ -56,6 +56,34 @@ public sealed class ReviewPaceTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
+    [Fact]
+    public async Task The_first_review_waits_until_the_births_of_a_large_fleet_have_arrived()
+    {
+        var clock = new VirtualClock();
+        var board = new MemoryBulletin(clock, isRecording: true);
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        await using var state = new MemoryStateStore();
+        await using var channels = new MemoryChannelBackend(new MemoryHub());
+        var running = new Controller(board, channels, state, new(), clock, NullLogger<Controller>.Instance).RunAsync(stopping.Token);
+        for (var number = 0; number < 4 * Agents; number++)
+        {
+            var birth = FleetJson.Write(LargeFleet.Birth(number), FleetJson.Default.AgentBirth);
+            await board.PostAsync(TopicOf(number, BulletinKind.Birth), birth, stopping.Token);
+            if ((number + 1) % Agents == 0)
+            {
+                clock.Pass(TimeSpan.FromSeconds(1));
+            }
+        }
+
+        Assert.Equal(0, Tasks());
+        clock.Pass(TimeSpan.FromSeconds(1));
+        Assert.Equal(4 * Agents, Tasks());
+        await stopping.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+
+        int Tasks() => board.Posted.Count(notice => notice.Topic.Kind == BulletinKind.Task);
+    }
+
     [Theory]
     [InlineData(99, 0)]
     [InlineData(100, 200)]
