@@ -23,7 +23,7 @@ internal static class ControllerFigures
     private static readonly TimeSpan s_watched = TimeSpan.FromSeconds(20);
 
     /// <summary>Writes a table with a row for each size. Seconds are those of the controller's processor time.</summary>
-    /// <remarks>All tasks and <c>running</c> count from the submission. In a round each agent posts a state. A restart follows a kill.</remarks>
+    /// <remarks>All tasks and <c>running</c> count from the submission. In a round each agent posts a state.</remarks>
     public static async Task RunAsync(TextWriter output, IReadOnlyList<int> sizes)
     {
         await output.WriteLineAsync("| agents | start | all tasks | `running` | heartbeats | a round | memory | restart |");
