@@ -12,20 +12,18 @@ internal static class JobTable
     /// <summary>Fits the record's workers to the job: who is new is added, who is no longer in it is returned.</summary>
     public static IReadOnlyList<WorkerRecord> Fit(JobRecord record, JobSpec job)
     {
-        var left = record.Workers.ToList();
+        var known = record.Workers.GroupBy(worker => KeyOf(worker.Role, worker.Dataset, worker.Groups), StringComparer.Ordinal)
+            .ToDictionary(alike => alike.Key, alike => new Queue<WorkerRecord>(alike), StringComparer.Ordinal);
         var fitted = new List<WorkerRecord>();
         foreach (var plan in Expansion.Expand(job).Workers)
         {
             var groups = plan.Groups.ToDictionary(group => group.Key.Value, group => group.Value.Value, StringComparer.Ordinal);
-            var known = left.Find(worker => worker.Role == plan.Role && worker.Dataset == plan.Dataset?.Value && IsSame(worker.Groups, groups));
-            if (known is not null)
-            {
-                left.Remove(known);
-            }
-
-            fitted.Add(known ?? new WorkerRecord { Id = Next(record, plan.Role).Value, Dataset = plan.Dataset?.Value, Groups = groups });
+            fitted.Add(known.TryGetValue(KeyOf(plan.Role, plan.Dataset?.Value, groups), out var alike) && alike.TryDequeue(out var worker)
+                ? worker
+                : new WorkerRecord { Id = Next(record, plan.Role).Value, Dataset = plan.Dataset?.Value, Groups = groups });
         }
 
+        List<WorkerRecord> left = [.. record.Workers.Except(fitted)];
         record.Workers = fitted;
         return left;
     }
@@ -43,10 +41,17 @@ internal static class JobTable
                 Workers = [.. record.Workers.Where(worker => worker.Agent is not null).Select(worker => new PlacedWorker(worker.Id, worker.Agent!, worker.Dataset, worker.Groups, worker.Attempt))], // not null: just asked
                 Files = record.Files,
                 Start = record.Runs?.Start?.Checkpoint,
-                OnBoard = record.Joined.Where(dataset => dataset.Id != dataset.Name).ToDictionary(dataset => dataset.Id, dataset => dataset.Name, StringComparer.Ordinal) is { Count: > 0 } renamed ? renamed : null,
+                OnBoard = OnBoard(record),
             },
             FleetJson.Default.JobDocument);
         return (content, Convert.ToHexStringLower(SHA256.HashData(content)));
+    }
+
+    /// <summary>Names of datasets on their devices, if the job uses other names for any.</summary>
+    public static Dictionary<string, string>? OnBoard(JobRecord record)
+    {
+        var renamed = record.Joined.Where(dataset => dataset.Id != dataset.Name).ToList();
+        return renamed.Count == 0 ? null : renamed.ToDictionary(dataset => dataset.Id, dataset => dataset.Name, StringComparer.Ordinal);
     }
 
     private static WorkerId Next(JobRecord record, RoleName role)
@@ -56,6 +61,6 @@ internal static class JobTable
         return WorkerId.Of(role, index);
     }
 
-    private static bool IsSame(Dictionary<string, string> one, Dictionary<string, string> other) =>
-        one.Count == other.Count && one.All(pair => other.TryGetValue(pair.Key, out var group) && group == pair.Value);
+    private static string KeyOf(RoleName role, string? dataset, Dictionary<string, string> groups) =>
+        $"{role} {dataset} {string.Concat(groups.OrderBy(group => group.Key, StringComparer.Ordinal))}";
 }
