@@ -36,7 +36,7 @@ public sealed record AgentBirth
     /// <summary>Selectors, rules, optimizers and formats that its program adds, such as <c>robust/my-rule</c>.</summary>
     public IReadOnlyList<string>? Kinds { get; init; }
 
-    /// <summary>Abilities that agents of the first release lack, such as <c>dataset-ids</c>.</summary>
+    /// <summary>Abilities that older agents lack, such as <c>dataset-ids</c> and <c>job-slices</c>.</summary>
     public IReadOnlyList<string> Supports { get; init => field = value ?? []; } = [];
 
     /// <summary>Datasets on the device, as many as fit.</summary>

@@ -33,7 +33,7 @@ public sealed record TaskJob
     /// <summary>The submission of the job: 12 hexadecimal digits.</summary>
     public required string Generation { get; init; }
 
-    /// <summary>SHA-256 of the job's document, which the agent fetches from the controller.</summary>
+    /// <summary>SHA-256 of the job's document or of the agent's slice of it, which the agent fetches from the controller.</summary>
     public required string Document { get; init; }
 
     /// <summary>What the workers should do.</summary>

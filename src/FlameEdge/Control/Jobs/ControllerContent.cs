@@ -35,6 +35,11 @@ internal sealed class ControllerContent : IAsyncDisposable
     /// <summary>Stores the content that a review has made.</summary>
     public async Task StoreAsync(Effects effects, CancellationToken cancellationToken)
     {
+        foreach (var (job, slices) in effects.Slices)
+        {
+            _channels.Serve(job, slices);
+        }
+
         foreach (var (_, content) in effects.Content)
         {
             await _blobs.PutAsync(new(content), cancellationToken);

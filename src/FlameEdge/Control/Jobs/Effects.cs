@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs;
@@ -8,6 +9,9 @@ internal sealed class Effects
 {
     /// <summary>Content to keep, by SHA-256.</summary>
     public List<(string Hash, byte[] Content)> Content { get; } = [];
+
+    /// <summary>The new slices of jobs. They are served from memory.</summary>
+    public Dictionary<string, JobSlices?> Slices { get; } = new(StringComparer.Ordinal);
 
     public List<StateChange> Changes { get; } = [];
 

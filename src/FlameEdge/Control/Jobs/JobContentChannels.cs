@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -23,11 +24,17 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
     private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> exchanges =
         new(StringComparer.Ordinal);
 
+    private readonly ConcurrentDictionary<string, JobSlices?> slices = new(StringComparer.Ordinal);
+
+    /// <summary>Serves these slices of a job in place of the former ones.</summary>
+    public void Serve(string job, JobSlices? latest) => slices[job] = latest;
+
     /// <summary>Opens, places anew and closes, so that exactly these agents are met for exactly these jobs.</summary>
     public async Task OpenAsync(IReadOnlyDictionary<string, HashSet<string>> wanted, long epoch, CancellationToken cancellationToken)
     {
         foreach (var job in exchanges.Keys.Where(job => !wanted.ContainsKey(job)).ToList())
         {
+            slices.TryRemove(job, out _);
             await CloseAsync(job);
         }
 
@@ -87,7 +94,9 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
     {
         // Epochs only grow, so the channel's members tell this controller from the one before.
         var endpoint = ContentEndpoint.OfController(new JobId(job), new AgentId(options.Name), agents.Select(agent => new AgentId(agent)), epoch);
-        var exchange = new ContentExchange(await backend.OpenAsync(endpoint, cancellationToken), time, FindAsync, (worker, note) => Told(job, worker, note));
+        var channel = await backend.OpenAsync(endpoint, cancellationToken);
+        var exchange = new ContentExchange(
+            channel, time, (hash, token) => FindAsync(job, hash, token), (worker, note) => Told(job, worker, note));
         await exchange.JoinAsync(cancellationToken);
         return exchange;
     }
@@ -105,8 +114,16 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
         }
     }
 
-    private async ValueTask<ReadOnlyMemory<byte>?> FindAsync(string hash, CancellationToken cancellationToken) =>
-        hash.Length == 64 && hash.All(char.IsAsciiHexDigitLower) && await blobs.ReadAsync(hash, cancellationToken) is { } content ? content : null;
+    private async ValueTask<ReadOnlyMemory<byte>?> FindAsync(string job, string hash, CancellationToken cancellationToken)
+    {
+        if (slices.GetValueOrDefault(job)?.Find(hash) is { } slice)
+        {
+            return slice;
+        }
+
+        var isHash = hash.Length == 64 && hash.All(char.IsAsciiHexDigitLower);
+        return isHash && await blobs.ReadAsync(hash, cancellationToken) is { } content ? content : null;
+    }
 
     private void Told(string job, WorkerId worker, ReadOnlyMemory<byte> note)
     {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
@@ -230,6 +231,7 @@ internal sealed class JobLife
         }
 
         effects.Content.Add((hash, content));
+        effects.Slices[Record.Job] = Tasks.Slices = JobSlices.Of(Record, Reading);
     }
 
     // An agent may report any round.

@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Control.Jobs;
@@ -6,6 +7,9 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>A job's part of the agents' tasks.</summary>
 internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding ending, ControllerOptions options)
 {
+    /// <summary>The slices of the job's newest document, if it has any.</summary>
+    public JobSlices? Slices { get; set; }
+
     private bool IsOver => record.Outcome is not null;
 
     /// <summary>Each agent's part. It lists no worker while all wait for their next attempt, so the agent keeps their state.</summary>
@@ -26,7 +30,9 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             .Concat(Refusers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
             .GroupBy(entry => entry.Agent, entry => entry.Worker, StringComparer.Ordinal)
             .Select(group => (Agent: group.Key, Workers: group.OfType<WorkerRecord>().ToList()))
-            .Select(part => (part.Agent, TaskFor(fleet.Find(part.Agent), part.Workers, document, desired, hasOlderAgent)));
+            .Select(part => (part.Agent, TaskFor(fleet.Find(part.Agent), part.Workers, DocumentOf(part.Agent), desired, hasOlderAgent)));
+
+        string DocumentOf(string agent) => Slices?.HashFor(agent, fleet.Find(agent)?.Birth) ?? document;
     }
 
     /// <summary>Agents that have refused a trainer and may take it again. They keep its state, such as its spent privacy budget.</summary>

@@ -38,7 +38,8 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
         }
     }
 
-    private static bool HasFigures(DatasetSpec dataset) => dataset.Standardize.Kind is "pooled" or "given";
+    /// <summary>True if a dataset asks for a common mean and deviation.</summary>
+    public static bool HasFigures(DatasetSpec dataset) => dataset.Standardize.Kind is "pooled" or "given";
 
     private static string KeyOf(StandardizeSpec spec) =>
         $"{spec.Kind} {string.Join(' ', spec.Mean.Concat(spec.Deviation).Select(value => value.ToString("R")))} {string.Concat(spec.Pool.Select(source => SourceKey.Of(source, path => path)))}";

@@ -218,8 +218,8 @@ internal sealed partial class AgentJob : IAsyncDisposable
             await AlignAsync(task); // They are shown while the text is on its way.
         }
 
-        var (document, files) = await content.DocumentAsync(Key, task.Document, either.Token);
-        var plan = JobText.Read(document, core.Setup.DataFolder, core.Setup.Roles.Kinds);
+        var (document, slice, files) = await content.DocumentAsync(Key, task.Document, either.Token);
+        var plan = JobText.Read(document, core.Setup.DataFolder, core.Setup.Roles.Kinds, slice);
         known = new WorkOrder { Desired = task.Desired, Start = document.Start, Plan = plan, Data = new DataAccess(core.Setup.DataFolder, () => core.Facts, files, document.OnBoard) };
         read = task.Document;
         isTopElsewhere = plan.Top?.RunsOn != core.Agent;

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Models;
@@ -75,11 +76,14 @@ public sealed partial class FleetAgent : IDisposable
     /// <summary>How it is.</summary>
     public AgentState State => StateNow();
 
+    // A user's program in the place of a built-in one may read the whole plan.
+    private string[] SliceSupport => JobSlices.FittingPrograms.Any(setup.Roles.IsOwn) ? [] : [JobSlices.Support];
+
     private AgentBirth Birth => core.Facts.Birth with
     {
         Incarnation = core.Incarnation,
         Session = session,
-        Supports = [DatasetNames.Support, StartModel.Support, KindCatalog.Support, DataRules.Support],
+        Supports = [DatasetNames.Support, StartModel.Support, KindCatalog.Support, DataRules.Support, .. SliceSupport],
         Uses = setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
     };
 

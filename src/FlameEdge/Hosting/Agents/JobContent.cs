@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -54,13 +55,15 @@ internal sealed class JobContent : IAsyncDisposable
         }
     }
 
-    /// <summary>The job's document with the paths of its files, fetched as far as they are not here yet.</summary>
+    /// <summary>The job's document with its slice and the paths of its files, fetched as far as they are not here yet.</summary>
     /// <exception cref="ChannelException">The controller does not hand it over in time.</exception>
     /// <exception cref="TopologyException">It is no document, or another job's.</exception>
-    public async Task<(JobDocument Document, Dictionary<string, string> Files)> DocumentAsync(JobKey job, string hash, CancellationToken cancellationToken)
+    public async Task<(JobDocument Document, JobSlice? Slice, Dictionary<string, string> Files)> DocumentAsync(
+        JobKey job, string hash, CancellationToken cancellationToken)
     {
         var path = await FileAsync(job, hash, ".json", cancellationToken);
-        var document = FleetJson.Read(await File.ReadAllBytesAsync(path, cancellationToken), FleetJson.Default.JobDocument);
+        var json = await File.ReadAllBytesAsync(path, cancellationToken);
+        var document = FleetJson.Read(json, FleetJson.Default.JobDocument);
         if (document is null || document.Job != job.Job.Value || document.Generation != job.Generation || !document.Files.Values.All(TaskChecks.IsHash) || (document.Start is { } start && !TaskChecks.IsHash(start)))
         {
             throw new TopologyException($"content {hash[..12]} is no document of job '{job.Job}', generation {job.Generation}");
@@ -73,7 +76,8 @@ internal sealed class JobContent : IAsyncDisposable
             files[name] = await FileAsync(job, content, Ending(name), cancellationToken);
         }
 
-        return (document, files);
+        var slice = document.Workers.Count == 0 ? JobSlice.In(json) : null;
+        return (slice?.AddTo(document) ?? document, slice, files);
     }
 
     /// <summary>Content of the controller.</summary>

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -16,8 +17,9 @@ internal static class JobText
     /// <param name="document">The document.</param>
     /// <param name="dataFolder">Where relative paths start.</param>
     /// <param name="kinds">Kinds of the agent's own program.</param>
+    /// <param name="slice">The slice that the document's workers come from, if any.</param>
     /// <exception cref="TopologyException">The text is no job, or its workers do not fit it; the message has the first problem.</exception>
-    public static JobPlan Read(JobDocument document, string dataFolder, KindCatalog kinds)
+    public static JobPlan Read(JobDocument document, string dataFolder, KindCatalog kinds, JobSlice? slice = null)
     {
         var found = new SpecProblems();
         var root = JsonSpecReader.Read(Encoding.UTF8.GetBytes(document.Text.GetRawText()), $"job {document.Job}", found);
@@ -32,6 +34,7 @@ internal static class JobText
             throw new TopologyException($"the document of job '{document.Job}' holds the text of '{job.Name}'");
         }
 
+        job = slice?.AddTo(job) ?? job;
         Check(job, document);
         job = job with { Rounds = job.Rounds with { WaitsForQuorum = !NamesMaxFailures(document) } };
         return new JobPlan(job, [.. document.Workers.Select(worker => worker.ToPlan())]);

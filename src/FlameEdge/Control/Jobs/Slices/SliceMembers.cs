@@ -1,0 +1,60 @@
+using FlameEdge.Federated.Agreement;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Control.Jobs.Slices;
+
+/// <summary>Finds the workers that an agent must know, so that its own compute the same as with the whole job.</summary>
+internal sealed class SliceMembers
+{
+    private readonly JobPlan _plan;
+    private readonly Dictionary<WorkerId, int> _places;
+    private readonly WorkerId[] _common;
+
+    public SliceMembers(JobPlan plan)
+    {
+        _plan = plan;
+        _places = plan.Workers.Index().ToDictionary(static one => one.Item.Id, static one => one.Index);
+        _common = [.. CommonWorkers(plan).OfType<WorkerPlan>().Select(static worker => worker.Id)];
+    }
+
+    /// <summary>A text that is the same for workers with the same slice, such as the members of a ring.</summary>
+    public string KeyOf(WorkerPlan worker) => ChannelsOf(worker).Any(channel => MeetsEquals(channel, worker))
+        ? $"{worker.Role}{string.Concat(worker.Groups)}"
+        : worker.Id.Value;
+
+    /// <summary>The positions in the plan of all workers in the slice, in ascending order.</summary>
+    /// <param name="own">The agent's workers.</param>
+    public int[] Of(IEnumerable<WorkerPlan> own) =>
+        [.. own.DistinctBy(KeyOf).SelectMany(KnownTo).Concat(_common).Distinct().Select(id => _places[id]).Order()];
+
+    // Every worker asks the plan who is the top, whether any data need an agreement, and which dataset sets the common scale.
+    // The oldest worker answers the second question, because no device that joins takes its place.
+    private static WorkerPlan?[] CommonWorkers(JobPlan plan) =>
+    [
+        plan.Top,
+        plan.Workers.Where(worker => DataOpenness.MayBeOpen(plan.Job, worker))
+            .OrderBy(static worker => worker.Id.Value.Length)
+            .ThenBy(static worker => worker.Id.Value, StringComparer.Ordinal)
+            .FirstOrDefault(),
+        plan.Workers.FirstOrDefault(worker => worker.Dataset is { } id && CommonScale.HasFigures(plan.Job.Datasets[id])),
+    ];
+
+    // Replicas share the workers below them.
+    private static bool MeetsEquals(ChannelSpec channel, WorkerPlan worker) =>
+        channel.OtherThan(worker.Role) == worker.Role || channel.Has(worker.Role, FunctionTags.Distribute);
+
+    private IEnumerable<ChannelSpec> ChannelsOf(WorkerPlan worker) =>
+        _plan.Job.Graph.Channels.Where(channel => worker.Groups.ContainsKey(channel.Name));
+
+    // The top reports on every worker. An aggregator below it passes on the reports of all datasets beneath it.
+    private IEnumerable<WorkerId> KnownTo(WorkerPlan worker) => _plan.IsTop(worker)
+        ? _places.Keys
+        : _plan.Experiment(worker).Concat(ChannelsOf(worker).SelectMany(channel => MetOn(channel, worker)).Select(static met => met.Id));
+
+    private IEnumerable<WorkerPlan> MetOn(ChannelSpec channel, WorkerPlan worker)
+    {
+        var group = worker.Groups[channel.Name];
+        var peers = _plan.Members(channel.Name, group, channel.OtherThan(worker.Role));
+        return MeetsEquals(channel, worker) ? peers.Concat(_plan.Members(channel.Name, group, worker.Role)) : peers;
+    }
+}
