@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Concurrent;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
@@ -15,9 +16,8 @@ namespace FlameEdge.Mqtt;
 /// <summary>A worker's end of a channel over MQTT: presence and transfer, tied to topics.</summary>
 internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IChannelDiagnostics, IPacketPort
 {
-    // Up to here a joiner asks for the presence of exactly the workers it may meet: fifty trainers that all watched the group would be
-    // told of each other fifty times fifty times. Beyond it, a wildcard keeps the number of subscriptions small.
-    private const int ExactFilters = 16;
+    // Subscriptions that are added at a time to read retained messages again.
+    private const int AskedAtOnce = 16;
 
     // What a topic of up to 256 bytes and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
@@ -31,8 +31,10 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private readonly PlacementDictionary placement;
     private readonly RetainedRecheck look;
     private readonly DirectSender? direct;
-    private string[] presenceFilters;
-    private bool isJoined;
+    private readonly PresenceFilters filters;
+    private readonly ConcurrentDictionary<WorkerId, long> unseen = new();
+    private volatile string[] presenceFilters = [];
+    private volatile bool isJoined;
     private int isDisposed;
 
     /// <param name="session">The agent's.</param>
@@ -42,14 +44,15 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     {
         this.session = session;
         endpoint = endpoint with { Placement = placement = new PlacementDictionary(endpoint.Placement) };
-        exchange = new Exchange(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, session.Loggers.CreateLogger<Exchange>()) { Unseen = () => look?.Hurry() };
+        var logger = session.Loggers.CreateLogger<Exchange>();
+        exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger) { UnseenRun = NoteUnseen };
         presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, exchange.Arrived, exchange.Departed);
         direct = isDirect ? new DirectSender(session, endpoint, presence, () => exchange.Peers) : null;
         hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
         dataFilters = session.Topics.DataFilters(endpoint);
-        presenceFilters = PresenceFilters(session.Topics, endpoint, ExactBelow(session.Options.Profile));
+        filters = new PresenceFilters(session, endpoint);
         look = new RetainedRecheck(
-            token => session.Control.RenewAsync(MissingFilters(), token),
+            token => AskAsync(MissingFilters(), token),
             () => exchange.Peers.Count < placement.Count,
             session.Time,
             session.Logger);
@@ -134,21 +137,27 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     public async Task PlaceAsync(IReadOnlyDictionary<WorkerId, AgentId> placement, CancellationToken cancellationToken)
     {
         using var held = await membership.EnterAsync(cancellationToken);
+        var added = placement.Where(peer => !this.placement.TryGetValue(peer.Key, out var agent) || agent != peer.Value).ToList();
         presence.Moved(this.placement.Replace(placement));
-        var former = presenceFilters;
-        presenceFilters = PresenceFilters(session.Topics, Endpoint, ExactBelow(session.Options.Profile));
-        if (isJoined)
+        if (!isJoined)
         {
-            // All filters, so that retained notes come again: a new worker's note is ignored while it has no place.
-            try
-            {
-                await session.Control.SubscribeOrRetryAsync(presenceFilters, cancellationToken);
-            }
-            finally
-            {
-                await session.Control.UnsubscribeAsync(former, cancellationToken);
-            }
+            return;
         }
+
+        var former = presenceFilters;
+        presenceFilters = filters.Choose();
+        string[] fresh = [.. presenceFilters.Except(former, StringComparer.Ordinal)];
+        try
+        {
+            await session.Control.SubscribeOrRetryAsync(fresh, cancellationToken);
+        }
+        finally
+        {
+            await session.Control.UnsubscribeAsync([.. former.Except(presenceFilters, StringComparer.Ordinal)], cancellationToken);
+        }
+
+        // A note that came through a wildcard was ignored while its worker had no place.
+        await AskAsync(filters.Of(added, presenceFilters).Except(fresh, StringComparer.Ordinal), cancellationToken);
     }
 
     public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => exchange.SendAsync(to, message, cancellationToken);
@@ -241,6 +250,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
         session.Listen(this);
+        presenceFilters = filters.Choose();
         isJoined = true;
         string[] held = [];
         try
@@ -260,6 +270,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private void Unlisten()
     {
         isJoined = false;
+        filters.Release();
         session.Unlisten(this);
         presence.Clear();
         exchange.Leave();
@@ -276,32 +287,41 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         }
     }
 
-    // What stands retained of those who are here has been told, and need not be paid for again.
-    private string[] MissingFilters()
+    private void NoteUnseen(WorkerId worker, long incarnation)
     {
-        if (placement.Count > ExactBelow(session.Options.Profile))
-        {
-            return presenceFilters;
-        }
-
-        var here = exchange.Peers.Select(peer => peer.Worker).ToHashSet();
-        return [.. placement.Where(placed => !here.Contains(placed.Key)).SelectMany(placed => new[] { session.Topics.Here(Endpoint, placed.Value, placed.Key), session.Topics.Alive(placed.Value) }).Distinct()];
+        unseen[worker] = incarnation;
+        look.Hurry();
     }
 
-    /// <summary>Brokers differ in what they cannot do: bring retained messages for wildcards, or hold many subscriptions.</summary>
-    private static int ExactBelow(BrokerProfile profile) => profile switch
+    // A peer is missing too if a newer run of it has sent packets.
+    private string[] MissingFilters()
     {
-        { ExactRetained: true } => int.MaxValue,
-        { FewSubscriptions: true } => 0,
-        _ => ExactFilters,
-    };
+        var here = exchange.Peers
+            .Where(peer => peer.Incarnation >= unseen.GetValueOrDefault(peer.Worker))
+            .Select(peer => peer.Worker)
+            .ToHashSet();
+        unseen.Clear();
+        return filters.Of([.. placement.Where(peer => !here.Contains(peer.Key))], presenceFilters);
+    }
 
-    private static string[] PresenceFilters(TopicScheme topics, ChannelEndpoint endpoint, int exactBelow)
+    // A subscription brings the retained messages again. One that the channel holds outlasts this.
+    private async Task AskAsync(IEnumerable<string> wanted, CancellationToken cancellationToken)
     {
-        var isExact = endpoint.Placement.Count <= exactBelow;
-        IEnumerable<string> here = isExact ? endpoint.Placement.Select(placed => topics.Here(endpoint, placed.Value, placed.Key)) : [topics.AnyHere(endpoint)];
-        var agents = endpoint.Placement.Values.Distinct().ToList();
-        IEnumerable<string> alive = agents.Count <= exactBelow ? agents.Select(topics.Alive) : [topics.AnyAlive()];
-        return [.. here, .. alive, topics.Here(endpoint, endpoint.Agent, endpoint.Self)];
+        foreach (var batch in wanted.Chunk(AskedAtOnce).TakeWhile(_ => isJoined))
+        {
+            try
+            {
+                await session.Control.SubscribeAsync(batch, cancellationToken);
+            }
+            catch (ChannelException)
+            {
+                // The link logs missing rights, and the next recheck asks again.
+                return;
+            }
+            finally
+            {
+                await session.Control.UnsubscribeAsync(batch, cancellationToken);
+            }
+        }
     }
 }

@@ -278,6 +278,9 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>Channels that share the connections.</summary>
     internal int ListeningCount => channels.All.Length;
 
+    /// <summary>The life signs that its channels subscribe to by name.</summary>
+    internal NamedSigns NamedSigns { get; } = new();
+
     /// <summary>The connection that packets take.</summary>
     internal MqttLink LinkFor(bool isBulk) => isBulk ? Bulk : Control;
 

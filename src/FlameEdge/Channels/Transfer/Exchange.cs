@@ -64,6 +64,9 @@ public sealed partial class Exchange : IAsyncDisposable
     /// <summary>Told of packets from workers (or runs of them) that the plan knows and nobody has seen arrive; must be quick.</summary>
     public Action? Unseen { get; init; }
 
+    /// <summary>The same, with the worker and its incarnation.</summary>
+    internal Action<WorkerId, long>? UnseenRun { get; init; }
+
     /// <summary>Who is present, sorted by worker.</summary>
     public IReadOnlyList<Peer> Peers
     {
@@ -349,6 +352,7 @@ public sealed partial class Exchange : IAsyncDisposable
             drops = drops with { Early = drops.Early + 1 };
             FlameEdgeMeter.Drop("early");
             Unseen?.Invoke();
+            UnseenRun?.Invoke(from, header.Incarnation);
             return false;
         }
 
