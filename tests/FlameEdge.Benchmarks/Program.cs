@@ -30,7 +30,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   canoe-real CASES                             a fault that one real machine knows, named on the next (canoe-machines)
 //   canoe-regression STREAMS DATA DATASET        a number in place of classes (canoe-regression)
 //   codecs DATA FOLDER                           accuracy against bytes for each codec (codec-curves)
-//   crowd BROKER FIRST COUNT FOLDER              many agents in one process (fleet-figures)
+//   crowd AGENTS                                 what an agent costs in messages, bytes, processor time and memory (docs/large-fleets.md)
+//   crowd BROKER FIRST COUNT FOLDER [paced]      many agents in one process (fleet-figures);
+// crowd-controller BROKER FOLDER: their controller
 //   engines [REPEATS [SECONDS [STEPS]]]          the two engines side by side (engine-figures);
 // engine …: one of their processes (docs/performance.md)
 //   kernels [REPEATS]                            the parameter kernels beside the machine's memory (kernel-figures)
@@ -102,9 +104,15 @@ static async Task<int?> SpeedAsync(string[] args)
             var length = double.Parse(seconds, CultureInfo.InvariantCulture);
             EngineMeter.Run(engine, model, Number([batch], 0, 0), length, Number([steps], 0, 0));
             return 0;
-        case ["crowd", var broker, var first, var count, var folder]:
-            await AgentCrowd.RunAsync(broker, Number([first], 0, 0), Number([count], 0, 0), folder);
+        case ["crowd", var agents]:
+            await CrowdFigures.RunAsync(Number([agents], 0, 0), Console.Out);
             return 0;
+        case ["crowd", var broker, var first, var count, var folder, .. var rest]:
+            await AgentCrowd.RunAsync(broker, Number([first], 0, 0), Number([count], 0, 0), folder, isPaced: rest is ["paced"]);
+            return 0;
+        case ["crowd-controller", var broker, var folder]:
+            string[] command = ["controller", "--broker", broker, "--state", folder];
+            return await FlameEdge.Cli.FlameEdgeHost.RunAsync(command, null, null, Console.Out, Console.Error, CancellationToken.None);
         case ["line-hub", var broker]:
             await LineModel.AnswerAsync(broker);
             return 0;

@@ -5,6 +5,8 @@ using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
+using FlameEdge.Rounds;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -19,8 +21,9 @@ internal static class AgentCrowd
     // A device connects when it is switched on; a process that connects hundreds at once would measure its own thread pool.
     private const int ConnectingAtOnce = 16;
 
-    /// <summary>Runs agents <c>crowd-FIRST</c> and following, each with a dataset <c>rows-N</c> on board, until the process is told to stop.</summary>
-    public static async Task RunAsync(string broker, int first, int count, string folder)
+    /// <summary>Runs agents <c>crowd-FIRST</c> and following, each with a dataset <c>rows-N</c> on board, until SIGTERM.</summary>
+    /// <remarks>If it is paced, the top aggregator prints a line after each round, and waits for a line of input.</remarks>
+    public static async Task RunAsync(string broker, int first, int count, string folder, bool isPaced)
     {
         using var stopping = new CancellationTokenSource();
         using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context =>
@@ -29,10 +32,19 @@ internal static class AgentCrowd
             stopping.Cancel();
         });
         using var connecting = new SemaphoreSlim(ConnectingAtOnce);
-        await Task.WhenAll(Enumerable.Range(first, count).Select(index => RunAgentAsync(broker, index, Path.Combine(folder, $"crowd-{index}"), connecting, stopping.Token)));
+        var pace = isPaced ? new RecordingObserver { OnRound = Pause } : null;
+        await Task.WhenAll(Enumerable.Range(first, count).Select(index =>
+            RunAgentAsync(broker, index, Path.Combine(folder, $"crowd-{index}"), connecting, pace, stopping.Token)));
     }
 
-    private static async Task RunAgentAsync(string broker, int index, string folder, SemaphoreSlim connecting, CancellationToken cancellationToken)
+    private static void Pause(RoundResult round)
+    {
+        Console.WriteLine($"round {round.Verdicts.Count(static verdict => verdict.Verdict == Verdict.Counted)}");
+        Console.ReadLine();
+    }
+
+    private static async Task RunAgentAsync(
+        string broker, int index, string folder, SemaphoreSlim connecting, RecordingObserver? pace, CancellationToken cancellationToken)
     {
         await connecting.WaitAsync(cancellationToken);
         var name = new AgentId($"crowd-{index}");
@@ -50,10 +62,12 @@ internal static class AgentCrowd
             Engines = [new NoTraining()],
             LoadAsync = (spec, _) => Task.FromResult(new Dataset(spec.Id.Value, [8], 2, new float[8 * Rows], new int[Rows])),
             DataFolder = folder,
+            ResultsOf = (_, _) => pace,
         });
         var running = agent.RunAsync(cancellationToken);
         await Task.WhenAny(agent.Ready, running);
         connecting.Release();
+        Console.WriteLine("joined");
         await running;
     }
 

@@ -29,14 +29,16 @@ internal sealed class LoopbackBroker : IDisposable
     public string Address => $"mqtt://127.0.0.1:{Port}";
 
     /// <summary>Starts one and returns when it takes connections.</summary>
-    public static async Task<LoopbackBroker> StartAsync(string folder)
+    public static async Task<LoopbackBroker> StartAsync(string folder, string settings = "")
     {
         using var probe = new TcpListener(IPAddress.Loopback, 0);
         probe.Start();
         var port = ((IPEndPoint)probe.LocalEndpoint).Port;
         probe.Stop();
         var file = Path.Combine(folder, "mosquitto.conf");
-        await File.WriteAllTextAsync(file, $"listener {port} 127.0.0.1\nallow_anonymous true\npersistence false\nmax_queued_messages 0\nlog_type error\n");
+        await File.WriteAllTextAsync(
+            file,
+            $"listener {port} 127.0.0.1\nallow_anonymous true\npersistence false\nmax_queued_messages 0\nlog_type error\n{settings}\n");
         var broker = new LoopbackBroker(file, port);
         await broker.AnswersAsync();
         return broker;

@@ -1,0 +1,41 @@
+using System.Diagnostics;
+using System.Threading.Channels;
+
+namespace FlameEdge.Benchmarks.Crowd;
+
+/// <summary>A process of the measurement, and its lines of output.</summary>
+internal sealed class CrowdProcess : IDisposable
+{
+    private readonly Process _process;
+
+    public CrowdProcess(string program, IEnumerable<string> arguments, Action<CrowdProcess, string> printed)
+    {
+        _process = new() { StartInfo = new(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true } };
+        _process.OutputDataReceived += (_, line) => printed(this, line.Data ?? "");
+        _process.Start();
+        _process.BeginOutputReadLine();
+    }
+
+    public int Id => _process.Id;
+
+    /// <summary>Starts this program again, in another mode.</summary>
+    public static CrowdProcess OfMode(string[] arguments, ChannelWriter<(CrowdProcess From, string Line)>? lines = null) =>
+        new("dotnet", [typeof(CrowdProcess).Assembly.Location, .. arguments], (from, line) => lines?.TryWrite((from, line)));
+
+    /// <summary>The resident memory of a process, in bytes.</summary>
+    public static long ResidentBytesOf(int id)
+    {
+        using var process = Process.GetProcessById(id);
+        return process.WorkingSet64;
+    }
+
+    /// <summary>Sends it a line.</summary>
+    public void Continue() => _process.StandardInput.WriteLine();
+
+    public void Dispose()
+    {
+        _process.Kill();
+        _process.WaitForExit();
+        _process.Dispose();
+    }
+}
