@@ -2,6 +2,8 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Fuzzing.Inputs;
@@ -40,6 +42,9 @@ internal static class NoticeParsers
             () => [Parts.Of("{'state':'running','round':1,'accuracy':0.5,'seconds':1,'counted':2,'evaluationRows':4,"
                 + "'matrix':{'classes':[{'name':'x'},{'name':'y'}],'counts':[[1,1],[1,1]]}}")]);
         yield return new("all keys of the fleet's notices", "Control.Fleet.FleetJson", FleetNotices, ReadAsEveryNotice);
+        yield return new("slice of a job", "Control.Jobs.Slices.JobSlice Control.Jobs.Slices.SliceJson",
+            () => [Parts.Of("{'slice':{'quorum':2,'parts':[{'groups':{'p':'g'},'workers':[['trainer_1','b','d-1','d']],'like':'d-0'}]}}")],
+            ReadSlice, typeof(TopologyException));
         yield return new("signature", "Mqtt.Signing.SignedText Channels.NoticeTime",
             () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")], signer.Check);
         yield return new("presence", "Channels.Presence.PresenceJson Channels.Presence.PeerAddress Channels.ReplicaChoice",
@@ -75,6 +80,16 @@ internal static class NoticeParsers
         _ = (FleetJson.Read(input, types.AgentMetrics), FleetJson.Read(input, types.AgentEvent), FleetJson.Read(input, types.JobStatus));
         _ = (FleetJson.Read(input, types.ControllerConfig), FleetJson.Read(input, types.JobEvent));
         _ = FleetJson.Read(input, types.JobDocument);
+    }
+
+    private static void ReadSlice(byte[] input)
+    {
+        using var text = System.Text.Json.JsonDocument.Parse(ScriptedFleet.Job());
+        var document = new JobDocument { Job = "demo", Generation = "", Revision = 0, Text = text.RootElement, Workers = [] };
+        if (JobSlice.In(input) is { } slice)
+        {
+            _ = FlameEdge.Hosting.Agents.JobText.Read(slice.AddTo(document), "/data", new(), slice);
+        }
     }
 
     private static void Ask(string text)
