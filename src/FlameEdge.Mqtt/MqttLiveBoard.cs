@@ -13,7 +13,8 @@ namespace FlameEdge.Mqtt;
 /// <summary>Messages about live data over a session's control connection, which keeps answers for an agent that is away.</summary>
 internal sealed class MqttLiveBoard : ILiveBoard
 {
-    private const int Capacity = 4096;
+    // The retained messages of all devices come at once after a subscription.
+    private const int Capacity = 65_536;
     private static readonly LiveKind[] Requests = [LiveKind.Answer, LiveKind.Command];
     private readonly Lock gate = new();
     private readonly List<Reader> readers = [];

@@ -7,8 +7,8 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <summary>Finds the messages about live data that a broker retains under an agent's name.</summary>
 internal static class RetainedLive
 {
-    // 32 monitors with 256 devices and four messages each are half of this.
-    private const int Most = 65_536;
+    // 65 536 devices with four messages each.
+    private const int Most = 262_144;
     private static readonly LiveKind[] Kinds = [LiveKind.Devices, LiveKind.Alarm, LiveKind.State, LiveKind.Question, LiveKind.Model];
 
     /// <summary>What the broker lets the agent read of them. Only the list of devices has its payload.</summary>

@@ -22,7 +22,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
         new("too many", DropKind.Message, "more messages came than 'maximumRate' allows; raise it");
 
     public static DropReason TooManyDevices { get; } =
-        new("too many devices", DropKind.Message, "the dataset is full; forget unused devices, or share them among several datasets");
+        new("too many devices", DropKind.Message, "the dataset is full; raise 'maxDevices', or forget unused devices");
 
     public static DropReason TooSlow { get; } =
         new("too slow", DropKind.Message, "messages came faster than the agent could read them; send fewer, or use a faster device");

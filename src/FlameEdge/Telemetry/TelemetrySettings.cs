@@ -10,6 +10,8 @@ public sealed class TelemetrySettings
     /// <summary>Milliseconds.</summary>
     internal const double DefaultTimeUnitSeconds = 0.001;
 
+    private const int NamesOfDevice = 4;
+
     /// <summary>Name of the dataset in jobs: 1 to 36 of <c>a-z</c>, <c>0-9</c> and dashes.</summary>
     public string Name { get; set; } = string.Empty;
 
@@ -110,6 +112,17 @@ public sealed class TelemetrySettings
     /// <summary>Messages a second that are read; those of a minute may come at once. The agent drops and counts the others.</summary>
     public double MaximumRate { get; set; } = 1000;
 
+    /// <summary>Most devices: 1 to 10000. By default 4096, or fewer if the agent has little memory, but at least 256.
+    /// The agent drops the messages of further devices, and is then <c>alert</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? MaxDevices { get; set; }
+
+    /// <summary>Devices that have a place.</summary>
+    internal int Places => MaxDevices ?? DeviceLimit.Default;
+
+    /// <summary>How many topics or names are remembered. A device may have several, and others send on the same filter.</summary>
+    internal int MostNames => Math.Max(DeviceLimit.Default, NamesOfDevice * Places);
+
     /// <summary>True where messages name their device; false where all are of one.</summary>
     internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0 || Format == "sparkplug";
 
@@ -135,6 +148,14 @@ public sealed class TelemetrySettings
     {
         var copy = (TelemetrySettings)MemberwiseClone();
         copy.Classes = [.. classes];
+        return copy;
+    }
+
+    /// <summary>A shallow copy with another <see cref="MaxDevices"/>.</summary>
+    internal TelemetrySettings WithMaxDevices(int? most)
+    {
+        var copy = (TelemetrySettings)MemberwiseClone();
+        copy.MaxDevices = most;
         return copy;
     }
 }

@@ -16,7 +16,6 @@ internal sealed class TimeUnits(TelemetrySettings settings)
     private const double LeastNanoseconds = 1e17;
 
     private const double DayMilliseconds = 86_400_000;
-    private const int MostDevices = 1024;
     private readonly Dictionary<string, Last> _last = new(StringComparer.Ordinal);
 
     /// <summary>Seconds by the number alone, to order the readings of one message.</summary>
@@ -44,7 +43,7 @@ internal sealed class TimeUnits(TelemetrySettings settings)
 
         var isKnown = _last.TryGetValue(device, out var last);
         var isCounter = time.Value < LeastSeconds || (isKnown && IsCounter(time.Value - last.Number, last));
-        if (!isKnown && _last.Count == MostDevices)
+        if (!isKnown && _last.Count >= settings.MostNames)
         {
             _last.Clear();
         }

@@ -7,7 +7,6 @@ namespace FlameEdge.Telemetry;
 internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<string> fields)
 {
     // Comparing a topic with every filter takes longer than reading a small message.
-    private const int MostRemembered = 1024;
     private readonly Dictionary<string, TopicRoute> known = new(StringComparer.Ordinal);
 
     /// <summary>What to subscribe to. Labels come in the same stream: one counts for what comes after it.</summary>
@@ -27,7 +26,7 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
                 settings.OfflineTopic is { } offline && TopicFilter.Matches(offline, topic),
                 settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
                 [.. Enumerable.Range(0, fields.Count).Where(field => settings.Topics.TryGetValue(fields[field], out var own) && TopicFilter.Matches(own, topic))]);
-            if (known.Count == MostRemembered)
+            if (known.Count == settings.MostNames)
             {
                 known.Clear();
             }

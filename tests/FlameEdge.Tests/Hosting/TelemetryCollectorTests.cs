@@ -164,6 +164,7 @@ public sealed class TelemetryCollectorTests
     {
         var settings = Settings();
         settings.MaximumRate = 5;
+        settings.MaxDevices = 256;
         await using var collector = await StartAsync(settings);
         for (var device = 0; device < 310; device++)
         {

@@ -52,7 +52,7 @@ public sealed class StoredContentTests
         var sound = new MemoryStateStore();
         var store = new TelemetryStore(sound, settings);
         store.Put(0, new([1], 0));
-        await store.SaveAsync([1], new(), Token);
+        await store.SaveAsync([1], new(16), Token);
         var documents = await sound.ListAsync("telemetry", Token);
         List<Exception?> errors = [];
 
@@ -64,7 +64,7 @@ public sealed class StoredContentTests
                 await state.CommitAsync([.. documents.Select(static one => new StateChange("telemetry", one.Key, one.Value))], Token);
                 await state.CommitAsync([new("telemetry", key, Encoding.UTF8.GetBytes(odd))], Token);
                 var loading = new TelemetryStore(state, settings);
-                errors.Add(await Record.ExceptionAsync(() => loading.LoadAsync(new(settings.Reservoir, 1), new(), Token)));
+                errors.Add(await Record.ExceptionAsync(() => loading.LoadAsync(new(settings.Reservoir, 1), new(16), Token)));
             }
         }
 

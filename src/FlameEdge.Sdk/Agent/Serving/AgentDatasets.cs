@@ -10,10 +10,12 @@ using FlameEdge.Live.Notifying;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.State;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -32,6 +34,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private readonly TelemetryReporter reporter;
     private readonly TimeProvider time;
     private readonly Notifier? notifier;
+    private volatile string? alert;
 
     /// <param name="session">Brings the sensors' messages, and takes what monitors have to say.</param>
     /// <param name="state">Where rows are kept.</param>
@@ -95,6 +98,9 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <summary>The figures for the agent's metrics; null where none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => reporter.TakeDue();
 
+    /// <summary>Names a dataset that drops devices, and the remedy; null if there is none.</summary>
+    public string? Alert => alert;
+
     /// <summary>What the monitors watch; null without any.</summary>
     public LiveFigures? Live => monitors.Figures;
 
@@ -102,7 +108,10 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <exception cref="Diagnostics.StateException">The state cannot be read or written.</exception>
     public async Task ApplyAsync(AgentSettings settings, AgentLimits limits, CancellationToken cancellationToken)
     {
-        var sources = settings.Telemetry.Sources;
+        TelemetrySettings[] sources =
+        [
+            .. settings.Telemetry.Sources.Select(one => one.WithMaxDevices(one.MaxDevices ?? DeviceLimit.Within(limits.MemoryBytes, one))),
+        ];
         await collector.ApplyAsync(sources, cancellationToken);
         await monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
         notifier?.KeepOnly([.. settings.Watched.Monitors.Select(static monitor => monitor.Dataset)]);
@@ -118,7 +127,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
         while (true)
         {
             await Task.Delay(Look, time, cancellationToken);
-            if (reporter.Update(await CountAsync(cancellationToken)))
+            var before = alert;
+            if (reporter.Update(await CountAsync(cancellationToken)) || alert != before)
             {
                 changed();
             }
@@ -140,7 +150,10 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private async Task<IReadOnlyDictionary<string, TelemetryFigures>> CountAsync(CancellationToken cancellationToken)
     {
         var blind = monitors.Figures?.Blind;
-        return (await collector.StatusAsync(cancellationToken)).ToDictionary(
+        var statuses = await collector.StatusAsync(cancellationToken);
+        alert = statuses.Where(static one => one.Overflow is not null)
+            .Select(static one => $"telemetry '{one.Name}': {one.Overflow}").FirstOrDefault();
+        return statuses.ToDictionary(
             status => status.Name,
             status => FiguresOf(status) with { Blind = blind?.GetValueOrDefault(status.Name) },
             StringComparer.Ordinal);

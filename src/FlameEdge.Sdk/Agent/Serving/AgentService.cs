@@ -204,7 +204,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
                select source.Name,
         ];
         var birth = facts.Birth with { Telemetry = datasets.Figures, Unlabelled = unlabelled.Length > 0 ? unlabelled : null };
-        return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth };
+        return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth, Alert = datasets.Alert };
     }
 
     // A broker that is not there, or refuses, may be there or let us in tomorrow: a device has nobody to start it again.

@@ -17,4 +17,7 @@ public sealed record AgentFacts
 
     /// <summary>What became of the configuration it was given; null for none.</summary>
     public ConfigReport? Config { get; init; }
+
+    /// <summary>What a person must change about its datasets; null for nothing.</summary>
+    internal string? Alert { get; init; }
 }

@@ -322,7 +322,7 @@ public sealed partial class FleetAgent : IDisposable
             return (condition, fixedReason);
         }
 
-        if ((alarm ?? setup.Contact.Alert) is { } alert)
+        if ((alarm ?? setup.Contact.Alert ?? core.Facts.Alert) is { } alert)
         {
             return (AgentCondition.Alert, alert);
         }

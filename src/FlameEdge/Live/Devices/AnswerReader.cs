@@ -9,11 +9,8 @@ namespace FlameEdge.Live.Devices;
 /// <param name="terms">What they are watched for.</param>
 internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
 {
-    // Two answers for all devices at once.
-    private const int MostWaiting = 2 * WatchedDevices.Most;
-
-    /// <summary>Answers that are to be kept.</summary>
-    public RequestQueue<GivenAnswer> Given { get; } = new(MostWaiting);
+    /// <summary>Answers that are to be kept. There is room for two answers for all devices at once.</summary>
+    public RequestQueue<GivenAnswer> Given { get; } = new(2 * Math.Max(DeviceLimit.Few, terms.MaxDevices));
 
     /// <summary>Takes an answer; why not, or null.</summary>
     /// <param name="level">The device as a topic's level, or <c>all</c>.</param>

@@ -8,15 +8,15 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
 {
     // The texts of all datasets share the agent's retained birth.
     private const int LongestText = 120;
-    private static readonly string NoPlace = $"more than {WatchedDevices.Most} devices send, and the further ones are not watched";
 
     // The slowest sensors send once a day.
     private static readonly TimeSpan RefusalLasts = TimeSpan.FromHours(25);
+    private readonly string _noPlace = DeviceLimit.Exceeded(terms.MaxDevices);
     private string? _ofIntake;
     private TimeSpan? _refusedAt;
 
     /// <summary>Lines for the log.</summary>
-    public RequestQueue<string> Lines { get; } = new(WatchedDevices.Most);
+    public RequestQueue<string> Lines { get; } = new(DeviceLimit.Few);
 
     /// <summary>One device that cannot be seen, and how many more there are; null if all are seen.</summary>
     public string? Summary
@@ -29,7 +29,7 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
                 return null;
             }
 
-            var first = _refusedAt is null ? RetainedForm.Cut(blind[0].Alarm?.Text, LongestText) : NoPlace;
+            var first = _refusedAt is null ? RetainedForm.Cut(blind[0].Alarm?.Text, LongestText) : _noPlace;
             var more = blind.Count - (_refusedAt is null ? 1 : 0);
             return more == 0 ? first : $"{first}; {more} more cannot be seen";
         }
@@ -47,8 +47,7 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
     {
         if (_refusedAt is null)
         {
-            Log($"has no place for {ReceivedText.Quote(name)}: {NoPlace}; "
-                + "send the command 'forget' to devices that are gone, or share the devices among several datasets");
+            Log($"has no place for {ReceivedText.Quote(name)}: {_noPlace}");
         }
 
         _refusedAt = now;
@@ -62,7 +61,7 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
     /// <summary>Ends the report of a full monitor when a place is free, or no further device has sent for long.</summary>
     public void Tick(TimeSpan now)
     {
-        if (_refusedAt is { } at && (devices.All.Count < WatchedDevices.Most || now - at > RefusalLasts))
+        if (_refusedAt is { } at && (!devices.IsFull || now - at > RefusalLasts))
         {
             _refusedAt = null;
             Post();
@@ -71,5 +70,5 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
 
     private void Log(string text) => Lines.TryAdd($"the monitor of '{terms.Dataset}' {text}");
 
-    private void Post() => posts.Impairment = _ofIntake ?? (_refusedAt is null ? null : NoPlace);
+    private void Post() => posts.Impairment = _ofIntake ?? (_refusedAt is null ? null : _noPlace);
 }

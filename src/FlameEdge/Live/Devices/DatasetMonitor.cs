@@ -7,6 +7,12 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Watches all devices of a telemetry dataset and says what is to be posted. Thread-safe; it waits for nothing.</summary>
 internal sealed class DatasetMonitor : IWindowObserver
 {
+    /// <summary>All devices take a turn at least so often.</summary>
+    public static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
+
+    // Up to here a turn of all devices costs little more than a turn of one.
+    private const int FewDevices = 64;
+
     private readonly Lock gate = new();
     private readonly MonitorTerms terms;
     private readonly TimeProvider time;
@@ -16,6 +22,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly DeviceTurns turns;
     private readonly BlindSpots blind;
     private long windows;
+    private bool isTurnWanted = true;
     private readonly ModelInUse model = new();
     private readonly Questioner questions;
 
@@ -31,7 +38,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         questions = new(terms, devices);
         blind = new(terms, devices, posts);
         Model = new(gate, model, devices, posts, () => Now);
-        Requests = new(gate, terms, model, devices, posts, questions, () => (Now, time.GetUtcNow()), () => Hurry());
+        Requests = new(gate, terms, model, devices, posts, questions, () => (Now, time.GetUtcNow()), HurryAll);
         Overview = new(gate, devices, blind);
         turns = new(devices, posts, questions, Requests.Answers, blind) { IsReplayed = terms.IsReplayed };
         Lessons = new(gate, devices, () => Now);
@@ -52,6 +59,31 @@ internal sealed class DatasetMonitor : IWindowObserver
             lock (gate)
             {
                 return devices.All.Count > 0;
+            }
+        }
+    }
+
+    /// <summary>How many devices it watches.</summary>
+    public int Count
+    {
+        get
+        {
+            lock (gate)
+            {
+                return devices.All.Count;
+            }
+        }
+    }
+
+    /// <summary>For how long <see cref="TakeFresh"/> is enough; zero if all devices need a turn.</summary>
+    public TimeSpan UntilTurn
+    {
+        get
+        {
+            lock (gate)
+            {
+                var left = turns.TakenAt + Turn - Now;
+                return isTurnWanted || devices.All.Count <= FewDevices || left < TimeSpan.Zero ? TimeSpan.Zero : left;
             }
         }
     }
@@ -105,7 +137,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             blind.Impair(why);
         }
 
-        Hurry();
+        HurryAll();
     }
 
     /// <inheritdoc/>
@@ -118,10 +150,12 @@ internal sealed class DatasetMonitor : IWindowObserver
             var heard = devices.Named(device) ?? (fields.Valued == 0 ? null : Meet(device, now));
             var wasBlind = heard?.IsBlind == true;
             heard?.Hear(fields, now);
-            if (!wasBlind || heard?.IsBlind == true)
+            if (!wasBlind || heard is not { IsBlind: false })
             {
                 return;
             }
+
+            turns.Note(heard);
         }
 
         Hurry();
@@ -141,7 +175,11 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (gate)
         {
-            devices.Named(device)?.HearOffline();
+            if (devices.Named(device) is { } gone)
+            {
+                gone.HearOffline();
+                turns.Note(gone);
+            }
         }
 
         Hurry();
@@ -187,6 +225,7 @@ internal sealed class DatasetMonitor : IWindowObserver
                 }
 
                 questions.Offer(sender, window, named, model.AnswerClasses(terms), utc);
+                turns.Note(sender);
             }
         }
 
@@ -201,7 +240,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             posts.AnnounceAgain(devices.All);
         }
 
-        Hurry();
+        HurryAll();
     }
 
     /// <summary>The agent could not listen after the last turn, so this time does not count as silence.</summary>
@@ -232,7 +271,17 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (gate)
         {
+            isTurnWanted = false;
             return turns.Take(Now, time.GetUtcNow(), isEnding);
+        }
+    }
+
+    /// <inheritdoc cref="DeviceTurns.TakeFresh"/>
+    public LiveOutput TakeFresh()
+    {
+        lock (gate)
+        {
+            return turns.TakeFresh(Now, time.GetUtcNow());
         }
     }
 
@@ -243,6 +292,16 @@ internal sealed class DatasetMonitor : IWindowObserver
         {
             return devices.Named(device) is { } one ? new(one.State(Now, time.GetUtcNow()).Unusual, one.Alarm, one.UntilDue(Now)) : null;
         }
+    }
+
+    private void HurryAll()
+    {
+        lock (gate)
+        {
+            isTurnWanted = true;
+        }
+
+        Hurry();
     }
 
     private WatchedDevice? Meet(string name, TimeSpan now)

@@ -131,6 +131,16 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
+    /// <summary>The same for some devices. What concerns all of them waits for the next <see cref="Update"/>.</summary>
+    public void UpdateOnly(IEnumerable<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
+    {
+        hasNewClasses = false;
+        foreach (var device in devices)
+        {
+            Post(device, now, utc);
+        }
+    }
+
     /// <summary>The messages in order; then they count as posted.</summary>
     public IReadOnlyList<LivePost> TakeDue()
     {

@@ -13,6 +13,7 @@ internal sealed class DeviceTurns(
 
     // The first window of a cause comes before the turn that sees it.
     private static readonly TimeSpan LongestDelay = TimeSpan.FromSeconds(2);
+    private readonly HashSet<WatchedDevice> _fresh = [];
     private TimeSpan _savedAt;
     private TimeSpan _turnedAt;
     private TimeSpan? _askedAt;
@@ -23,6 +24,12 @@ internal sealed class DeviceTurns(
 
     /// <inheritdoc cref="MonitorTerms.IsReplayed"/>
     public bool IsReplayed { get; init; }
+
+    /// <summary>When the last turn of all devices was.</summary>
+    public TimeSpan TakenAt { get; private set; }
+
+    /// <summary>A device has news for the next turn.</summary>
+    public void Note(WatchedDevice device) => _fresh.Add(device);
 
     /// <summary>The agent could not listen after the last turn.</summary>
     public void Excuse(TimeSpan now)
@@ -75,9 +82,46 @@ internal sealed class DeviceTurns(
         _counted = _isExcused ? _counted : (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
         _isExcused = false;
         _turnedAt = now;
+        TakenAt = now;
+        var (rows, causes) = Tick([.. devices.All], now, utc, isLast);
+        if (questions.Ask(utc) is { } asked)
+        {
+            rows.Add(asked);
+        }
+
+        blind.Tick(now);
+        if (!IsReplayed)
+        {
+            posts.Update(devices.All, now, utc);
+        }
+
+        var isAll = isLast || (!IsReplayed && now - _savedAt >= SavedEvery);
+        _savedAt = isAll ? now : _savedAt;
+        return new(devices.TakeMemories(isAll, isLast, now, utc), rows, posts.TakeDue())
+        {
+            Questions = questions.TakeMemory(),
+            Causes = causes,
+        };
+    }
+
+    /// <summary>Takes a turn of only the devices that have news. Its cost does not depend on how many others there are.</summary>
+    public LiveOutput TakeFresh(TimeSpan now, DateTimeOffset utc)
+    {
+        List<WatchedDevice> fresh = [.. _fresh.Where(IsWatched)];
+        var (rows, causes) = Tick(fresh, now, utc, isLast: false);
+        posts.UpdateOnly(fresh.Where(IsWatched), now, utc);
+        return new(devices.TakeMemories(isAll: false, isLast: false, now, utc), rows, posts.TakeDue()) { Causes = causes };
+    }
+
+    private bool IsWatched(WatchedDevice device) => devices.At(device.Level) == device;
+
+    private (List<(string, HistoryRow)> Rows, List<(string, DateTimeOffset, DateTimeOffset)> Causes) Tick(
+        List<WatchedDevice> due, TimeSpan now, DateTimeOffset utc, bool isLast)
+    {
+        _fresh.Clear();
         var rows = new List<(string, HistoryRow)>();
         var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();
-        foreach (var device in devices.All.ToList())
+        foreach (var device in due)
         {
             if (device.TakeRow(utc, isLast) is { } row)
             {
@@ -101,24 +145,7 @@ internal sealed class DeviceTurns(
             }
         }
 
-        if (questions.Ask(utc) is { } asked)
-        {
-            rows.Add(asked);
-        }
-
-        blind.Tick(now);
-        if (!IsReplayed)
-        {
-            posts.Update(devices.All, now, utc);
-        }
-
-        var isAll = isLast || (!IsReplayed && now - _savedAt >= SavedEvery);
-        _savedAt = isAll ? now : _savedAt;
-        return new(devices.TakeMemories(isAll, isLast, now, utc), rows, posts.TakeDue())
-        {
-            Questions = questions.TakeMemory(),
-            Causes = causes,
-        };
+        return (rows, causes);
     }
 
     // Returns since when windows have led to a new alarm for a class. They are not usual either.

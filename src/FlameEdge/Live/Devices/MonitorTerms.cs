@@ -33,6 +33,9 @@ internal sealed record MonitorTerms
     /// <summary>True where topics name devices; else the dataset is one device.</summary>
     public required bool HasDevices { get; init; }
 
+    /// <summary>Further devices are not watched.</summary>
+    public int MaxDevices { get; init; } = DeviceLimit.Default;
+
     /// <summary>When a device counts as silent; null for a limit that follows its habits.</summary>
     public TimeSpan? SilentAfter { get; init; }
 
@@ -105,6 +108,7 @@ internal sealed record MonitorTerms
             Form = form with { Values = [.. form.Values, .. labels.Select(static label => label.Item)] },
             Labels = [.. labels.Select(static label => label.Index)],
             HasDevices = dataset.HasDevices,
+            MaxDevices = dataset.Places,
             Fields = [.. dataset.Fields],
             Model = settings.Model,
             QuestionsPerDay = dataset.Label.IsGiven ? 0 : settings.QuestionsPerDay,

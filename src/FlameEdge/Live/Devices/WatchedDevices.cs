@@ -12,9 +12,6 @@ namespace FlameEdge.Live.Devices;
 /// <param name="recent">Their last windows.</param>
 internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, RecentWindows recent)
 {
-    /// <summary>Further ones are not watched.</summary>
-    public const int Most = 256;
-
     private readonly Dictionary<string, WatchedDevice> byName = new(StringComparer.Ordinal);
     private readonly Dictionary<string, WatchedDevice> byLevel = new(StringComparer.Ordinal);
     private readonly HashSet<string> unsaved = new(StringComparer.Ordinal);
@@ -23,6 +20,9 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
 
     /// <summary>All of them.</summary>
     public IReadOnlyCollection<WatchedDevice> All => byName.Values;
+
+    /// <summary>True if a further device gets no place.</summary>
+    public bool IsFull => byName.Count >= terms.MaxDevices;
 
     /// <summary>The device of this level; null for none.</summary>
     public WatchedDevice? At(string level) => byLevel.GetValueOrDefault(level);
@@ -35,7 +35,8 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     public string FreeLevel(string name) => DeviceName.LevelsOf(name).First(level => !byLevel.ContainsKey(level));
 
     /// <summary>The devices that a message on a topic means: all of them under <c>all</c>.</summary>
-    public List<WatchedDevice> MeantBy(string level) => [.. byName.Values.Where(device => device.Level == level || (level == LiveTopic.All && terms.HasDevices))];
+    public List<WatchedDevice> MeantBy(string level) =>
+        level == LiveTopic.All && terms.HasDevices ? [.. byName.Values] : At(level) is { } device ? [device] : [];
 
     /// <summary>Says that there is no such device.</summary>
     public string Unknown(string level) =>
@@ -53,7 +54,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
             {
                 TakeDown(memory.Level);
             }
-            else if (byName.Count < Most)
+            else if (!IsFull)
             {
                 var level = byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
                 var device = Add(new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()) { Peers = peers });
@@ -75,7 +76,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     public WatchedDevice? Meet(string name, TimeSpan now, DateTimeOffset utc)
     {
         var device = Named(name);
-        if (device is null && byName.Count < Most)
+        if (device is null && !IsFull)
         {
             var composed = ComposedText.Of(name);
             device = Add(new(composed, FreeLevel(composed), terms, now, utc) { Peers = peers });
@@ -110,7 +111,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         (string, DeviceMemory?)[] memories =
         [
             .. forgotten.Select(static level => (level, (DeviceMemory?)null)),
-            .. byName.Values.Where(device => isAll || unsaved.Contains(device.Name))
+            .. (isAll ? byName.Values : unsaved.Select(Named).OfType<WatchedDevice>())
                 .Select(device => (device.Level, (DeviceMemory?)device.Save(now, utc, isLast))),
         ];
         unsaved.Clear();

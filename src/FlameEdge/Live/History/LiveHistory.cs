@@ -11,6 +11,7 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.History;
 
 /// <summary>The last seven days of a dataset's devices on disk, a window of each minute; less where 64 MB are full. Not thread-safe.</summary>
+/// <remarks>Each further 256 devices have 64 MB more.</remarks>
 /// <param name="state">Where it is kept.</param>
 /// <param name="dataset">Whose devices.</param>
 /// <param name="values">The names of a window's values: rows of other values are left out.</param>
@@ -25,10 +26,16 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     private const int Parts = Days * 24 * 60 / MinutesOfPart;
     private const long MostBytes = 64L << 20;
 
+    // After a start each device may have hundreds of old parts. Those of thousands of devices do not fit one commit.
+    private const int MostDeletedAtOnce = 8192;
+
     // Of a row on disk beside its values.
     private const int RowHead = 5;
     private readonly string form = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(string.Join('\n', values))));
     private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> open = new(StringComparer.Ordinal);
+
+    // For each device, how many parts before its kept ones may still be on disk.
+    private readonly Dictionary<string, long> outdated = new(StringComparer.Ordinal);
 
     /// <summary>How far back a device's history reaches. The part of its newest row has replaced the one seven days before.</summary>
     public static DateTimeOffset OldestKept(DateTimeOffset now, DateTimeOffset newest, int devices, int valueCount) =>
@@ -44,18 +51,16 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
             if (!open.TryGetValue(level, out var part) || part.Number != number)
             {
                 // All that has become too old since the last part. After a start that may be any.
-                var passed = number - part.Number;
+                var passed = Math.Max(0, number - part.Number);
                 open[level] = part = (number, [.. await ReadAsync(level, number, cancellationToken)]);
-                for (var back = PartsKept(); back < Parts && passed > 0; back++, passed--)
-                {
-                    changes.Add(new(Collection, KeyOf(level, number - back), null));
-                }
+                outdated[level] = outdated.GetValueOrDefault(level) + passed;
             }
 
             part.Rows.Add(row);
             changes.Add(new(Collection, KeyOf(level, number), Write(part.Rows, number)));
         }
 
+        changes.InsertRange(0, TakeOutdated());
         if (changes.Count > 0)
         {
             await state.CommitAsync(changes, cancellationToken);
@@ -109,6 +114,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     public async Task DropAsync(string level, CancellationToken cancellationToken)
     {
         open.Remove(level);
+        outdated.Remove(level);
         await state.CommitAsync([.. Enumerable.Range(0, Parts).Select(number => new StateChange(Collection, KeyOf(level, number), null))], cancellationToken);
     }
 
@@ -124,7 +130,25 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     private static long PartsKept(int devices, int valueCount)
     {
         var bytes = (long)Math.Max(1, devices) * MinutesOfPart * (RowHead + (valueCount * sizeof(float)));
-        return Math.Min(Parts, (MostBytes - ((long)devices * StateHistory.MostBytes)) / bytes);
+        var room = MostBytes * Math.Max(devices, DeviceLimit.Few) / DeviceLimit.Few;
+        return Math.Min(Parts, (room - ((long)devices * StateHistory.MostBytes)) / bytes);
+    }
+
+    private List<StateChange> TakeOutdated()
+    {
+        var deletions = new List<StateChange>();
+        var kept = PartsKept();
+        foreach (var (level, count) in outdated.TakeWhile(_ => deletions.Count < MostDeletedAtOnce))
+        {
+            for (var back = kept; back < Math.Min(Parts, kept + count); back++)
+            {
+                deletions.Add(new(Collection, KeyOf(level, open[level].Number - back), null));
+            }
+
+            outdated.Remove(level);
+        }
+
+        return deletions;
     }
 
     private async IAsyncEnumerable<(long Number, IReadOnlyList<HistoryRow> Rows)> PartsAsync(string level, DateTimeOffset from, DateTimeOffset to, [EnumeratorCancellation] CancellationToken cancellationToken)

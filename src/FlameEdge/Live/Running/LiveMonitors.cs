@@ -16,8 +16,6 @@ namespace FlameEdge.Hosting.Monitoring;
 /// <summary>The monitors of an agent: they see its sensors' data as it arrives, and tell people what it shows.</summary>
 public sealed class LiveMonitors : IAsyncDisposable
 {
-    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
-
     // After a longer stall of this loop, missing messages do not count as silence.
     private static readonly TimeSpan LongestStall = TimeSpan.FromSeconds(5);
 
@@ -191,17 +189,27 @@ public sealed class LiveMonitors : IAsyncDisposable
         await requests.Listening.WaitAsync(cancellationToken);
         var turnedAt = host.Time.GetTimestamp();
         var hurried = Task.CompletedTask;
+        var pause = DatasetMonitor.Turn;
         while (true)
         {
             // Without monitors nothing turns.
             await Deadline.TryAsync(
-                monitors.Length == 0 ? Timeout.InfiniteTimeSpan : Turn, host.Time, hurried.WaitAsync, cancellationToken);
+                monitors.Length == 0 ? Timeout.InfiniteTimeSpan : pause, host.Time, hurried.WaitAsync, cancellationToken);
             hurried = hurry.Next;
             using (await gate.EnterAsync(cancellationToken))
             {
                 var confirm = requests.Confirm;
+                pause = DatasetMonitor.Turn;
                 foreach (var monitor in monitors)
                 {
+                    if (monitor.Monitor.UntilTurn is var left && left > TimeSpan.Zero && !monitor.Monitor.Requests.Answers.HasMore)
+                    {
+                        // A timer counts whole milliseconds, and must not end before the turn is due.
+                        pause = TimeSpan.FromMilliseconds(Math.Ceiling(Math.Min(pause.TotalMilliseconds, left.TotalMilliseconds)));
+                        await monitor.TurnFreshAsync(cancellationToken);
+                        continue;
+                    }
+
                     ExcuseDeafness(monitor.Monitor, hasStalled: host.Time.GetElapsedTime(turnedAt) > LongestStall);
                     await monitor.TurnAsync(cancellationToken);
                 }

@@ -15,6 +15,12 @@ internal sealed class MonitorRun
     // Each is a file of its own, and the next alarms must not wait for hundreds.
     private const int MostCopiesOfTurn = 16;
 
+    // A new device learns every 5 minutes, and a turn comes each second.
+    private const int DevicesOfLesson = 128;
+
+    // States that are on their way together. One after the other, a distant broker would take longer than their minute.
+    private const int StatesAtOnce = 32;
+
     private readonly DatasetMonitor monitor;
     private readonly MonitorHost host;
     private readonly MonitorStore store;
@@ -67,34 +73,13 @@ internal sealed class MonitorRun
             hasTurned = true;
         }
 
-        var output = monitor.TakeDue();
-
-        // Before any post, because a post waits for a broker that is away.
-        host.Notifier?.Take(output.Posts, host.Agent.Value, monitor.Terms);
-        while (monitor.Lines.TryTake(out var line))
-        {
-            host.Tell(line);
-        }
-
-        var posts = output.Posts.ToLookup(IsFree(output.Posts));
-        await PostAsync(posts[true], cancellationToken);
-        try
-        {
-            // On disk first: after a kill, the agent must know what is retained at the broker.
-            await KeepAsync(output, cancellationToken);
-            await LearnAsync(cancellationToken);
-            await usual.TurnAsync(cancellationToken);
-            await AskAsync(cancellationToken);
-        }
-        catch (StateException exception)
-        {
-            Report(exception);
-        }
-
-        await PostAsync(posts[false], cancellationToken);
+        await PublishAsync(monitor.TakeDue(), isOfAll: true, cancellationToken);
         await CopyAsync(MostCopiesOfTurn, cancellationToken);
         await replies.SendAsync(cancellationToken);
     }
+
+    /// <summary>Stores and posts only what the devices with news show.</summary>
+    public Task TurnFreshAsync(CancellationToken cancellationToken) => PublishAsync(monitor.TakeFresh(), isOfAll: false, cancellationToken);
 
     /// <summary>A turn of a replay: the same decisions, but it posts nothing and stores only the history.</summary>
     public async Task ReplayTurnAsync(CancellationToken cancellationToken)
@@ -111,6 +96,46 @@ internal sealed class MonitorRun
         monitor.Model.Use(null);
         await KeepAsync(monitor.TakeDue(isEnding: true), cancellationToken);
         await CopyAsync(int.MaxValue, cancellationToken);
+    }
+
+    private async Task PublishAsync(LiveOutput output, bool isOfAll, CancellationToken cancellationToken)
+    {
+        // Before any post, because a post waits for a broker that is away.
+        host.Notifier?.Take(output.Posts, host.Agent.Value, monitor.Terms);
+        while (monitor.Lines.TryTake(out var line))
+        {
+            host.Tell(line);
+        }
+
+        var posts = output.Posts.ToLookup(IsFree(output.Posts));
+        foreach (var states in posts[true].Chunk(monitor.Count > DeviceLimit.Few ? StatesAtOnce : 1))
+        {
+            await Task.WhenAll(states.Select(state => PostAsync([state], cancellationToken)));
+        }
+
+        try
+        {
+            // On disk first: after a kill, the agent must know what is retained at the broker.
+            await KeepAsync(output, cancellationToken);
+            await (isOfAll ? StudyAsync(cancellationToken) : Task.CompletedTask);
+        }
+        catch (StateException exception)
+        {
+            Report(exception);
+        }
+
+        await PostAsync(posts[false], cancellationToken);
+    }
+
+    private async Task StudyAsync(CancellationToken cancellationToken)
+    {
+        for (var left = monitor.Count / DevicesOfLesson; left >= 0; left--)
+        {
+            await LearnAsync(cancellationToken);
+            await usual.TurnAsync(cancellationToken);
+        }
+
+        await AskAsync(cancellationToken);
     }
 
     private void Report(StateException error) =>

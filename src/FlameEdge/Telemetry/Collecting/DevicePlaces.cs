@@ -1,18 +1,26 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>The devices of a dataset, of which there are at most 256. Times are seconds on the clock of arrivals.</summary>
+/// <summary>The devices of a dataset. Times are seconds on the clock of arrivals.</summary>
+/// <param name="most">Further devices are dropped.</param>
 /// <param name="create">Makes a device of its name.</param>
 /// <param name="removed">Takes a device that has lost its place.</param>
-internal sealed class DevicePlaces(Func<string, TelemetryDevice> create, Action<TelemetryDevice> removed)
+internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> create, Action<TelemetryDevice> removed)
 {
-    /// <summary>Devices of one dataset; further ones are dropped.</summary>
-    public const int Most = 256;
-
     /// <summary>Longer than the pause of a sensor that reports once a day.</summary>
     public const double GoneAfter = 25 * 3600;
 
+    // A message of a device without a place checks so many places, and the next one goes on from there.
+    private const int MostChecked = 256;
+
     private readonly Dictionary<string, TelemetryDevice> _devices = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> _refused = new(StringComparer.Ordinal);
+    private readonly Queue<string> _unchecked = new();
+
+    // Only devices whose own name is not that of their topic.
+    private readonly Dictionary<string, HashSet<TelemetryDevice>> _byTopic = new(StringComparer.Ordinal);
+
+    /// <summary>How many there are.</summary>
+    public int Most => most;
 
     /// <summary>The monitor, which decides when a device is forgotten; null for none.</summary>
     public IWindowObserver? Observer { get; set; }
@@ -30,15 +38,29 @@ internal sealed class DevicePlaces(Func<string, TelemetryDevice> create, Action<
     public bool Knows(string name) => _devices.ContainsKey(name) || Observer?.Knows(name) == true;
 
     /// <summary>The devices that a topic with this name is about: the device of that name, and those that messages name under it.</summary>
-    public IEnumerable<TelemetryDevice> Under(string name) =>
-        _devices.Values.Where(device => device.Name == name || device.TopicName == name);
+    public IEnumerable<TelemetryDevice> Under(string name)
+    {
+        IEnumerable<TelemetryDevice> named = _byTopic.GetValueOrDefault(name) ?? [];
+        return _devices.TryGetValue(name, out var own) ? named.Prepend(own) : named;
+    }
+
+    /// <summary>Notes the name that the topic of a device's message gives.</summary>
+    public void NoteTopic(TelemetryDevice device, string topicName)
+    {
+        if (device.TopicName != topicName)
+        {
+            Unlist(device);
+            device.TopicName = topicName;
+            List(device);
+        }
+    }
 
     /// <summary>The device of this name, known or new; null if there is no place for it.</summary>
     public TelemetryDevice? Admit(string name, double now)
     {
         if (!_devices.TryGetValue(name, out var device))
         {
-            if (_devices.Count >= Most && !TryFreePlace(now))
+            if (_devices.Count >= most && !TryFreePlace(now))
             {
                 Refuse(name, now);
                 return null;
@@ -52,18 +74,24 @@ internal sealed class DevicePlaces(Func<string, TelemetryDevice> create, Action<
         return device;
     }
 
-    /// <summary>Gives a device from before the agent's start its place again.</summary>
-    public void Restore(TelemetryDevice device) => _devices[device.Name] = device;
+    /// <summary>Gives a device from before the agent's start its place again, if one is free.</summary>
+    public void Restore(TelemetryDevice device)
+    {
+        if (_devices.Count < most && _devices.TryAdd(device.Name, device))
+        {
+            List(device);
+        }
+    }
 
     /// <summary>Notes a device that has no place here, or none in the monitor.</summary>
     public void Refuse(string name, double now)
     {
-        if (_devices.Remove(name, out var device))
+        if (_devices.TryGetValue(name, out var device))
         {
-            removed(device);
+            Remove(device);
         }
 
-        if (_refused.Count < Most || _refused.ContainsKey(name))
+        if (_refused.Count < DeviceLimit.Few || _refused.ContainsKey(name))
         {
             _refused[name] = now;
         }
@@ -80,13 +108,52 @@ internal sealed class DevicePlaces(Func<string, TelemetryDevice> create, Action<
 
     private bool TryFreePlace(double now)
     {
-        var gone = _devices.Values.FirstOrDefault(one => Observer is null ? now - one.HeardAt > GoneAfter : !Observer.Knows(one.Name));
-        if (gone is not null)
+        for (var left = Math.Min(MostChecked, _devices.Count); left > 0; left--)
         {
-            _devices.Remove(gone.Name);
-            removed(gone);
+            if (_devices.TryGetValue(NextUnchecked(), out var device)
+                && (Observer is null ? now - device.HeardAt > GoneAfter : !Observer.Knows(device.Name)))
+            {
+                Remove(device);
+                return true;
+            }
         }
 
-        return gone is not null;
+        return false;
+    }
+
+    private string NextUnchecked()
+    {
+        if (_unchecked.Count == 0)
+        {
+            foreach (var name in _devices.Keys)
+            {
+                _unchecked.Enqueue(name);
+            }
+        }
+
+        return _unchecked.Dequeue();
+    }
+
+    private void Remove(TelemetryDevice device)
+    {
+        _devices.Remove(device.Name);
+        Unlist(device);
+        removed(device);
+    }
+
+    private void List(TelemetryDevice device)
+    {
+        if (device.TopicName != device.Name)
+        {
+            (_byTopic.GetValueOrDefault(device.TopicName) ?? (_byTopic[device.TopicName] = [])).Add(device);
+        }
+    }
+
+    private void Unlist(TelemetryDevice device)
+    {
+        if (_byTopic.TryGetValue(device.TopicName, out var others) && others.Remove(device) && others.Count == 0)
+        {
+            _byTopic.Remove(device.TopicName);
+        }
     }
 }

@@ -5,9 +5,7 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="places">The dataset's devices.</param>
 internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 {
-    private static readonly string s_full =
-        $"more than {DevicePlaces.Most} devices send, and the others are not read; forget unused ones, or use several datasets";
-
+    private readonly string _full = DeviceLimit.Exceeded(places.Most);
     private string? _dropping;
     private long _strangers;
 
@@ -16,6 +14,9 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 
     /// <summary>Why the dataset is not seen; null while it is. The text stays the same while its cause lasts.</summary>
     public string? Impairment { get; private set; }
+
+    /// <summary>Why devices are dropped; null while all have a place.</summary>
+    public string? Overflow => places.HasRefused ? _full : null;
 
     /// <summary>The share of recent readings that were lost, from 0 to 100, rounded up.</summary>
     public int DroppedPercent => HasOnlyStrangers ? 100 : Recent.Count == 0 ? 0 : (int)Math.Ceiling(100.0 * Recent.Lost / Recent.Count);
@@ -39,7 +40,7 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
             _dropping = null;
         }
 
-        var why = places.HasRefused ? s_full
+        var why = places.HasRefused ? _full
             : _strangers >= RecentLosses.Enough && HasOnlyStrangers ? "all messages are dropped, since none has any of the fields"
             : _dropping;
         if (why == Impairment)

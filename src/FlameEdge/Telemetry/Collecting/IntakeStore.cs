@@ -11,8 +11,10 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
 {
     private readonly PacedDocument _readings = new(state, $"{settings.Name}.readings", time);
     private readonly PacedDocument _births = new(state, $"{settings.Name}.births", time);
+
+    // Open windows mean the same with any number of places.
     private readonly ulong _settings =
-        XxHash3.HashToUInt64(JsonSerializer.SerializeToUtf8Bytes(settings, TelemetryJson.Default.TelemetrySettings));
+        XxHash3.HashToUInt64(JsonSerializer.SerializeToUtf8Bytes(settings.WithMaxDevices(null), TelemetryJson.Default.TelemetrySettings));
 
     // After a longer time, last values and the samples of an open window no longer describe the device.
     private readonly double _longestAway = Math.Max(

@@ -2,11 +2,9 @@ namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Passes the reports on <c>offlineTopic</c> to the monitor. Names are those that the topics give.</summary>
 /// <param name="places">The dataset's devices, and their monitor.</param>
-internal sealed class OfflineDevices(DevicePlaces places)
+/// <param name="mostNames">Reports that are remembered. The topic also brings those of devices that are not in this dataset.</param>
+internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
 {
-    // The topic also brings the reports of devices that are not in this dataset.
-    private const int MostNames = 16 * DevicePlaces.Most;
-
     // True while the device is offline; false once it has sent again without taking its report back.
     private readonly Dictionary<string, bool> _reported = new(StringComparer.Ordinal);
 
@@ -26,7 +24,7 @@ internal sealed class OfflineDevices(DevicePlaces places)
             return;
         }
 
-        if (isKnown || _reported.Count < MostNames)
+        if (isKnown || _reported.Count < mostNames)
         {
             _reported[name] = true;
         }

@@ -163,7 +163,7 @@ internal sealed class SensorMessages(
             return null;
         }
 
-        device.TopicName = message.Name;
+        places.NoteTopic(device, message.Name);
         return device;
     }
 
@@ -191,5 +191,5 @@ internal sealed class SensorMessages(
     }
 
     private void DropDevice(string name) => drops.Add(DropReason.TooManyDevices, string.Empty,
-        $"more than {DevicePlaces.Most} devices send, and {ReceivedText.Quote(name)} has no place; share them among several datasets");
+        $"more than {places.Most} devices send, and {ReceivedText.Quote(name)} has no place; raise 'maxDevices'");
 }

@@ -33,7 +33,7 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
             writer.Write(device.HeardAt);
             writer.Write(labels.OfOpenWindow(device.Name) ?? -1);
             writer.Write(labels.OfOpenWindow(device.TopicName) ?? -1);
-            device.Order?.Write(writer, isEnding ? TimesAtStop / devices.Count : TimesMeanwhile);
+            device.Order?.Write(writer, Math.Max(TimesMeanwhile, isEnding ? TimesAtStop / devices.Count : 0));
             device.Latest.Write(writer);
             Array.ForEach(device.Counters, counter => counter?.Write(writer));
             room -= device.Windows.Bytes;

@@ -6,11 +6,9 @@ using FlameEdge.Channels;
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Remembers the last message of each topic, as a hash. A broker sends what it retains again at every connection, and a reading counts once.</summary>
-internal sealed class TakenReadings
+/// <param name="mostTopics">Topics that are remembered; retained messages of further ones are not counted at all.</param>
+internal sealed class TakenReadings(int mostTopics)
 {
-    /// <summary>Topics that are remembered; retained messages of further ones are not counted at all.</summary>
-    public const int MostTopics = 1024;
-
     private const int EntryBytes = 2 * sizeof(ulong);
     private readonly Dictionary<ulong, ulong> last = [];
 
@@ -19,12 +17,12 @@ internal sealed class TakenReadings
     {
         var (topic, payload) = (XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(message.Topic)), XxHash3.HashToUInt64(message.Payload.Span));
         var isKnown = last.TryGetValue(topic, out var known);
-        if (message.IsRetained && (isKnown ? known == payload : last.Count >= MostTopics))
+        if (message.IsRetained && (isKnown ? known == payload : last.Count >= mostTopics))
         {
             return true;
         }
 
-        if (isKnown || last.Count < MostTopics)
+        if (isKnown || last.Count < mostTopics)
         {
             last[topic] = payload;
         }
@@ -50,7 +48,7 @@ internal sealed class TakenReadings
     /// <summary>Goes on with those of an earlier run.</summary>
     public void Restore(ReadOnlySpan<byte> bytes)
     {
-        for (; bytes.Length >= EntryBytes && last.Count < MostTopics; bytes = bytes[EntryBytes..])
+        for (; bytes.Length >= EntryBytes && last.Count < mostTopics; bytes = bytes[EntryBytes..])
         {
             last[BinaryPrimitives.ReadUInt64LittleEndian(bytes)] = BinaryPrimitives.ReadUInt64LittleEndian(bytes[sizeof(ulong)..]);
         }

@@ -31,6 +31,7 @@ internal sealed class TelemetryIntake
     {
         _settings = settings;
         Clock = new(time);
+        Taken = new(settings.MostNames);
         _reader = new(settings);
         _names = new(settings);
         _signs = new(settings);
@@ -38,10 +39,10 @@ internal sealed class TelemetryIntake
         _allowance = new(settings.MaximumRate);
         Drops = new(settings.Name, report);
         _rows = new(settings, _reader.Fields, Drops);
-        _places = new(NewDevice, _rows.Forget);
+        _places = new(settings.Places, NewDevice, _rows.Forget);
         Health = new(Drops, _places);
         _readings = new(settings, _reader.Fields, _rows, Drops, Health.Recent);
-        _offline = new(_places);
+        _offline = new(_places, settings.MostNames);
         _messages = new(settings, _places, _readings, _offline, Drops, Health);
         Devices = new(_places, NewDevice, _rows.Labels);
     }
@@ -79,7 +80,7 @@ internal sealed class TelemetryIntake
     public IntakeHealth Health { get; }
 
     /// <summary>Readings that a broker may repeat.</summary>
-    public TakenReadings Taken { get; } = new();
+    public TakenReadings Taken { get; }
 
     /// <summary>Reads the payloads.</summary>
     public PayloadReader Reader => _reader;

@@ -203,6 +203,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
             DroppedByField = intake.Drops.ByField,
             IsLearnable = settings.Label.IsGiven || byClass.Count > 0,
             Fault = faults.Text ?? intake.Health.Impairment,
+            Overflow = intake.Health.Overflow,
             DroppedPercent = intake.Health.DroppedPercent,
             Waiting = intake.Waiting,
         };

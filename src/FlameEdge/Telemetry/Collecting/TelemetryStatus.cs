@@ -17,6 +17,9 @@ public sealed record TelemetryStatus(
     /// <summary>Why its messages are not read or mostly dropped, or its rows not stored; null without such a fault.</summary>
     internal string? Fault { get; init; }
 
+    /// <summary>Why devices are dropped; null while all have a place.</summary>
+    internal string? Overflow { get; init; }
+
     /// <summary>The share of its recent messages that were lost, from 0 to 100.</summary>
     internal int DroppedPercent { get; init; }
 

@@ -5,8 +5,6 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>Finds the class of each window: the one that its device shows at present, by its messages or the label topic, else the one that a rule gives.</summary>
 internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
 {
-    // The label topic also brings the labels of devices that have no place in this dataset.
-    private const int MostNames = 16 * DevicePlaces.Most;
     private readonly ClassNames names = new(settings.Classes);
     private readonly Dictionary<string, int> present = new(StringComparer.Ordinal);
 
@@ -61,7 +59,7 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
         }
 
         present.Remove(device);
-        if (label is { } shown && present.Count < MostNames)
+        if (label is { } shown && present.Count < settings.MostNames)
         {
             present[device] = shown;
         }

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -52,10 +51,10 @@ internal sealed class DatasetList(SurveyTerms terms)
             Notes.Add($"{name} has the fields, window and classes of {source}.");
         }
 
-        if (devices.Count > DevicePlaces.Most)
+        if (devices.Count > DeviceLimit.Default)
         {
             Notes.Add($"{name} has {devices.Count} devices, and no level of the topics divides them. "
-                + $"An agent watches the first {DevicePlaces.Most}, and has an alarm for the others.");
+                + $"An agent watches the first {DeviceLimit.Default}, unless you raise 'maxDevices'.");
         }
 
         if (named.Settings.Format == "sparkplug")

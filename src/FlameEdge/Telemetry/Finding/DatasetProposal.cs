@@ -1,4 +1,3 @@
-using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -26,7 +25,7 @@ internal sealed class DatasetProposal
     public DatasetProposal(List<HeardTopic> topics, SurveyTerms terms)
     {
         (_topics, _terms) = (topics, terms);
-        _filters = new(terms.Filters, DevicePlaces.Most);
+        _filters = new(terms.Filters, DeviceLimit.Default);
         _list = new(terms);
         NoteRead(terms.Existing.SelectMany(settings => new DatasetTrial(settings, topics).Topics));
         var fresh = topics.FindAll(topic => !_settled.Contains(topic.Name));

@@ -12,7 +12,6 @@ internal sealed class DeviceNames(TelemetrySettings settings)
     public const int LongestPart = 100;
 
     // Taking a topic apart takes as long as reading a small message.
-    private const int MostTopics = 1024;
     private readonly Dictionary<string, string> _known = new(StringComparer.Ordinal);
     private readonly int[] _levels = [.. settings.DeviceLevels];
     private readonly bool _isSparkplug = settings.Format == "sparkplug";
@@ -23,7 +22,7 @@ internal sealed class DeviceNames(TelemetrySettings settings)
     {
         if (!_known.TryGetValue(topic, out var name))
         {
-            if (_known.Count == MostTopics)
+            if (_known.Count == settings.MostNames)
             {
                 _known.Clear();
             }

@@ -1,6 +1,6 @@
 using FlameEdge.Hosting.Monitoring;
-using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
 using static FlameEdge.Tests.Live.Devices.PlayedRoom;
 
 namespace FlameEdge.Tests.Live.Devices;
@@ -144,19 +144,19 @@ public sealed class BlindDeviceTests
     [Fact]
     public async Task A_device_without_a_place_is_reported_until_a_place_is_free()
     {
-        for (var device = 0; device <= WatchedDevices.Most; device++)
+        for (var device = 0; device <= DeviceLimit.Default; device++)
         {
             _agent.Measure(4, device: $"d{device}");
         }
 
         await _agent.TurnAsync();
-        Assert.Equal((true, false), (_agent.Monitor.Knows("d255"), _agent.Monitor.Knows("d256")));
-        Assert.StartsWith("more than 256 devices send", _agent.Monitor.Overview.Blind, StringComparison.Ordinal);
-        Assert.Contains("has no place for 'd256'", Assert.Single(_agent.Log), StringComparison.Ordinal);
+        Assert.Equal((true, false), (_agent.Monitor.Knows("d4095"), _agent.Monitor.Knows("d4096")));
+        Assert.StartsWith("more than 4096 devices send", _agent.Monitor.Overview.Blind, StringComparison.Ordinal);
+        Assert.Contains("has no place for 'd4096'", Assert.Single(_agent.Log), StringComparison.Ordinal);
 
         _agent.Monitor.Requests.Command("d7", "forget");
         await _agent.TurnAsync();
-        _agent.Measure(4, device: "d256");
-        Assert.Equal((false, true, null), (_agent.Monitor.Knows("d7"), _agent.Monitor.Knows("d256"), _agent.Monitor.Overview.Blind));
+        _agent.Measure(4, device: "d4096");
+        Assert.Equal((false, true, null), (_agent.Monitor.Knows("d7"), _agent.Monitor.Knows("d4096"), _agent.Monitor.Overview.Blind));
     }
 }

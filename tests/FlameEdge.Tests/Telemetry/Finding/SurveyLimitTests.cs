@@ -12,7 +12,7 @@ public sealed class SurveyLimitTests
     private readonly PlayedSurvey _survey = new();
 
     [Fact]
-    public void Two_thousand_devices_are_divided_by_their_halls_and_one_more_is_reported()
+    public void Two_thousand_devices_are_one_dataset_and_one_more_topic_is_reported()
     {
         for (var device = 0; device <= 2000; device++)
         {
@@ -21,14 +21,13 @@ public sealed class SurveyLimitTests
 
         var datasets = _survey.Propose().Datasets;
 
-        Assert.Equal(Enumerable.Repeat(200, 10), datasets.Select(static dataset => dataset.Devices.Count));
-        Assert.Equal(["press", "press-hall-1"], datasets.Take(2).Select(static dataset => dataset.Name));
+        Assert.Equal(2000, Assert.Single(datasets).Devices.Count);
         Assert.Contains("more than 2000 topics", Assert.Single(_survey.Survey.Read().Limits), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData(256, false, 1, null)]
-    [InlineData(2000, false, 1, "press has 2000 devices, and no level of the topics divides them")]
+    [InlineData(2000, false, 1, null)]
     [InlineData(40, true, 32, "an agent has at most 32 datasets")]
     public void What_an_agent_cannot_hold_is_named(int devices, bool haveOwnFields, int datasets, string? why)
     {

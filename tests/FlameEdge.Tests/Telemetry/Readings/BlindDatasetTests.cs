@@ -12,6 +12,8 @@ namespace FlameEdge.Tests.Telemetry.Readings;
 public sealed class BlindDatasetTests
 {
     private const string Pumps = "'filter':'pump/+','deviceLevel':1,'fields':['bar'],'window':{'samples':1},'features':['mean']";
+    private const int Places = 256;
+    private const string FewPumps = Pumps + ",'maxDevices':256";
     private const string Good = "{'bar':2}";
 
     [Fact]
@@ -33,8 +35,8 @@ public sealed class BlindDatasetTests
     [Fact]
     public void A_monitor_that_is_full_after_a_restart_impairs_the_dataset_too()
     {
-        var played = new PlayedIntake(Pumps);
-        played.Known.UnionWith(Enumerable.Range(0, DevicePlaces.Most).Select(static device => $"{device}"));
+        var played = new PlayedIntake(FewPumps);
+        played.Known.UnionWith(Enumerable.Range(0, Places).Select(static device => $"{device}"));
 
         played.Send("pump/extra", Good);
         Assert.Equal(("too many devices 1", 1), (played.Dropped, played.Impairments.Count));
@@ -197,8 +199,8 @@ public sealed class BlindDatasetTests
 
     private static PlayedIntake Full(bool isWatched)
     {
-        var played = new PlayedIntake(Pumps, isWatched);
-        Enumerable.Range(0, DevicePlaces.Most).ToList().ForEach(device => played.Send($"pump/{device}", Good));
+        var played = new PlayedIntake(FewPumps, isWatched);
+        Enumerable.Range(0, Places).ToList().ForEach(device => played.Send($"pump/{device}", Good));
         return played;
     }
 

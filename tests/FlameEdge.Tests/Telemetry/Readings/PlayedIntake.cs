@@ -103,7 +103,7 @@ internal sealed class PlayedIntake : IWindowObserver
     public void Hear(string device, FieldSigns fields)
     {
         Heard.Add((device, fields));
-        if (Known.Count < DevicePlaces.Most)
+        if (Known.Count < Settings.Places)
         {
             Known.Add(device);
         }

@@ -14,8 +14,8 @@ internal sealed class RecordingFile
     private const int CellsOfPart = 1 << 15;
     private const int FewestRows = 64;
 
-    // A column with more texts than a monitor has devices names none.
-    private const int MostDevices = Devices.WatchedDevices.Most;
+    // A column with more texts names devices only if --device chooses it.
+    private const int MostDevices = 256;
 
     private static readonly string[] DeviceWords = ["device", "machine", "sensor", "asset", "unit", "tag", "host", "name", "id"];
     private static readonly string[] LabelWords = ["label", "anomaly", "fault", "failure"];

@@ -1,8 +1,8 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
-using FlameEdge.Live.Devices;
 using FlameEdge.Models.Description;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Playing.Reading;
@@ -16,7 +16,7 @@ internal sealed class RecordingReader
     private readonly RecordingOptions _options;
     private readonly IReadOnlyList<string> _fields;
     private readonly Dictionary<int, LocalTimes> _clocks = [];
-    private readonly DateTimeOffset[] _last = new DateTimeOffset[WatchedDevices.Most];
+    private readonly DateTimeOffset[] _last = new DateTimeOffset[DeviceLimit.Default];
 
     /// <param name="options">What the columns mean.</param>
     /// <param name="fields">The fields of all files.</param>
@@ -27,7 +27,7 @@ internal sealed class RecordingReader
     }
 
     /// <summary>The devices so far.</summary>
-    public NameList Devices { get; } = new(WatchedDevices.Most);
+    public NameList Devices { get; } = new(DeviceLimit.Default);
 
     /// <summary>The labels so far. The first is the empty one.</summary>
     public NameList Labels { get; } = new(MostLabels);
@@ -94,7 +94,7 @@ internal sealed class RecordingReader
             else
             {
                 var device = Devices.PlaceOf(name) ?? throw SourceFile.Fault(part.Place(row),
-                    $"a monitor watches at most {WatchedDevices.Most} devices; check --device, or play fewer devices at a time");
+                    $"a replay has at most {DeviceLimit.Default} devices; check --device, or play fewer devices at a time");
                 time = file.Times.IsLocal ? ToUtc(device, time) : time;
                 if (time < _last[device])
                 {
