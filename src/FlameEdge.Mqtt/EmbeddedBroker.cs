@@ -19,6 +19,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     private readonly MqttServer server;
     private readonly EmbeddedBrokerOptions options;
     private readonly ILogger logger;
+    private readonly IndexedRoutes? routes;
     private long published;
     private long delivered;
     private long dropped;
@@ -34,6 +35,10 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         if (options is { Access: not null } or { PasswordFile: not null })
         {
             new EmbeddedGate(options.Access, options.PasswordFile is { } file ? new PasswordBook(file) : null, LogNoPasswords).Guard(server);
+        }
+        else if (options.IndexedTopics is not null)
+        {
+            routes = new(server);
         }
 
         server.InterceptingPublishAsync += OnPublishAsync;
@@ -198,6 +203,13 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         }
 
         Interlocked.Increment(ref published);
+        if (routes is not null && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
+            && topic.StartsWith(options.IndexedTopics!, StringComparison.Ordinal)) // There are routes only for such topics.
+        {
+            publish.ProcessPublish = false;
+            Interlocked.Add(ref delivered, routes.Deliver(publish.ClientId, message));
+        }
+
         return Task.CompletedTask;
     }
 

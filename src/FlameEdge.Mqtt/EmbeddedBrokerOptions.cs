@@ -33,6 +33,9 @@ public sealed class EmbeddedBrokerOptions
     /// <summary>Largest message, in bytes. The broker disconnects a client that sends a larger one.</summary>
     public int MaximumPacketBytes { get; set; } = 1024 * 1024;
 
+    /// <summary>The start of the topics whose receivers are found by an index; null for none. Only for a broker without logins.</summary>
+    internal string? IndexedTopics { get; set; }
+
     internal bool IsTls => (CaFile ?? CertificateFile ?? KeyFile) is not null;
 
     /// <summary>Longest time for a stop.</summary>

@@ -23,6 +23,12 @@ public sealed class FlameEdgeJobOptions : IKindOwner
     /// <summary>The broker over which workers exchange models; null to keep everything in this process, without a port.</summary>
     public MqttOptions? Mqtt { get; set; }
 
+    /// <summary>
+    /// True for thousands of workers: updates are not stored, so a resumed run repeats its round. The model is the same, bit for bit.
+    /// <see cref="Mqtt"/> must be null.
+    /// </summary>
+    public bool Simulate { get; set; }
+
     /// <summary>The workers that run here, such as <c>trainer_0</c>, while others run elsewhere; empty for all.</summary>
     public IList<string> Workers { get; } = [];
 

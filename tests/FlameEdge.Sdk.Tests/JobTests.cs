@@ -120,6 +120,8 @@ public sealed class JobTests : IDisposable
         Assert.Contains("trainer_0", (await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer-0" } }))).Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer_0" } }));
         await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Resume = true }));
+        await Assert.ThrowsAsync<ArgumentException>(
+            "options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Simulate = true, Mqtt = new() }));
         await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state"), Short()));
     }
 

@@ -31,6 +31,7 @@ internal static class RunVerb
         var replay = new Option<string?>("--replay") { Description = "repeat the run of this result.json: count the same workers in the same rounds", HelpName = "RESULT" };
         var runtime = new Option<string?>("--runtime") { Description = $"engine that trains if the job names none: {EnginesOf(parts)}", HelpName = "NAME" };
         var telemetry = new Option<string?>("--telemetry") { Description = "JSON file with a list of telemetry datasets, or an agent's configuration with that list; this command collects their messages from the broker", HelpName = "FILE" };
+        var simulate = new Option<bool>("--simulate") { Description = "for many workers: use no broker, and store no updates" };
         runtime.Validators.Add(option => RunOptionChecks.Runtime(option, parts.Engines));
         port.Validators.Add(RunOptionChecks.Port);
         folder.Validators.Add(RunOptionChecks.Folder);
@@ -42,6 +43,7 @@ internal static class RunVerb
         if (isTool)
         {
             verb.Add(port);
+            verb.Add(simulate);
         }
 
         verb.SetAction(async (parsed, cancellationToken) =>
@@ -68,18 +70,27 @@ internal static class RunVerb
                 Workers = workers,
                 Out = made?.Folder ?? parsed.GetValue(folder) ?? Path.Combine("out", plan.Job.Name.Value),
                 IsResume = parsed.GetValue(resume),
+                IsSimulated = isTool && parsed.GetValue(simulate),
                 Replay = parsed.GetValue(replay),
                 Telemetry = parsed.GetValue(telemetry),
                 IsJson = arguments.Format(parsed) == "json",
             };
 
-            // Files are learned from without a broker, unless an option asks for one.
-            var isAlone = made is not null && request is { HasBroker: false, Workers.Count: 0, Telemetry: null }
-                && parsed.GetResult(port) is not { Implicit: false };
+            var isAlone = IsAlone(request, hasFiles: made is not null, hasPort: parsed.GetResult(port) is { Implicit: false });
             var engines = Preferring(parsed.GetValue(runtime), parts);
             return await RunAsync(request with { IsInProcess = isAlone }, plan, made, engines, streams, cancellationToken);
         });
         return verb;
+    }
+
+    // Files are learned from without a broker, unless an option asks for one.
+    private static bool IsAlone(RunRequest request, bool hasFiles, bool hasPort)
+    {
+        var other = request.HasBroker ? "--broker" : request.Workers.Count > 0 ? "--worker"
+            : request.Telemetry is not null ? "--telemetry" : hasPort ? "--port" : null;
+        return request.IsSimulated && other is not null
+            ? throw new TopologyException($"--simulate runs all workers without a broker, but {other} needs one: leave one of them out")
+            : other is null && (hasFiles || request.IsSimulated);
     }
 
     private static string EnginesOf(HostParts parts) => string.Join(", ", parts.Engines.Select(engine => engine.Name));

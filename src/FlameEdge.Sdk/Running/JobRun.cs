@@ -18,6 +18,12 @@ namespace FlameEdge.Running;
 /// <summary>One run of a job: broker, workers and results, from start to end.</summary>
 internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, ILoggerFactory loggers, TextWriter talk)
 {
+    // With more workers, most of a run's time goes to its broker and its disk.
+    private const int FewWorkers = 64;
+
+    // All workers share a few cores, so an answer comes only when the others have had their turn. To repeat sooner adds to the queue.
+    private static readonly TimeSpan TurnOfWorker = TimeSpan.FromMilliseconds(5);
+
     // The word from above is on its way, and who hears it must still pass it on.
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ConnectPause = TimeSpan.FromSeconds(5);
@@ -34,6 +40,13 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         mqtt.Broker = broker?.Uri ?? mqtt.Broker;
         mqtt.Job = plan.Job.Name.Value;
         mqtt.Transfer.AssemblyFolder = folder.File("state/incoming");
+        if (broker is not null && workers.Count > FewWorkers)
+        {
+            var transfer = mqtt.Transfer;
+            transfer.RepeatAfter = TimeSpan.FromTicks(Math.Max(transfer.RepeatAfter.Ticks, TurnOfWorker.Ticks * workers.Count));
+            transfer.RepeatAtMost = TimeSpan.FromTicks(Math.Max(transfer.RepeatAtMost.Ticks, transfer.RepeatAfter.Ticks));
+        }
+
         await using var fleet = new MqttFleet(mqtt, request.Time, loggers);
         await using var memory = new MemoryChannelBackend(new MemoryHub());
         var results = new RunResults(folder.Path, plan, Runtime, parts.Tool?.Plots);
@@ -80,6 +93,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
                 : new Dictionary<string, IChannelBackend> { [fleet.Name] = fleet, [fleet.Direct.Name] = fleet.Direct, [memory.Name] = memory },
             Observer = new ObserverGroup([results, .. notices, .. events, progress]),
             Replay = replay,
+            IsSimulated = request.IsSimulated,
             Time = request.Time,
             Loggers = loggers,
         };
@@ -202,8 +216,15 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 
     private async Task<EmbeddedBroker> StartBrokerAsync()
     {
-        var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = request.Port }, loggers.CreateLogger<EmbeddedBroker>());
+        var isLarge = plan.Workers.Count > FewWorkers;
+        var options = new EmbeddedBrokerOptions { Port = request.Port, IndexedTopics = isLarge ? $"{request.Mqtt.Prefix}/data/" : null };
+        var broker = await EmbeddedBroker.StartAsync(options, loggers.CreateLogger<EmbeddedBroker>());
         talk.WriteLine($"broker {broker.Uri}   watch: mosquitto_sub -V 5 -p {broker.Port} -t '{request.Mqtt.Prefix}/job/#' -v");
+        if (isLarge && workers.Count == plan.Workers.Count && request.Telemetry is null)
+        {
+            talk.WriteLine($"{workers.Count} workers run faster with --simulate: it needs no broker, and gives the same model");
+        }
+
         return broker;
     }
 }

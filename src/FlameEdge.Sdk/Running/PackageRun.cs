@@ -63,6 +63,7 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         Mqtt = options.Mqtt?.Copy() ?? new MqttOptions(),
         HasBroker = options.Mqtt is not null,
         IsInProcess = options.Mqtt is null,
+        IsSimulated = options.Simulate,
         Workers = [.. options.Workers],
         Out = folder,
         IsResume = options.Resume,
@@ -75,6 +76,11 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         if (options is { Resume: true, Folder: null })
         {
             throw Wrong(options, "Resume continues the run in a folder. Set Folder too");
+        }
+
+        if (options is { Simulate: true, Mqtt: not null })
+        {
+            throw Wrong(options, "Simulate runs all workers in this process, without a broker. Leave Mqtt null, or Simulate false");
         }
 
         if (ChosenWorkers.Fault([.. options.Workers], plan) is { } fault)

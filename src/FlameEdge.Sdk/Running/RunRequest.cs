@@ -14,6 +14,9 @@ internal sealed record RunRequest
     /// <summary>True where all channels stay in this process, whatever the job says, and nobody else hears of it.</summary>
     public bool IsInProcess { get; init; }
 
+    /// <summary>True if updates are not stored, and trainers share the engine's models.</summary>
+    public bool IsSimulated { get; init; }
+
     /// <summary>The embedded broker's port; 0 for a free one.</summary>
     public int Port { get; init; }
 

@@ -10,6 +10,7 @@ internal sealed class SharedCache(long budgetBytes)
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
     private long _clock;
+    private long _bytes;
 
     /// <summary>The value of a key, computed by <paramref name="make"/> where it is not there yet.</summary>
     public T Get<T>(string key, Func<T> make, Func<T, long> sizeBytes)
@@ -61,6 +62,7 @@ internal sealed class SharedCache(long budgetBytes)
             if (_entries.TryGetValue(key, out var current) && ReferenceEquals(current, entry))
             {
                 _entries.Remove(key);
+                _bytes -= entry.Bytes;
             }
         }
     }
@@ -70,17 +72,22 @@ internal sealed class SharedCache(long budgetBytes)
         var most = Math.Min(budgetBytes, (ReadingBudget.Current.LimitBytes / AgentShare) ?? long.MaxValue);
         lock (_gate)
         {
+            _bytes += ReferenceEquals(_entries.GetValueOrDefault(key), entry) ? bytes - entry.Bytes : 0;
             entry.Bytes = bytes;
-            var total = _entries.Values.Sum(other => other.Bytes);
+            if (_bytes <= most)
+            {
+                return;
+            }
+
             foreach (var (oldKey, old) in _entries.Where(pair => pair.Key != key && pair.Value.Bytes > 0).OrderBy(pair => pair.Value.LastUsed).ToList())
             {
-                if (total <= most)
+                if (_bytes <= most)
                 {
                     return;
                 }
 
                 _entries.Remove(oldKey);
-                total -= old.Bytes;
+                _bytes -= old.Bytes;
             }
         }
     }

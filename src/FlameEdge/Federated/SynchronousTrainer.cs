@@ -4,6 +4,7 @@ using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.Training;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
+using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
@@ -14,8 +15,8 @@ namespace FlameEdge.Federated;
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1, ClientUpdate</seealso>
 public partial class SynchronousTrainer(RoleContext context) : IRole
 {
-    private readonly Outbox outbox = new(context.State, context.Worker.Id);
     private readonly List<TrainerPart> parts = [];
+    private Outbox? outbox;
     private LocalModel? local;
     private CarriedVectors? carried;
     private AggregatorChoice? aggregator;
@@ -68,10 +69,18 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         Change = new ParameterSet(local.Update);
         feed = new ModelFeed(channel, Context.Time, LogVerdict, message => parts.ForEach(part => part.Hear(message)), aggregator.Review);
         reader = new ModelReader(Context.DownCodecOf(channel));
-        writer = new UpdateWriter(Context.UpCodecOf(channel), Context.State, Context.Worker.Id);
+        var state = StateOfUpdates(Context.UpCodecOf(channel).KeepsError || !carried.IsEmpty);
+        outbox = new Outbox(state, Context.Worker.Id);
+        writer = new UpdateWriter(Context.UpCodecOf(channel), state, Context.Worker.Id);
         sender = new UpdateSender(Context, channel);
         await aggregator.JoinAsync(new PeerCard(local.WeightOf(local.Rows.Count)), cancellationToken);
     }
+
+    // Also a simulation stores an update that the next one builds on, or whose noise the privacy ledger has counted.
+    private IStateStore StateOfUpdates(bool isCarriedOn) =>
+        Context.Simulation is null || isCarriedOn || Context.Job.Privacy?.Kind == PrivacySpec.Client
+            ? Context.State
+            : new MemoryStateStore();
 
     private async Task<Flow> FetchAsync(CancellationToken cancellationToken)
     {
@@ -101,7 +110,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             await aggregator.RebindAsync(round.Terms.Run, round.Number, round.Request.From, cancellationToken);
         }
 
-        if (await outbox.FindAsync(round.Terms, round.Number, cancellationToken) is { } kept)
+        if (await outbox!.FindAsync(round.Terms, round.Number, cancellationToken) is { } kept)
         {
             (round.Head, round.Body, round.IsRepeated) = (kept.Entry.Head, kept.Body, true);
             return Flow.Next;

@@ -15,6 +15,8 @@ internal sealed class JobData(JobSetup setup)
     // Beyond it lines push the run itself off the screen.
     private const int LinesShown = 16;
 
+    private CommonScale? scale;
+
     /// <summary>What the workers agreed on; null where nothing had to be agreed.</summary>
     public DataDescription? Description { get; private set; }
 
@@ -77,7 +79,7 @@ internal sealed class JobData(JobSetup setup)
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         IsDescribed ? (await Scale(setup.Datasets!).LoadAsync(dataset, Description, cancellationToken)).Rows : await setup.LoadAsync(dataset, cancellationToken); // Described only where there are such datasets.
 
-    private CommonScale Scale(IDescribedDatasets datasets) => new(setup.Plan, datasets);
+    private CommonScale Scale(IDescribedDatasets datasets) => scale ??= new(setup.Plan, datasets);
 
     private void Exclude(IReadOnlyDictionary<DatasetId, string> faults, IReadOnlyDictionary<string, string> refused)
     {
@@ -111,9 +113,10 @@ internal sealed class JobData(JobSetup setup)
             return;
         }
 
+        var reports = survey.Reports.ToLookup(static report => report.From, StringComparer.Ordinal);
         foreach (var worker in setup.Plan.Workers.Where(worker => worker.Dataset is not null && !Absences.ContainsKey(worker.Id)))
         {
-            if (survey.Reports.FirstOrDefault(report => report.From == worker.Dataset!.Value.Value) is { } own)
+            if (reports[worker.Dataset!.Value.Value].FirstOrDefault() is { } own)
             {
                 setup.Observer.Happened(worker.Id, DataEvent.Of(worker.Id, own.Report, Description));
             }

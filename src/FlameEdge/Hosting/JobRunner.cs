@@ -43,8 +43,9 @@ public sealed class JobRunner(JobSetup setup)
         }
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var own = setup.Compute is null ? new ComputeGate(setup.ComputeLimit) : null;
+        using var own = setup.Compute is null ? new ComputeGate(setup.ComputeLimit) { UsesPool = setup.IsSimulated } : null;
         var compute = setup.Compute ?? own!; // One of the two is there.
+        using var simulation = setup.IsSimulated ? new SharedModels() : null;
         Exception? first = null;
         var tops = workers.Count(setup.Plan.IsTop);
         await Task.WhenAll(workers.Select(worker => Task.Run(() => GuardAsync(worker), CancellationToken.None)));
@@ -58,7 +59,7 @@ public sealed class JobRunner(JobSetup setup)
         {
             try
             {
-                await RunWorkerAsync(worker, compute, stopping.Token);
+                await RunWorkerAsync(worker, compute, simulation, stopping.Token);
                 Interlocked.Add(ref tops, setup.Plan.IsTop(worker) ? -1 : 0);
             }
             catch (JobFailedException late) when (late.IsTimeout && Volatile.Read(ref tops) == 0 && workers.Exists(setup.Plan.IsTop))
@@ -110,7 +111,7 @@ public sealed class JobRunner(JobSetup setup)
             ?? throw new TopologyException($"the job has no worker '{id}'; it has {string.Join(", ", setup.Plan.Workers.Take(8).Select(worker => worker.Id))}{(setup.Plan.Workers.Count > 8 ? ", …" : string.Empty)}"))];
     }
 
-    private async Task RunWorkerAsync(WorkerPlan worker, ComputeGate compute, CancellationToken cancellationToken)
+    private async Task RunWorkerAsync(WorkerPlan worker, ComputeGate compute, SharedModels? simulation, CancellationToken cancellationToken)
     {
         var channels = new Dictionary<ChannelName, IChannel>();
         DataAgreement? agreement = null;
@@ -130,7 +131,7 @@ public sealed class JobRunner(JobSetup setup)
                 await PlaceAsync(channel, plan, cancellationToken);
             }
 
-            var context = ContextOf(worker, channels, compute);
+            var context = ContextOf(worker, channels, compute) with { Simulation = simulation };
             if (setup.Datasets is { } datasets && !data.IsSettled)
             {
                 agreement = new DataAgreement(setup.Plan, worker, channels, datasets, setup.State, setup.Time, setup.Observer, context.Logger) { Start = setup.Start };
@@ -266,6 +267,12 @@ public sealed class JobRunner(JobSetup setup)
             {
                 last = Math.Max(last, await memory.SeenIncarnationAsync([.. group], cancellationToken));
             }
+        }
+
+        // No message of a simulation outlasts its process, and thousands of commits would delay its start.
+        if (setup.IsSimulated)
+        {
+            return last + 1;
         }
 
         var next = new StateChange(Incarnations, key, System.Text.Encoding.ASCII.GetBytes((last + 1).ToString()));

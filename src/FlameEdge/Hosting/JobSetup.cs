@@ -53,6 +53,9 @@ public sealed record JobSetup
     /// <summary>True if workers that start for the first time, and send no report on their data, read files by the former rules.</summary>
     internal bool HasFormerRules { get; init; }
 
+    /// <summary>True if updates are not stored, and trainers share the engine's models. Only where all workers run here.</summary>
+    internal bool IsSimulated { get; init; }
+
     /// <summary>Verdicts of a former run that are to be repeated; null for a new run.</summary>
     public ReplayScript? Replay { get; init; }
 

@@ -10,6 +10,9 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
     private readonly SemaphoreSlim places = new(limit ?? Environment.ProcessorCount);
     private readonly AsyncLock entry = new();
 
+    /// <summary>True to compute on the thread pool. That is cheaper than a new thread each time, but can delay connections.</summary>
+    internal bool UsesPool { get; init; }
+
     /// <summary>Runs <paramref name="work"/> when there are threads for it.</summary>
     /// <param name="threads">What its engine uses; more than the limit counts as all of it.</param>
     /// <param name="work">The computation.</param>
@@ -28,7 +31,8 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
                 }
             }
 
-            return await Task.Factory.StartNew(work, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            var creation = UsesPool ? TaskCreationOptions.None : TaskCreationOptions.LongRunning;
+            return await Task.Factory.StartNew(work, cancellationToken, creation, TaskScheduler.Default);
         }
         finally
         {

@@ -44,6 +44,12 @@ public sealed record RoleContext
     /// <summary>Datasets that can be learned from while they are collected; null where this process collects none.</summary>
     internal IFollowedDatasets? Followed { get; init; }
 
+    /// <summary>The models that the trainers of a simulation share; null in a run that stores its updates.</summary>
+    internal SharedModels? Simulation { get; init; }
+
+    /// <summary>Where an aggregator stores its round's updates. A robust rule reads them from there, also in a simulation.</summary>
+    internal IStateStore UpdateState => Simulation is not null && Job.Robust is null ? NoState.Instance : State;
+
     /// <summary>True where this process runs all workers of the job, and so has the data of all.</summary>
     internal bool HasAllData { get; init; }
 

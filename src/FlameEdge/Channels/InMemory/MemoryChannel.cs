@@ -110,11 +110,11 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
             laggards.AddRange(pending);
         }
 
-        for (var holding = 0; holding < quorum && pending.Count > 0;)
+        var holding = 0;
+        await using var finished = Task.WhenEach(pending).GetAsyncEnumerator(cancellationToken);
+        while (holding < quorum && await finished.MoveNextAsync())
         {
-            var done = await Task.WhenAny(pending).WaitAsync(cancellationToken);
-            pending.Remove(done);
-            holding += await done ? 1 : 0;
+            holding += await finished.Current ? 1 : 0;
         }
     }
 

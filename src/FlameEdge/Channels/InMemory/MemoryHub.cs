@@ -7,7 +7,7 @@ namespace FlameEdge.Channels.InMemory;
 public sealed class MemoryHub
 {
     private readonly Lock gate = new();
-    private readonly Dictionary<(JobId Job, ChannelName Channel, GroupName Group), Dictionary<WorkerId, MemoryChannel>> groups = [];
+    private readonly Dictionary<(JobId Job, ChannelName Channel, GroupName Group), MemoryGroup> groups = [];
 
     /// <summary>Puts a worker into its group, in place of an older run of it, and introduces everybody.</summary>
     internal void Join(MemoryChannel newcomer)
@@ -15,7 +15,7 @@ public sealed class MemoryHub
         lock (gate)
         {
             var members = MembersOf(newcomer.Endpoint);
-            if (members.TryGetValue(newcomer.Endpoint.Self, out var former) && former != newcomer)
+            if (members.Find(newcomer.Endpoint.Self) is { } former && former != newcomer)
             {
                 if (former.Endpoint.Incarnation > newcomer.Endpoint.Incarnation)
                 {
@@ -28,8 +28,8 @@ public sealed class MemoryHub
                 former.Fence();
             }
 
-            members[newcomer.Endpoint.Self] = newcomer;
-            foreach (var member in members.Values.Where(member => member != newcomer))
+            members.Add(newcomer);
+            foreach (var member in members.Opposite(newcomer))
             {
                 member.Meet(newcomer);
                 newcomer.Meet(member);
@@ -43,12 +43,12 @@ public sealed class MemoryHub
         lock (gate)
         {
             var members = MembersOf(member.Endpoint);
-            if (members.GetValueOrDefault(member.Endpoint.Self) != member)
+            if (members.Find(member.Endpoint.Self) != member)
             {
                 return;
             }
 
-            foreach (var other in members.Values.Where(other => other != member))
+            foreach (var other in members.Opposite(member))
             {
                 member.Meet(other);
             }
@@ -61,25 +61,25 @@ public sealed class MemoryHub
         lock (gate)
         {
             var members = MembersOf(leaver.Endpoint);
-            if (members.GetValueOrDefault(leaver.Endpoint.Self) != leaver)
+            if (members.Find(leaver.Endpoint.Self) != leaver)
             {
                 return;
             }
 
             members.Remove(leaver.Endpoint.Self);
-            foreach (var member in members.Values)
+            foreach (var member in members.Opposite(leaver))
             {
                 member.Part(leaver);
             }
         }
     }
 
-    private Dictionary<WorkerId, MemoryChannel> MembersOf(ChannelEndpoint endpoint)
+    private MemoryGroup MembersOf(ChannelEndpoint endpoint)
     {
         var key = (endpoint.Job, endpoint.Channel, endpoint.Group);
         if (!groups.TryGetValue(key, out var members))
         {
-            groups[key] = members = [];
+            groups[key] = members = new();
         }
 
         return members;

@@ -112,7 +112,7 @@ internal sealed class Outgoing
     /// <summary>The next chunk that may be sent now, and to whom (null: to all of the role).</summary>
     public bool TryTakeChunk(out int index, out Target? to)
     {
-        if (cursor < Math.Min(Pace(), IsReleased ? ChunkCount : ChunkCount - 1))
+        if (cursor < ChunkCount && cursor < Math.Min(Pace(), IsReleased ? ChunkCount : ChunkCount - 1))
         {
             index = cursor++;
             to = IsBroadcast ? null : Targets.Values.First();

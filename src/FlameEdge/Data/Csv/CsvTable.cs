@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Topology;
@@ -199,14 +200,17 @@ internal sealed class CsvTable
     private static CsvForm FormOf(Stream stream, string path, CsvSpec spec)
     {
         using var text = new CsvText(stream, path);
-        var start = new char[FormFinder.StartChars];
+
+        // A new array of this size for each of thousands of small files would cause many full collections.
+        using var rented = MemoryPool<char>.Shared.Rent(FormFinder.StartChars);
+        var start = rented.Memory.Span[..FormFinder.StartChars];
         var length = 0;
-        while (length < start.Length && text.Read(start.AsSpan(length)) is > 0 and var read)
+        while (length < start.Length && text.Read(start[length..]) is > 0 and var read)
         {
             length += read;
         }
 
-        return FormFinder.Find(path, new string(start, 0, length), length < start.Length, spec);
+        return FormFinder.Find(path, new string(start[..length]), length < start.Length, spec);
     }
 
     private static CsvTable Read(Stream stream, string path, CsvColumns columns, CsvSpec spec, CsvForm form, int step)

@@ -17,7 +17,7 @@ namespace FlameEdge.Federated.Collecting;
 internal sealed partial class BufferIntake(RoleContext context, IChannel channel, BufferSettings settings)
 {
     private readonly UpdateCodec _codec = context.UpCodecOf(channel);
-    private readonly UpdateStore _store = new(context.State, context.Worker.Id);
+    private readonly UpdateStore _store = new(context.UpdateState, context.Worker.Id);
     private readonly Dictionary<int, string> _bases = [];
     private readonly List<(StoredUpdate Update, long Bytes)> _buffered = [];
     private readonly MemberReports _reports = new();

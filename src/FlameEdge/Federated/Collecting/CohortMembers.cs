@@ -13,6 +13,9 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
     /// <summary>How often to look at the plan: it may lose a worker that is waited for, and nobody sends a message about that.</summary>
     public static readonly TimeSpan PlanLook = TimeSpan.FromSeconds(1);
 
+    // Each count looks at the whole cohort. While more are missing than this, all that have arrived are counted together.
+    private const int FewMissing = 64;
+
     /// <summary>Samples the members announced when they joined, remembered when they leave.</summary>
     public Dictionary<string, long> Samples { get; } = new(StringComparer.Ordinal);
 
@@ -73,11 +76,17 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
                 throw new JobFailedException($"{context.Worker.Id} met {present} of {expected} {(groups.HasRings ? "groups" : "workers")} within {patience.TotalSeconds:0} s and needs {quorum}; missing: {string.Join(", ", missing)}. Start them, raise rounds.patience or lower rounds.quorum.") { IsTimeout = true };
             }
 
-            var item = await inbox.NextAsync(wait < PlanLook ? wait : PlanLook, cancellationToken);
-            Note(item);
+            var missed = expected - present;
+            do
+            {
+                var item = await inbox.NextAsync(wait < PlanLook ? wait : PlanLook, cancellationToken);
+                Note(item);
 
-            // Whatever it was, it will be asked for again: its sender keeps it.
-            (item as IDisposable)?.Dispose();
+                // Whatever it was, it will be asked for again: its sender keeps it.
+                (item as IDisposable)?.Dispose();
+            }
+            while (--missed > FewMissing && inbox.HasNext);
+
             context.Observer.RoundProgress(context.Worker.Id, 0, Groups.Count(inbox.Present.Keys), 0, expected);
         }
     }

@@ -90,6 +90,9 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         }
     }
 
+    /// <summary>False if so many workers certainly do not all have a verdict.</summary>
+    public bool MayBeResolved(int workers) => Groups.HasRings || voices.Count + refused.Count + abstained.Count >= workers;
+
     /// <summary>Updates it would have if all who have not been refused brought one.</summary>
     public int Unrefused => Groups.Count(Cohort.Where(worker => !refused.ContainsKey(worker)));
 

@@ -109,8 +109,8 @@ internal sealed class OpenRound
             return LeftWithoutTrainers <= TimeSpan.Zero;
         }
 
-        var awaited = Awaited.ToList();
-        return awaited.Count == 0 || HasReachedGoal || (context.Replay is null && HasQuorum && !awaited.Exists(MayStillAnswer));
+        return HasReachedGoal || (Updates.MayBeResolved(Required.Count) && !Awaited.Any())
+            || (context.Replay is null && HasQuorum && !Awaited.Any(MayStillAnswer));
     }
 
     private bool MayStillAnswer(WorkerId worker) => inbox.Present.ContainsKey(worker) || members.Succession.IsAwaited(Updates.Groups, worker);

@@ -19,7 +19,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
     private readonly WorkerId self = context.Worker.Id;
     private readonly UpdateCodec codec = context.UpCodecOf(channel);
     private readonly UpdateGuard guard = new(context.Job.Privacy);
-    private readonly UpdateStore store = new(context.State, context.Worker.Id);
+    private readonly UpdateStore store = new(context.UpdateState, context.Worker.Id);
     private readonly MemberReports reports = new();
 
     /// <summary>The changes that forget a round's updates.</summary>

@@ -13,8 +13,10 @@ internal sealed class ChannelInbox : IAsyncDisposable
     // Events carry buffers: a slow role must slow its channel, not fill memory.
     private const int Capacity = 64;
     private readonly Channel<ChannelEvent> queue = Channel.CreateBounded<ChannelEvent>(new BoundedChannelOptions(Capacity) { SingleReader = true, SingleWriter = true });
+    private readonly Lock gate = new();
+    private readonly Dictionary<WorkerId, Peer> present = [];
     // Never changed, only replaced: sends that are repeated ask who is there on threads of their own.
-    private volatile Dictionary<WorkerId, Peer> present = [];
+    private Dictionary<WorkerId, Peer>? copy;
     private readonly Signal arrived = new();
     private readonly TimeProvider time;
     private readonly HeldScores? scores;
@@ -34,7 +36,16 @@ internal sealed class ChannelInbox : IAsyncDisposable
     public IChannel Source { get; }
 
     /// <summary>Peers present as of the last event read; what one call gave does not change afterwards.</summary>
-    public IReadOnlyDictionary<WorkerId, Peer> Present => present;
+    public IReadOnlyDictionary<WorkerId, Peer> Present
+    {
+        get
+        {
+            lock (gate)
+            {
+                return copy ??= new(present);
+            }
+        }
+    }
 
     /// <summary>True if <see cref="NextAsync"/> would not wait: an event is queued, or the channel has ended.</summary>
     public bool HasNext => queue.Reader.Count > 0 || queue.Reader.Completion.IsCompleted;
@@ -107,16 +118,18 @@ internal sealed class ChannelInbox : IAsyncDisposable
 
     private void Note(ChannelEvent item)
     {
-        switch (item)
+        lock (gate)
         {
-            case PeerJoined joined:
-                present = new(present) { [joined.Worker] = joined.Peer };
-                break;
-            case PeerLeft left:
-                var others = new Dictionary<WorkerId, Peer>(present);
-                others.Remove(left.Worker);
-                present = others;
-                break;
+            switch (item)
+            {
+                case PeerJoined joined:
+                    (present[joined.Worker], copy) = (joined.Peer, null);
+                    break;
+                case PeerLeft left:
+                    present.Remove(left.Worker);
+                    copy = null;
+                    break;
+            }
         }
     }
 

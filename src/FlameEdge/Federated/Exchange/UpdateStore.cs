@@ -120,7 +120,8 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
     public void DropWaiting() => waiting.Clear();
 
     /// <summary>The changes that forget a round's updates, to be committed with what replaces them.</summary>
-    public IEnumerable<StateChange> Forget(IEnumerable<StoredUpdate> updates) => updates.Select(update => new StateChange(Collection, KeyOf(update), null));
+    public IEnumerable<StateChange> Forget(IEnumerable<StoredUpdate> updates) =>
+        state is NoState ? [] : updates.Select(update => new StateChange(Collection, KeyOf(update), null));
 
     private async Task<BlobContent?> BodyOfAsync(StoredUpdate row, CancellationToken cancellationToken) =>
         row.Body is { } bytes ? new BlobContent(new(bytes)) : await state.BlobsOf(owner).OpenAsync(row.Blob, cancellationToken);

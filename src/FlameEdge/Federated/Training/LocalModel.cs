@@ -14,7 +14,12 @@ internal sealed class LocalModel : IDisposable
     private LocalModel(RoleContext context, ModelSpec model, Dataset rows)
     {
         (Context, this.model, Rows) = (context, model, rows);
-        Trainer = Open(ClientStep.With(context.Job.Optimizer, context.Training));
+        var training = ClientStep.With(context.Job.Optimizer, context.Training);
+
+        // Only of this engine is it known that a model remembers nothing but its parameters.
+        Trainer = context is { Simulation: { } shared, Engine.Name: "onnx" }
+            ? shared.Open(model, rows, training, () => Open(training))
+            : Open(training);
         Step = new ClientStep(context.Job.Optimizer, context.Training, Trainer);
         Update = Features.UpdatesOf(context.Job, Trainer)?.Layout ?? Step.Travel;
     }

@@ -1,0 +1,118 @@
+using System.Collections;
+using FlameEdge.Topology;
+using MQTTnet;
+using MQTTnet.Protocol;
+using MQTTnet.Server;
+
+namespace FlameEdge.Mqtt;
+
+/// <summary>Finds the receivers of the embedded broker's messages by an index of the subscriptions. Thread-safe.</summary>
+/// <remarks>The server library asks each client about each message, so a round of a job would cost the square of its workers.</remarks>
+internal sealed class IndexedRoutes
+{
+    // The key of all filters that end with a wildcard.
+    private const string Open = "#";
+
+    private readonly Lock _gate = new();
+
+    // By the last level of the filter, by the filter, and by the client. Workers' filters end with a worker or a role.
+    private readonly Dictionary<string, Dictionary<string, Dictionary<string, Route>>> _routes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (IDictionary Session, HashSet<string> Filters)> _clients = new(StringComparer.Ordinal);
+
+    /// <summary>Follows the subscriptions of a server that has no clients yet.</summary>
+    public IndexedRoutes(MqttServer server)
+    {
+        server.InterceptingSubscriptionAsync += added => Change(() => Add(added));
+        server.ClientUnsubscribedTopicAsync += ended => Change(() => Remove(ended.ClientId, ended.TopicFilter));
+        server.SessionDeletedAsync += deleted => Change(() => Forget(deleted.Id, deleted.SessionItems));
+        server.ValidatingConnectionAsync += connecting => connecting is { CleanSession: true, ClientId: { } client }
+            ? Change(() => Forget(client, session: null))
+            : Task.CompletedTask;
+    }
+
+    /// <summary>Queues a message that is not retained for all its subscribers. Returns their number.</summary>
+    public int Deliver(string sender, MqttApplicationMessage message)
+    {
+        var receivers = new Dictionary<string, Route>(StringComparer.Ordinal);
+        lock (_gate)
+        {
+            Find(LastLevel(message.Topic), message.Topic, sender, receivers);
+            Find(Open, message.Topic, sender, receivers);
+        }
+
+        foreach (var route in receivers.Values)
+        {
+            route.Session.TryEnqueueApplicationMessage(CopyOf(message, route.Quality), out _);
+        }
+
+        return receivers.Count;
+    }
+
+    private static string LastLevel(string text) => text[(text.LastIndexOf('/') + 1)..] is not "+" and var level ? level : Open;
+
+    private static MqttApplicationMessage CopyOf(MqttApplicationMessage message, MqttQualityOfServiceLevel most) => new()
+    {
+        Topic = message.Topic,
+        Payload = message.Payload,
+        QualityOfServiceLevel = message.QualityOfServiceLevel < most ? message.QualityOfServiceLevel : most,
+    };
+
+    private Task Change(Action change)
+    {
+        lock (_gate)
+        {
+            change();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private void Find(string level, string topic, string sender, Dictionary<string, Route> receivers)
+    {
+        foreach (var (_, clients) in _routes.GetValueOrDefault(level)?.Where(filter => TopicFilter.Matches(filter.Key, topic)) ?? [])
+        {
+            foreach (var (client, route) in clients.Where(one => !one.Value.SkipsOwn || one.Key != sender))
+            {
+                receivers[client] = receivers.TryGetValue(client, out var other) && other.Quality > route.Quality ? other : route;
+            }
+        }
+    }
+
+    private void Add(InterceptingSubscriptionEventArgs added)
+    {
+        var (client, filter) = (added.ClientId, added.TopicFilter.Topic);
+        var level = LastLevel(filter);
+        var filters = _routes.GetValueOrDefault(level) ?? (_routes[level] = new(StringComparer.Ordinal));
+        var clients = filters.GetValueOrDefault(filter) ?? (filters[filter] = new(StringComparer.Ordinal));
+        clients[client] = new(added.Session, added.TopicFilter.QualityOfServiceLevel, added.TopicFilter.NoLocal);
+        var held = _clients.GetValueOrDefault(client).Filters ?? new(StringComparer.Ordinal);
+        held.Add(filter);
+        _clients[client] = (added.SessionItems, held);
+    }
+
+    private void Remove(string client, string filter)
+    {
+        if (!_clients.TryGetValue(client, out var known) || !known.Filters.Remove(filter))
+        {
+            return;
+        }
+
+        var filters = _routes[LastLevel(filter)];
+        if (filters[filter].Remove(client) && filters[filter].Count == 0 && filters.Remove(filter) && filters.Count == 0)
+        {
+            _routes.Remove(LastLevel(filter));
+        }
+    }
+
+    // The end of a session may be reported after the client's next one has begun.
+    private void Forget(string client, IDictionary? session)
+    {
+        if (_clients.TryGetValue(client, out var known) && (session is null || session == known.Session))
+        {
+            known.Filters.ToList().ForEach(filter => Remove(client, filter));
+            _clients.Remove(client);
+        }
+    }
+
+    private readonly record struct Route(MqttSessionStatus Session, MqttQualityOfServiceLevel Quality, bool SkipsOwn);
+}

@@ -1,0 +1,86 @@
+using System.Collections.Concurrent;
+using FlameEdge.Parameters;
+
+namespace FlameEdge.Models;
+
+/// <summary>A trainer that holds only its parameters, and borrows an opened model to train or score them. Not thread-safe.</summary>
+/// <remarks>Gradient passes, corrections and exports need more than that. From the first of them on, it has a model of its own.</remarks>
+/// <param name="sample">One of the models.</param>
+/// <param name="idle">The models that are not in use.</param>
+/// <param name="open">Opens a further one.</param>
+internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer> idle, Func<ITrainer> open)
+    : ITrainer, IGradientSource, IGradientCorrection, IModelExporter
+{
+    private readonly float[] _parameters = new float[sample.Layout.Length];
+    private ITrainer? _own;
+
+    public ParameterLayout Layout { get; } = sample.Layout;
+
+    public string? Notice { get; } = sample.Notice;
+
+    public string Extension { get; } = ((IModelExporter)sample).Extension;
+
+    public IReadOnlyList<TapPoint> TapPoints => ((IGradientSource)Own).TapPoints;
+
+    private ITrainer Own => _own ??= Loaded(open());
+
+    public void Initialize(ulong seed) => Use(model =>
+    {
+        model.Initialize(seed);
+        return seed;
+    });
+
+    public void Load(ReadOnlySpan<float> parameters)
+    {
+        Layout.RequireLength(parameters);
+        parameters.CopyTo(_parameters);
+        _own?.Load(parameters);
+    }
+
+    public void Save(Span<float> parameters)
+    {
+        Layout.RequireLength(parameters);
+        _own?.Save(_parameters);
+        _parameters.CopyTo(parameters);
+    }
+
+    public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken) =>
+        Use(model => model.Train(data, seed, cancellationToken));
+
+    public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken) =>
+        Use(model => model.Evaluate(data, cancellationToken));
+
+    public IGradientPass OpenPass(IReadOnlyList<string> taps) => ((IGradientSource)Own).OpenPass(taps);
+
+    public void SetCorrection(ReadOnlySpan<float> correction) => ((IGradientCorrection)Own).SetCorrection(correction);
+
+    public void Export(string path) => ((IModelExporter)Own).Export(path);
+
+    public void Dispose() => _own?.Dispose();
+
+    private ITrainer Loaded(ITrainer model)
+    {
+        model.Load(_parameters);
+        return model;
+    }
+
+    private T Use<T>(Func<ITrainer, T> work)
+    {
+        if (_own is not null)
+        {
+            return work(_own);
+        }
+
+        var model = idle.TryPop(out var free) ? free : open();
+        try
+        {
+            var result = work(Loaded(model));
+            model.Save(_parameters);
+            return result;
+        }
+        finally
+        {
+            idle.Push(model);
+        }
+    }
+}

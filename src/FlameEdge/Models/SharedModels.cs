@@ -1,0 +1,43 @@
+using System.Collections.Concurrent;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Models;
+
+/// <summary>Lets the trainers of one process use a few opened models in turn, because each needs far more memory than its values.</summary>
+/// <remarks>Thread-safe. It has as many models of a kind as have been in use at the same time.</remarks>
+internal sealed class SharedModels : IDisposable
+{
+    private readonly ConcurrentDictionary<(ModelSpec, TrainingSpec, string Shape, int Outputs), ConcurrentStack<ITrainer>> _idle = new();
+
+    /// <summary>A trainer that borrows a model for each use; one with a model of its own if the models cannot be shared.</summary>
+    /// <param name="model">What is opened.</param>
+    /// <param name="rows">For which rows.</param>
+    /// <param name="training">How it trains.</param>
+    /// <param name="open">Opens such a model. Between two uses it must remember nothing but its parameters.</param>
+    public ITrainer Open(ModelSpec model, Dataset rows, TrainingSpec training, Func<ITrainer> open)
+    {
+        var idle = _idle.GetOrAdd((model, training, string.Join(' ', rows.SampleShape), rows.ClassCount), static _ => new());
+        var sample = idle.TryPop(out var known) ? known : open();
+
+        // With a proximal term, a model also remembers what it was loaded with.
+        if (sample is not (IGradientSource and IGradientCorrection and IModelExporter) || training.Proximal != 0)
+        {
+            return sample;
+        }
+
+        var borrower = new BorrowingTrainer(sample, idle, open);
+        idle.Push(sample);
+        return borrower;
+    }
+
+    /// <summary>Closes the models. Call it when no trainer is in use.</summary>
+    public void Dispose()
+    {
+        foreach (var model in _idle.Values.SelectMany(static idle => idle))
+        {
+            model.Dispose();
+        }
+
+        _idle.Clear();
+    }
+}
