@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using FlameEdge.Channels;
+using FlameEdge.Collaborative.Roles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models;
@@ -8,6 +9,7 @@ using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting;
@@ -93,7 +95,9 @@ public sealed class JobRunner(JobSetup setup)
     {
         if (channel is IPlacedChannel placed)
         {
-            await placed.PlaceAsync(PlacementOf(latest, channel.Endpoint), cancellationToken);
+            var planned = PlacementOf(latest, channel.Endpoint);
+            await (channel.Endpoint.Wanted?.PlaceAsync(placed, planned, cancellationToken)
+                ?? placed.PlaceAsync(planned, cancellationToken));
         }
     }
 
@@ -146,6 +150,7 @@ public sealed class JobRunner(JobSetup setup)
             await (agreement?.DisposeAsync() ?? ValueTask.CompletedTask);
             foreach (var channel in agreement?.Channels.Values ?? channels.Values)
             {
+                await (channel.Endpoint.Wanted?.DisposeAsync() ?? ValueTask.CompletedTask);
                 await channel.DisposeAsync();
             }
         }
@@ -216,6 +221,13 @@ public sealed class JobRunner(JobSetup setup)
             Incarnation = 0,
             Placement = new Dictionary<WorkerId, AgentId>(),
         };
+
+        // Only a broker charges for presence, and a direct connection needs it beforehand.
+        if (BackendOf(spec).Name == "mqtt" && !setup.Roles.IsOwn(Programs.Site) && ManySites.WatchOnDemand(plan, worker, spec))
+        {
+            return end with { Wanted = new(FailureLog.Of(setup.Loggers.CreateLogger<JobRunner>(), $"Watching the peers of {worker.Id}")) };
+        }
+
         var placement = PlacementOf(plan, end);
         return end with { Placement = placement, IsLeaf = worker.Groups.Count == 1 && placement.Count == 1 };
     }

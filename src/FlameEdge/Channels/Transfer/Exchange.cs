@@ -221,6 +221,12 @@ public sealed partial class Exchange : IAsyncDisposable
     {
         if (!Endpoint.Placement.TryGetValue(from, out var placed) || placed != agent)
         {
+            // Its sender repeats the packet, and is watched by then.
+            if (Endpoint.Wanted?.Add(from, agent) == true)
+            {
+                return;
+            }
+
             FlameEdgeMeter.Drop("unknown sender");
             Disbelieve(drops => drops with { Strangers = drops.Strangers + 1 }, from, $"the plan does not put it on device {agent}");
             return;

@@ -14,6 +14,12 @@ public sealed class RecordPublisher(TimeProvider clock)
     /// <summary>Until a class has so many rows, each new count is sent: a live site can then help as soon as it has the rows.</summary>
     internal double CountedUpTo { get; init; }
 
+    /// <summary>The least time between two records.</summary>
+    internal TimeSpan Pause { get; init; }
+
+    /// <summary>True while the last record is too young for another. A date that was set back ends the pause.</summary>
+    internal bool IsPausing => this.last is not null && (clock.GetUtcNow() - at).Duration() < Pause;
+
     /// <summary>True where <paramref name="record"/> differs enough from the last that was sent, which it then is: classes spread differently by JS / ln 2 above 0.05, a recall moved by more than 0.2, its willingness or lineage changed, or ten minutes passed.</summary>
     public bool IsDue(SiteRecord record)
     {

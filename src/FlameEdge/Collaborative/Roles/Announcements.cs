@@ -9,6 +9,7 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox, RecordPublisher publisher)
 {
     private readonly HashSet<(WorkerId Worker, long Incarnation)> heard = [];
+    private bool isHeldBack;
 
     /// <summary>True once the site's stream is over.</summary>
     public bool IsDone { get; private set; }
@@ -16,16 +17,23 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     /// <summary>Tells everybody, where there is something to tell.</summary>
     public void Announce()
     {
-        var record = site.Record();
-        if (!publisher.IsDue(record))
+        isHeldBack = publisher.IsPausing;
+        if (isHeldBack || site.Record() is not { } record || !publisher.IsDue(record))
         {
             return;
         }
 
-        foreach (var peer in metadata.Peers)
+        // A worker that arrives after the stream's end must still be greeted, because the greeting reports that end.
+        heard.UnionWith(IsDone ? [] : metadata.Peers.Select(static peer => (peer.Worker, peer.Incarnation)));
+        outbox.SendToAll(metadata, MessageKind.Record, RecordMessage.Write(record), isLast: false);
+    }
+
+    /// <summary>Sends a record that had to wait for the end of the pause, also if no further batch comes.</summary>
+    public void CatchUp()
+    {
+        if (isHeldBack)
         {
-            heard.Add((peer.Worker, peer.Incarnation));
-            outbox.Send(metadata, peer.Worker, MessageKind.Record, RecordMessage.Write(record));
+            Announce();
         }
     }
 
@@ -54,9 +62,6 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     public void Done()
     {
         IsDone = true;
-        foreach (var peer in metadata.Peers)
-        {
-            outbox.Send(metadata, peer.Worker, MessageKind.Done, ReadOnlyMemory<byte>.Empty);
-        }
+        outbox.SendToAll(metadata, MessageKind.Done, ReadOnlyMemory<byte>.Empty, isLast: true);
     }
 }

@@ -15,22 +15,15 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
     private static readonly TimeSpan Idle = TimeSpan.FromHours(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
     private readonly TaskGroup tasks = new(FailureLog.Of(logger, "Sending a Canoe message"));
-    private readonly Dictionary<(IChannel Channel, WorkerId To), (ChannelWriter<Outgoing> Writer, long LastUsed)> queues = [];
+    private readonly Dictionary<(IChannel Channel, WorkerId? To), (ChannelWriter<Outgoing> Writer, long LastUsed)> queues = [];
 
     /// <summary>Sends a message, for at most <paramref name="patience"/>. Of too many that wait for one worker the oldest are dropped: newer ones say more.</summary>
-    public void Post(IChannel channel, WorkerId to, Message message, TimeSpan patience)
-    {
-        if (!queues.TryGetValue((channel, to), out var queue))
-        {
-            var messages = Queues.DropOldest<Outgoing>(MostWaiting, "Canoe");
-            queue.Writer = messages.Writer;
-            tasks.Add(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
-            EndIdle();
-        }
+    public void Post(IChannel channel, WorkerId to, Message message, TimeSpan patience) =>
+        Add(channel, to, new Outgoing(message, time.GetTimestamp(), patience));
 
-        queues[(channel, to)] = (queue.Writer, time.GetTimestamp());
-        queue.Writer.TryWrite(new Outgoing(message, time.GetTimestamp(), patience));
-    }
+    /// <summary>Sends a message once for all peers. The next one follows when <paramref name="quorum"/> of them have it.</summary>
+    public void Broadcast(IChannel channel, Message message, int quorum, TimeSpan patience) =>
+        Add(channel, to: null, new Outgoing(message, time.GetTimestamp(), patience, quorum));
 
     /// <summary>Waits until every message is sent or given up, at most so long. Nothing is sent afterwards.</summary>
     public async Task FinishAsync(TimeSpan bound)
@@ -45,6 +38,20 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
     }
 
     public ValueTask DisposeAsync() => tasks.DisposeAsync();
+
+    private void Add(IChannel channel, WorkerId? to, Outgoing outgoing)
+    {
+        if (!queues.TryGetValue((channel, to), out var queue))
+        {
+            var messages = Queues.DropOldest<Outgoing>(MostWaiting, "Canoe");
+            queue.Writer = messages.Writer;
+            tasks.Add(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
+            EndIdle();
+        }
+
+        queues[(channel, to)] = (queue.Writer, time.GetTimestamp());
+        queue.Writer.TryWrite(outgoing);
+    }
 
     // Sites come and go for years, each under a new name.
     private void EndIdle()
@@ -64,7 +71,7 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
         }
     }
 
-    private async Task SendAllAsync(IChannel channel, WorkerId to, ChannelReader<Outgoing> messages, CancellationToken stopping)
+    private async Task SendAllAsync(IChannel channel, WorkerId? to, ChannelReader<Outgoing> messages, CancellationToken stopping)
     {
         await foreach (var outgoing in messages.ReadAllAsync(stopping))
         {
@@ -75,21 +82,25 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
         }
     }
 
-    private async Task SendAsync(IChannel channel, WorkerId to, Outgoing outgoing, CancellationToken stopping)
+    private async Task SendAsync(IChannel channel, WorkerId? to, Outgoing outgoing, CancellationToken stopping)
     {
         var retry = Retry.While<ChannelException>(_ => time.GetElapsedTime(outgoing.Since) <= outgoing.Patience, Pause, time);
         try
         {
-            await retry.ExecuteAsync(token => new ValueTask(channel.SendAsync(to, outgoing.Message, token)), stopping);
+            await retry.ExecuteAsync(
+                token => new ValueTask(to is { } worker
+                    ? channel.SendAsync(worker, outgoing.Message, token)
+                    : channel.BroadcastAsync(outgoing.Message, outgoing.Quorum, token)),
+                stopping);
         }
         catch (ChannelException error)
         {
-            LogDropped(logger, outgoing.Message.Kind, to, error.Message);
+            LogDropped(logger, outgoing.Message.Kind, to ?? new("all sites"), error.Message);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "a {Kind} for {Worker} was not delivered: {Cause}")]
     private static partial void LogDropped(ILogger logger, MessageKind kind, WorkerId worker, string cause);
 
-    private sealed record Outgoing(Message Message, long Since, TimeSpan Patience);
+    private sealed record Outgoing(Message Message, long Since, TimeSpan Patience, int Quorum = 1);
 }

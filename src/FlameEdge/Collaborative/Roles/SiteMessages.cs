@@ -33,6 +33,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     private readonly LockstepOrder? turns;
     private readonly LendingDuty? lending;
     private readonly ClassNews? classNews;
+    private readonly HashSet<WorkerId> met = [];
     private bool isEnded;
 
     public SiteMessages(RoleContext context, ISite site, SiteSetup setup, SiteEvents story, StoredOffers? offers, Func<long, CancellationToken, Task> comeTo, Func<CancellationToken, Task> keep)
@@ -46,7 +47,8 @@ internal sealed class SiteMessages : IAsyncDisposable
         attendance = new ExpectedWorkers(() => context.CohortOf(metadata).Select(worker => worker.Id).Where(worker => worker != context.Worker.Id), context.Time, context.Job.Rounds.Patience);
         Own = requests is null ? new HelperDirectory(site.Name, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, peer => attendance.IsHere(new WorkerId(peer))) : null;
         var counted = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MostRows, CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount) : 0;
-        announcements = new Announcements(metadata, site, outbox, new RecordPublisher(context.Time) { CountedUpTo = counted });
+        var pause = ManySites.Has(context.Plan, context.Worker) ? ManySites.RecordPause : TimeSpan.Zero;
+        announcements = new(metadata, site, outbox, new RecordPublisher(context.Time) { CountedUpTo = counted, Pause = pause });
         target = new KnowledgeRequester(context, site, setup.LabelIds, story, outbox, requests, packets, Own);
         helper = new KnowledgeResponder(context, site, story, outbox, packets, comeTo, offers);
         revocations = new Revocations(site, story, outbox, packets, keep);
@@ -98,6 +100,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>Takes one event; false where none came in time.</summary>
     public async Task<bool> TakeAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
+        announcements.CatchUp();
         if (await inbox.NextAsync(wait, cancellationToken) is not var (from, item))
         {
             return false;
@@ -240,7 +243,12 @@ internal sealed class SiteMessages : IAsyncDisposable
         {
             revocations.Greet(item.Worker);
             classNews?.Greet(item.Worker);
-            outbox.Repeat(packets, item.Worker, MessageKind.Pull, target.Errands.Owed(item.Worker.Value));
+
+            // A helper that is watched on demand appears because of a request, which is still on its way.
+            if (packets.Endpoint.Wanted is not { AreAll: false } || !met.Add(item.Worker))
+            {
+                outbox.Repeat(packets, item.Worker, MessageKind.Pull, target.Errands.Owed(item.Worker.Value));
+            }
         }
         else if (item is PeerJoined && from == requests)
         {

@@ -260,6 +260,7 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
             return;
         }
 
+        await (ring.Endpoint.Wanted?.AddAllAsync(cancellationToken) ?? Task.CompletedTask);
         group = new GroupReports(plan, Open(ring, PeerCard.Open), time, logger);
         if (await GoOnAsync(group, cancellationToken))
         {

@@ -1,0 +1,78 @@
+using FlameEdge.Topology;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Channels;
+
+/// <summary>Lets a channel's end watch only the workers that it writes to, or that have written to it. Thread-safe.</summary>
+/// <remarks>If all of many equals watch each other, their presence notes grow with the square of their number.</remarks>
+internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposable
+{
+    private readonly Lock _gate = new();
+    private readonly HashSet<WorkerId> _wanted = [];
+    private readonly AsyncLock _placing = new();
+    private readonly TaskGroup _tasks = new(onFailure);
+    private IReadOnlyDictionary<WorkerId, AgentId> _planned = new Dictionary<WorkerId, AgentId>();
+    private IPlacedChannel? _channel;
+
+    /// <summary>True once all planned workers are watched.</summary>
+    public bool AreAll { get; private set; }
+
+    /// <summary>Takes the plan's workers for the channel, which then watches the wanted ones.</summary>
+    public Task PlaceAsync(IPlacedChannel channel, IReadOnlyDictionary<WorkerId, AgentId> planned, CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            (_channel, _planned) = (channel, planned);
+            _wanted.RemoveWhere(worker => !planned.ContainsKey(worker));
+        }
+
+        return WatchAsync(cancellationToken);
+    }
+
+    /// <summary>Watches a worker soon. False if the plan does not have it, or has it on another device.</summary>
+    /// <param name="worker">The worker.</param>
+    /// <param name="agent">The device that its packet came from; null if it has sent none.</param>
+    public bool Add(WorkerId worker, AgentId? agent = null)
+    {
+        lock (_gate)
+        {
+            if (!_planned.TryGetValue(worker, out var placed) || placed != (agent ?? placed))
+            {
+                return false;
+            }
+
+            if (AreAll || !_wanted.Add(worker))
+            {
+                return true;
+            }
+        }
+
+        _tasks.AddOnPool(WatchAsync);
+        return true;
+    }
+
+    /// <summary>Watches all planned workers from here on.</summary>
+    public Task AddAllAsync(CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            AreAll = true;
+        }
+
+        return WatchAsync(cancellationToken);
+    }
+
+    public ValueTask DisposeAsync() => _tasks.DisposeAsync();
+
+    private async Task WatchAsync(CancellationToken cancellationToken)
+    {
+        using var held = await _placing.EnterAsync(cancellationToken);
+        IReadOnlyDictionary<WorkerId, AgentId> watched;
+        lock (_gate)
+        {
+            watched = AreAll ? _planned : _wanted.ToDictionary(static worker => worker, worker => _planned[worker]);
+        }
+
+        await (_channel?.PlaceAsync(watched, cancellationToken) ?? Task.CompletedTask);
+    }
+}
