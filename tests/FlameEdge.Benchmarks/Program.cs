@@ -10,6 +10,7 @@ using FlameEdge.Benchmarks.Kernels;
 using FlameEdge.Benchmarks.Lines;
 using FlameEdge.Benchmarks.Live;
 using FlameEdge.Benchmarks.Live.Detector;
+using FlameEdge.Benchmarks.Many;
 using FlameEdge.Benchmarks.Numbers;
 using FlameEdge.Benchmarks.Reading;
 using FlameEdge.Benchmarks.Recorded;
@@ -44,6 +45,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 // live-exchanging FOLDER TIME MODEL: the process that is killed
 //   live-load BROKER PROCESS RATE SECONDS        messages that an agent with monitors reads (live-figures)
 //   live-spoiled                                 spoiled models that take over (live-figures)
+//   many-devices COUNT                           what a message and a device cost a monitor (docs/reports/scale.md)
+//   many-sites COUNT directory|alone             messages of a Canoe job (docs/reports/scale.md)
+//   many-trainers COUNT [--simulate]             a round of flame-edge run (docs/reports/scale.md)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md); reading loader|library FILE: one of their processes
 //   recorded-agents [COUNT…]                     what a controller alone takes for many agents (docs/reports/scale.md)
@@ -51,7 +55,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   storm BROKER AGENTS                          the connections of many agents (line-figures)
 //   tree-speed [ROWS…]                           what a round of boosted trees costs a device (docs/performance.md)
 //   uneven DATA REPEATS [CASE…]                  time to 90 % on fleets of unlike devices (uneven-figures)
-if ((await LearningAsync(args) ?? await SpeedAsync(args) ?? await LiveAsync(args) ?? Canoe(args)) is { } exitCode)
+if ((await LearningAsync(args) ?? await SpeedAsync(args) ?? await LiveAsync(args) ?? await ManyAsync(args) ?? Canoe(args)) is { } exitCode)
 {
     return exitCode;
 }
@@ -162,6 +166,24 @@ static async Task<int?> LiveAsync(string[] args)
             return 0;
         case ["live-spoiled"]:
             SpoiledModels.Run(Console.Out);
+            return 0;
+        default:
+            return null;
+    }
+}
+
+static async Task<int?> ManyAsync(string[] args)
+{
+    switch (args)
+    {
+        case ["many-devices", var count]:
+            await ManyDevices.RunAsync(Number([count], 0, 0), Console.Out);
+            return 0;
+        case ["many-sites", var count, ("directory" or "alone") and var kind]:
+            await ManySites.RunAsync(Number([count], 0, 0), hasDirectory: kind == "directory", Console.Out);
+            return 0;
+        case ["many-trainers", var count, .. var options]:
+            await ManyTrainers.RunAsync(Number([count], 0, 0), options, Console.Out);
             return 0;
         default:
             return null;
