@@ -95,6 +95,7 @@ internal sealed class DemoStory(
     private async Task UntilAsync(string what, Func<bool> condition, CancellationToken cancellationToken)
     {
         Awaited = what;
+        cancellationToken.ThrowIfCancellationRequested();
         while (!condition())
         {
             await Task.Delay(s_look, time, cancellationToken);
