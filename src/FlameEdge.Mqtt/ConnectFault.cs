@@ -27,7 +27,9 @@ internal static class ConnectFault
             return null;
         }
 
-        var answer = isTold ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..] : "it ended the connection after the TLS handshake";
+        var answer = isTold ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..]
+            : options.IsCluster ? "it ended the connection after the TLS handshake, as a cluster also does just after the loss of a node"
+            : "it ended the connection after the TLS handshake";
         return new CredentialsException(
             options.CertificateFile is { } file
                 ? $"the broker at {options.Host}:{options.Port} refuses the certificate {file} ({answer}); have one issued by an authority it trusts"
@@ -66,8 +68,8 @@ internal static class ConnectFault
 
     /// <summary>Why an attempt to connect has failed, in a few words.</summary>
     public static string ReasonOf(Exception cause) =>
-        cause is TimeoutException or TimeoutRejectedException or OperationCanceledException
-        || Innermost(cause) is MqttCommunicationTimedOutException
+        cause is TimeoutException or TimeoutRejectedException or OperationCanceledException or MqttCommunicationTimedOutException
+        || cause.InnerException is MqttCommunicationTimedOutException
             ? "no answer"
             : Innermost(cause).Message.TrimEnd('.');
 

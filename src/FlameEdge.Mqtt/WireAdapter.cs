@@ -62,7 +62,7 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
         }
         catch (Exception exception) when (deadline.IsOver && ConnectionTrouble.Is(exception))
         {
-            throw new MqttCommunicationTimedOutException();
+            throw new MqttCommunicationTimedOutException(exception);
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposabl
     private readonly HashSet<WorkerId> _wanted = [];
     private readonly AsyncLock _placing = new();
     private readonly TaskGroup _tasks = new(onFailure);
-    private IReadOnlyDictionary<WorkerId, AgentId> _planned = new Dictionary<WorkerId, AgentId>();
+    private Dictionary<WorkerId, AgentId> _planned = [];
     private IPlacedChannel? _channel;
 
     /// <summary>True once all planned workers are watched.</summary>
@@ -22,7 +22,7 @@ internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposabl
     {
         lock (_gate)
         {
-            (_channel, _planned) = (channel, planned);
+            (_channel, _planned) = (channel, planned.ToDictionary());
             _wanted.RemoveWhere(worker => !planned.ContainsKey(worker));
         }
 

@@ -10,7 +10,10 @@ internal sealed class CrowdProcess : IDisposable
 
     public CrowdProcess(string program, IEnumerable<string> arguments, Action<CrowdProcess, string> printed)
     {
-        _process = new() { StartInfo = new(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true } };
+        _process = new()
+        {
+            StartInfo = new(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, UseShellExecute = false },
+        };
         _process.OutputDataReceived += (_, line) => printed(this, line.Data ?? "");
         _process.Start();
         _process.BeginOutputReadLine();

@@ -18,7 +18,8 @@ internal static class ToolRun
         var file = Path.Combine(folder, "job.yaml");
         await File.WriteAllTextAsync(file, job, bound.Token);
         string[] arguments = [Path.Combine(AppContext.BaseDirectory, "flame-edge.dll"), "run", file, "--out", Path.Combine(folder, "out")];
-        using var tool = Process.Start(new ProcessStartInfo("dotnet", [.. arguments, .. options]) { RedirectStandardOutput = true })!;
+        var command = new ProcessStartInfo("dotnet", [.. arguments, .. options]) { RedirectStandardOutput = true, UseShellExecute = false };
+        using var tool = Process.Start(command)!;
         try
         {
             while (await tool.StandardOutput.ReadLineAsync(bound.Token) is { } line)

@@ -96,7 +96,8 @@ internal static class StateParsers
         var documents = Parts.Split(input)
             .Select(static (json, index) => new StateChange(Rows, index == 0 ? "plant" : $"plant.{index}", json));
         await state.CommitAsync([.. documents], default);
-        await new TelemetryStore(state, settings).LoadAsync(new(settings.Reservoir, settings.Classes.Count), new(), default);
+        await new TelemetryStore(state, settings)
+            .LoadAsync(new(settings.Reservoir, settings.Classes.Count), new(mostTopics: 256), default);
     }
 
     private static byte[] Journal()

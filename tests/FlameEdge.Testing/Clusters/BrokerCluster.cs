@@ -67,7 +67,7 @@ public abstract partial class BrokerCluster : IAsyncDisposable
             PortFor(int.Parse(port.Value, CultureInfo.InvariantCulture)).ToString(CultureInfo.InvariantCulture);
     }
 
-    [GeneratedRegex(@"(?<=127\.0\.0\.1:)\d+")]
+    [GeneratedRegex(@"(?<=127\.0\.0\.1:)\d+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex LoopbackPort();
 
     // Below the ports that the system gives to outgoing connections, so that none takes the port of a node that is away.
