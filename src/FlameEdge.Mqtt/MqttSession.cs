@@ -34,6 +34,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     private readonly string aliveTopic;
     private readonly NameClaim name;
     private readonly StateWill? stateWill;
+    private readonly RetainedRefresh refresh;
     private readonly CredentialsWatch watch;
     private readonly MqttTopicFeed feed;
     private readonly SessionObstacles obstacles;
@@ -60,6 +61,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         var runs = new RunSigns(options.Run);
         poster = new RetainedPoster(
             book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time, logger, tasks);
+        refresh = new(book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
         presence = new OwnPresence(aliveTopic, SessionId, options, name, runs, book, poster, logger);
 
         // Brokers that bind client ids to users take the user's name and what follows an underscore.
@@ -74,7 +76,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
                 controlId, version, isFirst: connection == 1 && !KeepsRequests, aliveTopic, presence.SignOf(connection, AliveNote.Lost)),
             OnControlConnecting,
             presence.AnnounceAsync,
-            OnConnected,
+            OnControlConnected,
             Dispatch,
             time,
             logger);
@@ -232,6 +234,11 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             await session.Control.StartAsync(cancellationToken);
             await session.Bulk.StartAsync(cancellationToken);
             session.poster.Start();
+            if (options.IsCluster)
+            {
+                session.tasks.Add(session.refresh.RunAsync);
+            }
+
             session.watch.Start(session.tasks);
             await session.Control.SubscribeOrRetryAsync([session.aliveTopic], cancellationToken);
             session.StartRenewal();
@@ -330,6 +337,12 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         {
             channel.Connecting();
         }
+    }
+
+    private void OnControlConnected()
+    {
+        refresh.Connected();
+        OnConnected();
     }
 
     private void OnBulkConnected()

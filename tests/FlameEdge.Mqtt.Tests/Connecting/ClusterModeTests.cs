@@ -2,6 +2,7 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Probing;
+using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Testing.Lines;
@@ -73,6 +74,23 @@ public sealed class ClusterModeTests : IAsyncLifetime
         _nodes[0].EndOne(0);
         await UntilAtAsync(session, 1);
         await Eventually.HoldsAsync(() => _nodes[0].Present == 0);
+    }
+
+    [Fact]
+    public async Task What_a_node_has_stored_late_is_replaced_after_a_change_of_node()
+    {
+        await using var session = await ConnectAsync(Options());
+        await using var other = await MqttSession.ConnectAsync(Direct(), new("other"), cancellationToken: Token);
+        var topic = BulletinTopic.OfFleet(s_agent, BulletinKind.State);
+        await session.Bulletin.PostAsync(topic, """{"state":"ready"}"""u8.ToArray(), Token);
+        _nodes[0].End(withReset: true);
+        await UntilAtAsync(session, 1);
+        await other.PublishAsync(other.Topics.Notice(topic), """{"state":"lost"}"""u8.ToArray(), retain: true, Token);
+
+        var ready = other.Bulletin.WatchAsync(topic, Token).AnyAsync(static one => one.Json.Span.IndexOf("ready"u8) >= 0, Token).AsTask();
+        await _clock.SkipPausesAsync(RetainedRefresh.After, () => ready.IsCompleted);
+
+        Assert.True(await ready);
     }
 
     [Fact]

@@ -187,7 +187,7 @@ internal sealed class FleetListener
     // RabbitMQ sends no retained messages to a wildcard. An agent that connected first is found by its heartbeat, and read by name.
     private void Meet(AgentId agent, Moment now)
     {
-        if (Core.Fleet.Find(agent.Value) is { IsSilent: true })
+        if (Core.Fleet.Find(agent.Value) is { IsSilent: true } or { IsUp: false, Alive.State: AliveNote.Online })
         {
             _parts.Inbox.AskForReview();
         }

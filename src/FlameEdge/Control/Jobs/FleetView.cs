@@ -97,8 +97,9 @@ internal sealed class FleetView(TimeSpan grace)
             return;
         }
 
+        // After a reconnect a cluster may repeat an older life sign, which proves nothing.
         agent.HeardAt = now;
-        if (agent.IsSilent)
+        if (agent.IsSilent || agent.Alive is { State: AliveNote.Online })
         {
             (agent.LostSince, agent.IsSilent) = (null, false);
         }

@@ -1,0 +1,59 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Waiting;
+
+namespace FlameEdge.Mqtt.Sessions;
+
+/// <summary>Posts all retained messages once more when a cluster has recovered from the loss of a node.</summary>
+/// <remarks>NATS may store a message of the former connection after those of the new one, and sends it only to later subscribers.</remarks>
+/// <param name="book">What the broker should retain.</param>
+/// <param name="publish">Publishes a retained message.</param>
+/// <param name="time">The clock.</param>
+internal sealed class RetainedRefresh(RetainedOriginals book, Func<string, byte[], CancellationToken, Task> publish, TimeProvider time)
+{
+    /// <summary>The time after a reconnect.</summary>
+    public static readonly TimeSpan After = TimeSpan.FromSeconds(10);
+
+    private readonly Wakeup _reconnected = new();
+    private bool _wasConnected;
+
+    /// <summary>A connection may be used. The first one needs no refresh.</summary>
+    public void Connected()
+    {
+        if (_wasConnected)
+        {
+            _reconnected.Send();
+        }
+
+        _wasConnected = true;
+    }
+
+    /// <summary>Refreshes after each reconnect, until cancelled.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        while (true)
+        {
+            await _reconnected.WaitAsync(stopping);
+            await Task.Delay(After, time, stopping);
+            foreach (var (topic, _) in book.All())
+            {
+                await RefreshAsync(topic, stopping);
+            }
+        }
+    }
+
+    // A newer value may have overtaken the refresh, so the last one that goes out is the present one.
+    private async Task RefreshAsync(string topic, CancellationToken stopping)
+    {
+        try
+        {
+            for (byte[]? sent = null; book.Find(topic) is var present && present != sent; sent = present)
+            {
+                await publish(topic, present ?? [], stopping);
+            }
+        }
+        catch (ChannelException)
+        {
+            // The link logs the refusal.
+        }
+    }
+}
