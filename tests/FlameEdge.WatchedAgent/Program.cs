@@ -9,4 +9,7 @@ return await AgentHost.RunAsync(args, roles =>
     {
         roles.Add(name, context => new Once(standard.Create(name, context), context.Worker.Id.Value));
     }
+
+    // So it gets slices of jobs, as the shipped agent does.
+    roles.AsBuiltIn();
 });

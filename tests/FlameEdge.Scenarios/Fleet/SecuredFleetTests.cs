@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
@@ -19,6 +20,22 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
         Assert.Equal(3, result.Rounds.Count);
         Assert.All(result.Rounds, round => Assert.Equal(5, round.Verdicts.Count(verdict => verdict.Verdict == Rounds.Verdict.Counted)));
         Assert.Empty(fleet.Bench.Twice);
+    }
+
+    [Fact]
+    public void Each_agent_runs_with_its_slice_which_a_signed_task_names()
+    {
+        var heard = fleet.Observer.Heard.Where(message => message.Text.Length > 0).ToList();
+        var whole = heard.Where(message => message.Topic == "flameedge/job/plant/controller/spec")
+            .Select(message => (string?)JsonNode.Parse(message.Text)!["document"])
+            .OfType<string>();
+        var tasks = heard.FindAll(message => message.Topic.EndsWith("/task", StringComparison.Ordinal)
+            && message.Text.Contains("trainer_", StringComparison.Ordinal));
+
+        Assert.Equal(5, tasks.DistinctBy(task => task.Topic).Count());
+        Assert.All(tasks, task => Assert.Contains("\"signed\"", task.Text, StringComparison.Ordinal));
+        Assert.NotEmpty(whole);
+        Assert.Empty(whole.Intersect(tasks.Select(task => (string?)JsonNode.Parse(task.Text)!["jobs"]![0]!["document"])));
     }
 
     [Fact]
