@@ -25,7 +25,8 @@ public abstract partial class BrokerCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in _processes)
+        // The last first: a node of RabbitMQ would start its name server again.
+        foreach (var process in Enumerable.Reverse(_processes))
         {
             await process.DisposeAsync();
         }
