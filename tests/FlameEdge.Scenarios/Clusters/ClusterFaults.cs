@@ -64,6 +64,9 @@ public sealed class ClusterFaults
         await using var cluster = new RabbitMqCluster(Setting("FLAMEEDGE_RABBITMQ") ?? "/usr/sbin");
         await cluster.StartAsync();
         await using var fleet = await ClusterFleet.StartAsync(cluster);
+        var nodes = string.Join(',', cluster.Nodes.Select(static node => $"mqtt://127.0.0.1:{node.Port}"));
+        var (_, output, _) = await Command.CallAsync("doctor", "--broker", nodes, "--state", fleet.Bench.PathOf("doctor"));
+        Assert.Contains($"is missing at 127.0.0.1:{cluster.Nodes[1].Port}, as with RabbitMQ", output, StringComparison.Ordinal);
         var active = Enumerable.Range(0, Times * BrokerCluster.Size).Select(turn => cluster.Nodes[turn % 2]);
         await MeasureAsync("RabbitMQ behind haproxy", fleet, active, isSilent: false);
     }
