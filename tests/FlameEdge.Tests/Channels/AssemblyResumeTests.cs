@@ -7,7 +7,6 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Tests.Channels;
 
 /// <summary>What arrived of an upload outlives its receiver; a journal that does not fit is thrown away.</summary>
-[Collection(VirtualClock.Alone)]
 public sealed class AssemblyResumeTests : IDisposable
 {
     private const int Chunk = 1000;

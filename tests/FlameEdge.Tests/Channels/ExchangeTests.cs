@@ -9,7 +9,6 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Tests.Channels;
 
 /// <summary>Whatever the network does, each message is delivered whole and once.</summary>
-[Collection(VirtualClock.Alone)]
 public sealed class ExchangeTests
 {
     private static readonly TransferOptions Small = new() { ChunkBytes = 1000, WindowBytes = 16_000, StallAfter = TimeSpan.FromMilliseconds(200), RepeatAfter = TimeSpan.FromMilliseconds(100), MaximumTries = 100 };

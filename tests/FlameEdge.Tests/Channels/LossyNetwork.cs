@@ -1,10 +1,10 @@
 using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Transfer;
-using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Channels;
 
@@ -16,7 +16,7 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
     private readonly List<Member> members = [];
     private readonly List<(Member From, WorkerId? To, byte[] Packet)> underWay = [];
 
-    public VirtualClock Time { get; } = new();
+    public FakeTimeProvider Time { get; } = new();
 
     /// <summary>What the network says it can hold for one member.</summary>
     public (int Packets, long Bytes) Room { get; init; } = (int.MaxValue, long.MaxValue);
@@ -56,15 +56,17 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
     /// <summary>Carries packets and moves time until the work is done; fails after ten minutes of network time.</summary>
     public async Task RunAsync(Task work)
     {
-        // The caller may be running inside a callback of an exchange.
-        await Task.Yield();
         for (var tick = 0; !work.IsCompleted; tick++)
         {
             Assert.InRange(tick, 0, 60_000);
             Carry();
 
             // The pumps run on other threads; network time must not outrun them on a busy machine.
-            Time.SettlePool(static () => true);
+            for (var turn = 0; turn < 4; turn++)
+            {
+                await Task.Yield();
+            }
+
             Time.Advance(TimeSpan.FromMilliseconds(10));
         }
 
