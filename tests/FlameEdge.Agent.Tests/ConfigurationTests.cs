@@ -73,7 +73,9 @@ public sealed class ConfigurationTests : IDisposable
 
         var settings = Read([]).Settings;
 
-        Assert.Equal(("mqtt://press:1884/", Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), "password")), ($"{settings.Broker.Url}", settings.Broker.PasswordFile));
+        var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
+        Assert.Equal("mqtt://press:1884/", $"{Assert.Single(settings.Broker.Url.Addresses)}");
+        Assert.Equal(Path.Combine(home, "password"), settings.Broker.PasswordFile);
         Assert.Equal((true, 2, "solar", Microsoft.Extensions.Logging.LogLevel.Warning), (settings.Limits.IsMetered, settings.Limits.Threads, settings.Limits.Power, settings.LogLevel));
     }
 
