@@ -74,7 +74,7 @@ public sealed class ConfigurationTests : IDisposable
         var settings = Read([]).Settings;
 
         var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
-        Assert.Equal("mqtt://press:1884/", $"{Assert.Single(settings.Broker.Url.Addresses)}");
+        Assert.Equal("mqtt://press:1884", $"{settings.Broker.Url}");
         Assert.Equal(Path.Combine(home, "password"), settings.Broker.PasswordFile);
         Assert.Equal((true, 2, "solar", Microsoft.Extensions.Logging.LogLevel.Warning), (settings.Limits.IsMetered, settings.Limits.Threads, settings.Limits.Power, settings.LogLevel));
     }
