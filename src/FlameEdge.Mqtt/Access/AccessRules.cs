@@ -91,7 +91,7 @@ public static class AccessRules
             $"{prefix}/data/+/spec/default/+/+/controller_0",
 
             // A standby copies the state of the active controller.
-            $"{prefix}/data/{StateList.Channel}/#",
+            $"{prefix}/data/{StandbyTopics.Copies}/#",
         ]);
 
     private static IEnumerable<string> Announcements(string discovery) =>

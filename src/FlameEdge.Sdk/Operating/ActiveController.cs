@@ -18,7 +18,7 @@ internal static class ActiveController
     {
         var gate = new Lock();
         ControllerBirth? highest = null;
-        var active = session.Topics.Notice(StateList.Active);
+        var active = session.Topics.Notice(StandbyTopics.Active);
 
         // A broker sends the retained message of a subscription before it confirms the next, so the last one only marks the end.
         string[] filters = [active, session.Topics.Notice(BulletinTopic.OfFleet(s_usual, BulletinKind.Birth)), active];

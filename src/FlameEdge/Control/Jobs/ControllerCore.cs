@@ -49,13 +49,13 @@ internal sealed class ControllerCore
 
     public FormerWork Former { get; }
 
-    /// <summary>True until a standby has read its copy. It takes no requests so long.</summary>
+    /// <summary>True until a standby has read its copy. Until then it ignores requests.</summary>
     public bool IsStandby { get; set; }
 
     /// <inheritdoc cref="ControllerMemory.Origin"/>
     public string? Origin { get; private set; }
 
-    /// <summary>The epoch that tools find at <see cref="StateList.Active"/>; 0 for none.</summary>
+    /// <summary>The epoch that tools find at <see cref="StandbyTopics.Active"/>; 0 for none.</summary>
     public long NamedEpoch { get; set; }
 
     /// <summary>Reads notices for it.</summary>

@@ -136,7 +136,7 @@ internal sealed class FleetListener
             Core.Controllers.Hear(sender.Value, now.Own);
         }
 
-        if (notice.Topic == StateList.Active)
+        if (notice.Topic == StandbyTopics.Active)
         {
             Core.Controllers.IsPaired = true;
             Core.NamedEpoch = FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth) is { } named

@@ -62,7 +62,7 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
 
     private async Task FollowAsync(string active, CancellationToken cancellationToken)
     {
-        var end = ContentEndpoint.OfAgent(StateList.Channel, new(parts.Options.Name), new(active), incarnation: 1);
+        var end = ContentEndpoint.OfAgent(StandbyTopics.Copies, new(parts.Options.Name), new(active), incarnation: 1);
         var channel = await backend.OpenAsync(end, cancellationToken);
         await using var exchange = new ContentExchange(channel, parts.Time, static (_, _) => default);
         await exchange.JoinAsync(cancellationToken);

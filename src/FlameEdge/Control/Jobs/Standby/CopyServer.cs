@@ -125,7 +125,7 @@ internal sealed class CopyServer(ControllerParts parts, IChannelBackend backend)
         }
 
         await DisposeAsync();
-        var end = ContentEndpoint.OfController(StateList.Channel, new(parts.Options.Name), agents, parts.Core.Epoch);
+        var end = ContentEndpoint.OfController(StandbyTopics.Copies, new(parts.Options.Name), agents, parts.Core.Epoch);
         _exchange = new(await backend.OpenAsync(end, cancellationToken), parts.Time, FindAsync);
         await _exchange.JoinAsync(cancellationToken);
     }

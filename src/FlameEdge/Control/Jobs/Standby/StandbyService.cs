@@ -14,7 +14,7 @@ internal sealed class StandbyService(ControllerParts parts, IChannelBackend chan
 
     private ControllerCore Core => parts.Core;
 
-    /// <summary>Takes the requests that the stored jobs have acted on for answered.</summary>
+    /// <summary>Notes the last request of each stored job, so that only later ones wait for a copy.</summary>
     public void Begin() => _answers.TakeRequested();
 
     /// <summary>Offers what a review has stored, and changes its notices. Call it before they are posted.</summary>
@@ -50,7 +50,7 @@ internal sealed class StandbyService(ControllerParts parts, IChannelBackend chan
         if (Core.Controllers.IsPaired && Core.NamedEpoch != Core.Epoch && parts.Options.Name != ControllerOptions.UsualName)
         {
             Core.NamedEpoch = Core.Epoch;
-            effects.Notices.Insert(0, (StateList.Active, FleetJson.Write(parts.Birth(), FleetJson.Default.ControllerBirth)));
+            effects.Notices.Insert(0, (StandbyTopics.Active, FleetJson.Write(parts.Birth(), FleetJson.Default.ControllerBirth)));
         }
     }
 

@@ -1,5 +1,3 @@
-using FlameEdge.Channels;
-using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Standby;
@@ -14,12 +12,6 @@ namespace FlameEdge.Control.Jobs.Standby;
 internal sealed record StateList(
     long Epoch, long Number, string? Origin, string Self, IReadOnlyDictionary<string, string> Jobs, IReadOnlyList<string> Content)
 {
-    /// <summary>Takes the place of the job in the topics of copies. No job can have this name.</summary>
-    public static readonly JobId Channel = new("_controllers");
-
-    /// <summary>Where the active controller repeats its birth for tools. Only controllers have the right to write there.</summary>
-    public static readonly BulletinTopic Active = BulletinTopic.OfFleet(new AgentId("_active"), BulletinKind.Birth);
-
     private const int HashDigits = 64;
 
     /// <summary>Reads a list; null if it is none.</summary>

@@ -32,7 +32,7 @@ public sealed class StandbyTests
 
         Assert.InRange((pair.Clock.Elapsed - stopped).TotalSeconds, 8, 13);
         Assert.Equal((answer.Generation, 2), (pair.StatusOf("b")?.Generation, standby.Epoch));
-        var named = pair.Board.Posted.Last(static notice => notice.Topic == StateList.Active);
+        var named = pair.Board.Posted.Last(static notice => notice.Topic == StandbyTopics.Active);
         Assert.Equal("b", FleetJson.Read(named.Json.Span, FleetJson.Default.ControllerBirth)?.Controller);
     }
 
