@@ -60,7 +60,7 @@ internal sealed class OperatorArguments
         try
         {
             var isNamed = parsed.GetResult(controller) is { Implicit: false };
-            var asked = isNamed ? Controller(parsed) : await ActiveController.FindAsync(session, senders, cancellationToken);
+            var asked = isNamed ? Controller(parsed) : await ActiveController.FindAsync(session, senders, Timeout(parsed), cancellationToken);
             return new(session, asked, Timeout(parsed)) { Senders = senders };
         }
         catch

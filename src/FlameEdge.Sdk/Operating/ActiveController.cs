@@ -5,6 +5,7 @@ using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Mqtt;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Operating;
 
@@ -14,7 +15,8 @@ internal static class ActiveController
     private static readonly AgentId s_usual = new(ControllerOptions.UsualName);
 
     /// <summary>The one with the highest epoch; the usual name if the broker shows this client no other.</summary>
-    public static async Task<AgentId> FindAsync(MqttSession session, SenderRules senders, CancellationToken cancellationToken)
+    public static async Task<AgentId> FindAsync(
+        MqttSession session, SenderRules senders, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var gate = new Lock();
         ControllerBirth? highest = null;
@@ -22,11 +24,14 @@ internal static class ActiveController
 
         // A broker sends the retained message of a subscription before it confirms the next, so the last one only marks the end.
         string[] filters = [active, session.Topics.Notice(BulletinTopic.OfFleet(s_usual, BulletinKind.Birth)), active];
-        await session.Short.ListenAsync("active", filters, Take, static _ => Task.CompletedTask, cancellationToken).ConfigureAwait(false);
+        await Deadline.TryAsync(timeout, session.Time, ListenAsync, cancellationToken).ConfigureAwait(false);
         lock (gate)
         {
             return highest is null ? s_usual : new(highest.Controller);
         }
+
+        Task ListenAsync(CancellationToken token) =>
+            session.Short.ListenAsync("active", filters, Take, static _ => Task.CompletedTask, token);
 
         void Take(TopicMessage message)
         {
