@@ -197,7 +197,9 @@ public class PayloadTests
         Assert.Equal([1.5f, -0.5f, 0.75f, 2.5f, 4.5f, 0.5f, 0f, 8.5f, 1.5f, 1.5f], held);
     }
 
-    private static bool Near(float[] once, float[] twice) => once.Zip(twice).All(pair => Math.Abs(pair.First - pair.Second) <= Math.Abs(pair.First) * 1e-6f);
+    // The scale of a subnormal block may round to its neighbour, and a code multiplies that step by up to 127.
+    private static bool Near(float[] once, float[] twice) => once.Zip(twice).All(static pair =>
+        Math.Abs(pair.First - pair.Second) <= Math.Max(Math.Abs(pair.First) * 1e-6f, sbyte.MaxValue * float.Epsilon));
 
     private static float[] Mean(ExactSum sum)
     {
