@@ -21,8 +21,8 @@ internal sealed partial class ControllerLog(ILogger logger)
     [LoggerMessage(LogLevel.Warning, "the standby cannot copy the state of '{Active}': {Why}")]
     public partial void LogNotCopied(string active, string why);
 
-    [LoggerMessage(LogLevel.Warning, "controller '{Name}' takes over from {Former}")]
-    public partial void LogTakesOver(string name, string former);
+    [LoggerMessage(LogLevel.Warning, "controller '{Name}' takes over: {Why}")]
+    public partial void LogTakesOver(string name, string why);
 
     [LoggerMessage(LogLevel.Warning, "{What}")]
     public partial void LogWarning(string what);

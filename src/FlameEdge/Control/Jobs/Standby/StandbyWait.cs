@@ -39,7 +39,8 @@ internal sealed class StandbyWait
             // Another controller is active.
         }
 
-        _parts.Log.LogTakesOver(_parts.Options.Name, Others.Active is { } former ? $"'{former.Controller}'" : "no controller");
+        var why = Others.Active is { } former ? $"'{former.Controller}' does not answer" : "no controller is active";
+        _parts.Log.LogTakesOver(_parts.Options.Name, why);
     }
 
     // True to take over, and false when another run of a controller is active.
