@@ -41,9 +41,7 @@ internal sealed class StandbyFleet(FleetBench fleet)
     public async Task<TimeSpan> TakeOverAsync(string? released = null)
     {
         var expected = await Undisturbed.Of(s_job);
-        var known = fleet.History.Length;
-        fleet.StartController(Standby, "--standby");
-        await fleet.LoggedAsync($"the standby has a copy of '{Active}'", known);
+        await StartStandbyAsync();
         var home = await SubmitAsync();
 
         var start = Stopwatch.GetTimestamp();
@@ -67,6 +65,25 @@ internal sealed class StandbyFleet(FleetBench fleet)
     {
         var (code, _, error) = await fleet.CallAsync("job", "delete", s_job.Name, "--timeout", "60");
         Assert.True(code == ExitCode.Ok, $"{error}\n{fleet.History}");
+    }
+
+    /// <summary>The killed controller gets a copy, and starts again without <c>--standby</c>. The other must become its standby.</summary>
+    public async Task TakeBackAsync()
+    {
+        await StartStandbyAsync();
+        await fleet.KillAsync(Standby);
+        var known = fleet.History.Length;
+        fleet.StartController(Standby);
+        await fleet.LoggedAsync($"'{Active}' becomes a standby", known);
+        _takeovers++;
+        await fleet.LoggedAsync($"the standby has a copy of '{Active}'", known);
+    }
+
+    private Task StartStandbyAsync()
+    {
+        var known = fleet.History.Length;
+        fleet.StartController(Standby, "--standby");
+        return fleet.LoggedAsync($"the standby has a copy of '{Active}'", known);
     }
 
     private void StartAgent(string name, string? released)

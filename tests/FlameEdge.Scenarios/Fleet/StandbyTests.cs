@@ -29,6 +29,7 @@ public sealed class StandbyTests
         await fleet.TakeOverAsync();
 
         await fleet.DeleteAsync();
+        await fleet.TakeBackAsync();
     }
 
     // Started by ./test long takeovers.

@@ -16,7 +16,9 @@ public static class ContentEndpoint
     public static WorkerId Controller { get; } = WorkerId.Of(Controllers, 0);
 
     /// <summary>An agent's worker.</summary>
-    public static WorkerId WorkerOf(AgentId agent) => new($"{agent.Value}_0");
+    public static WorkerId WorkerOf(AgentId agent) =>
+        // A standby may have the default name "controller", and must not take the active controller's place on the channel.
+        new(agent.Value == Controllers.Value ? $"{agent.Value}_1" : $"{agent.Value}_0");
 
     /// <summary>The controller's end.</summary>
     public static ChannelEndpoint OfController(JobId job, AgentId controller, IEnumerable<AgentId> agents, long incarnation) =>

@@ -37,6 +37,19 @@ public sealed class StandbyTests
     }
 
     [Fact]
+    public async Task A_standby_with_the_default_name_gets_a_copy()
+    {
+        await using var pair = new ControllerPair();
+        await pair.StartBothAsync();
+        await pair.StopAsync("b");
+        await pair.StartAsync(ControllerOptions.UsualName, isStandby: true, "has a copy of 'a'");
+
+        var answer = await pair.SubmitAsync();
+
+        Assert.Equal((null, 1), (answer.Warning, await pair.JobsOfAsync(ControllerOptions.UsualName)));
+    }
+
+    [Fact]
     public async Task A_submission_that_no_standby_has_copied_is_answered_with_a_warning()
     {
         await using var pair = new ControllerPair();
