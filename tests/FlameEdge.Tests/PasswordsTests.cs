@@ -14,6 +14,8 @@ public class PasswordsTests
     [InlineData("http://:secret@host", "http://:***@host")]
     [InlineData("{\"url\":\"mqtt://u:secret@host\",\"mail\":\"a@b\"}", "{\"url\":\"mqtt://u:***@host\",\"mail\":\"a@b\"}")]
     [InlineData("mqtt://a:one@h, mqtt://b:two@h", "mqtt://a:***@h, mqtt://b:***@h")]
+    [InlineData("mqtt://a:one@h:1,mqtt://b:two@h:2", "mqtt://a:***@h:1,mqtt://b:***@h:2")]
+    [InlineData("mqtts://h:1,mqtts://b:t,wo@h:2,mqtts://h:3", "mqtts://h:1,mqtts://b:***@h:2,mqtts://h:3")]
     public void A_password_in_an_address_is_hidden(string text, string shown) => Assert.Equal(shown, Passwords.Hide(text));
 
     [Theory]

@@ -6,8 +6,10 @@ namespace FlameEdge.Diagnostics;
 /// <summary>Keeps passwords out of messages, logs and results.</summary>
 public static class Passwords
 {
-    private static readonly SearchValues<char> EndsOfWord = SearchValues.Create(" \t\r\n");
-    private static readonly SearchValues<char> EndsOfQuote = SearchValues.Create(" \t\r\n'\"");
+    // The next address of a broker list ends a word too.
+    private static readonly string[] Ends = [" ", "\t", "\r", "\n", ",mqtt://", ",mqtts://", ",ws://", ",wss://"];
+    private static readonly SearchValues<string> EndsOfWord = SearchValues.Create(Ends, StringComparison.Ordinal);
+    private static readonly SearchValues<string> EndsOfQuote = SearchValues.Create([.. Ends, "'", "\""], StringComparison.Ordinal);
 
     /// <summary>The text with <c>***</c> in place of the password of each address in it: <c>mqtt://user:***@host</c>, <c>user:***@host</c>.</summary>
     public static string Hide(string text)
@@ -59,5 +61,6 @@ public static class Passwords
     private static int EndOfPassword(ReadOnlySpan<char> rest) =>
         Until(rest, EndsOfQuote).LastIndexOf('@') is var at and >= 0 ? at : Until(rest, EndsOfWord).LastIndexOf('@');
 
-    private static ReadOnlySpan<char> Until(ReadOnlySpan<char> text, SearchValues<char> ends) => text.IndexOfAny(ends) is var end and >= 0 ? text[..end] : text;
+    private static ReadOnlySpan<char> Until(ReadOnlySpan<char> text, SearchValues<string> ends) =>
+        text.IndexOfAny(ends) is var end and >= 0 ? text[..end] : text;
 }
