@@ -34,7 +34,7 @@ public class TimeOrderTests : TimedFiles
     public void Any_order_with_any_repeated_rows_gives_the_sorted_file() =>
         Gen.Int[0, 59].Array[0, 30].SelectMany(again => Gen.Shuffle<int>((int[])[.. s_all, .. again])).Sample(
             steps => Assert.Equal(Following(s_all[..^1]), Pairs(Source(Steps(steps)))),
-            seed: "0000KfQ2_M34",
+            seed: "e_1iAd5QcEw7",
             iter: 40,
             threads: 1);
 

@@ -13,8 +13,8 @@ internal sealed class Stretches
     // Fewer rows among earlier ones are late rows. Without a steady rate, late rows leave no gap that would show it.
     private const int FewestRepeating = 3, FewestRepeatingUnsteady = 8;
 
-    // In a shuffled file every second step goes back.
-    private const double ShuffledShare = 0.4;
+    // In a shuffled file every second step goes back. In a short one it may be far fewer by chance, but its rate is never steady.
+    private const double ShuffledShare = 0.4, ShuffledShareUnsteady = 0.25;
 
     // A rate is steady if seven of ten steps are within a quarter of the usual one.
     private const double SteadyShare = 0.7, SteadyDeviation = 0.25;
@@ -42,13 +42,18 @@ internal sealed class Stretches
         var stretches = new Stretches(rows);
         var (rises, falls) = StepsOf(rows.Times, series);
         int[] forward = falls > rises ? [.. Enumerable.Reverse(series)] : series;
-        if (Math.Min(rises, falls) is var against && (against == 0 || against > ShuffledShare * (rises + falls)))
+        var against = Math.Min(rises, falls);
+        if (against > 0)
+        {
+            stretches.MeasureRate(forward);
+        }
+
+        if (against == 0 || against > (stretches._isSteady ? ShuffledShare : ShuffledShareUnsteady) * (rises + falls))
         {
             stretches.All.Add(rows.Sorted(forward));
             return stretches;
         }
 
-        stretches.MeasureRate(forward);
         foreach (var run in Runs(rows.Times, forward))
         {
             stretches.Add(run);
