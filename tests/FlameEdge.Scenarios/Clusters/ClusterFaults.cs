@@ -44,6 +44,7 @@ public sealed class ClusterFaults
     }
 
     // The released agent has only the last node, and the job waits for all its trainers.
+    // Canoe is left out: that agent fails a worker which subscribes while a node is away, and a site subscribes late.
     [Fact(Explicit = true)]
     [Trait("long", "cluster-released")]
     public async Task NATS_does_so_with_a_released_agent_whose_node_stays()
@@ -53,7 +54,8 @@ public sealed class ClusterFaults
         await using var fleet = await ClusterFleet.StartAsync(cluster, released: Setting("FLAMEEDGE_RELEASED_AGENT"));
         var (_, output, _) = await fleet.Bench.CallAsync("doctor");
         Assert.Contains($"agents that are not in cluster mode: {ClusterFleet.Agents[^1]};", output, StringComparison.Ordinal);
-        await MeasureAsync("NATS, an agent of 59fe7813", fleet, InTurn(cluster).Where(node => node != cluster.Nodes[^1]), false, false);
+        var nodes = InTurn(cluster).Where(node => node != cluster.Nodes[^1]);
+        await MeasureAsync("NATS, an agent of 59fe7813", fleet, nodes, isSilent: false, hasReleased: true);
     }
 
     // The load balancer takes the first node that is there, and stays with it.
@@ -77,21 +79,24 @@ public sealed class ClusterFaults
         Enumerable.Repeat(cluster.Nodes, Times).SelectMany(static nodes => nodes);
 
     private static async Task MeasureAsync(
-        string name, ClusterFleet fleet, IEnumerable<ClusterProcess> nodes, bool isSilent, bool hasGoal = true)
+        string name, ClusterFleet fleet, IEnumerable<ClusterProcess> nodes, bool isSilent, bool hasReleased = false)
     {
         List<(TimeSpan Job, TimeSpan Monitor)> pauses = [];
         try
         {
             foreach (var node in nodes)
             {
-                var requireHelp = await ClusterCanoe.StartAsync(fleet.Bench);
+                var requireHelp = hasReleased ? null : await ClusterCanoe.StartAsync(fleet.Bench);
                 pauses.Add(await fleet.OutliveAsync(isSilent ? node.SilenceAsync : node.KillAsync));
                 await fleet.Sensor.TestAsync();
-                await requireHelp();
+                await (requireHelp?.Invoke() ?? Task.CompletedTask);
                 await (isSilent ? node.ResumeAsync() : node.StartAgainAsync());
                 await fleet.UntilAcceptsAsync(node);
                 await fleet.DeleteAsync();
-                await fleet.DeleteAsync(ClusterCanoe.Name);
+                if (!hasReleased)
+                {
+                    await fleet.DeleteAsync(ClusterCanoe.Name);
+                }
             }
         }
         finally
@@ -106,7 +111,7 @@ public sealed class ClusterFaults
         var late = pauses.Count(static pause => pause.Job > s_goal || pause.Monitor > s_goal);
         var row = $"| {name} | {(isSilent ? "silent" : "killed")} | {pauses.Count} | {Spread(job)} | {Spread(monitor)} | {late} |";
         TestContext.Current.TestOutputHelper?.WriteLine(row);
-        Assert.True(late == 0 || !hasGoal, row);
+        Assert.True(late == 0 || hasReleased, row);
     }
 
     private static string Spread(List<TimeSpan> times) => string.Create(
