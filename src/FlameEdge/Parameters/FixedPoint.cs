@@ -1,6 +1,6 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 
 namespace FlameEdge.Parameters;
 
@@ -20,6 +20,10 @@ internal static class FixedPoint
     // Added to a double below 2^51 in magnitude, it leaves the nearest whole number, ties to even, in the lowest bits.
     private const double Magic = 6755399441055744.0;
     private const double MagicReach = 2251799813685248.0;
+
+    private static int Lanes => Vector<float>.Count;
+
+    private static int HalfLanes => Vector<double>.Count;
 
     /// <summary>
     /// sums += values · factor, each product rounded to a whole number, ties to even; or nothing, and false, where a magnitude is above <paramref name="limit"/>
@@ -56,21 +60,21 @@ internal static class FixedPoint
     {
         ref var source = ref MemoryMarshal.GetReference(sums);
         ref var target = ref MemoryMarshal.GetReference(mean);
-        var scale = Vector256.Create(Math.ScaleB(1.0, exponent) / weight);
-        var stepsPerUnit = Vector256.Create(Math.ScaleB((double)weight, -exponent));
+        var scale = Vector.Create(Math.ScaleB(1.0, exponent) / weight);
+        var stepsPerUnit = Vector.Create(Math.ScaleB((double)weight, -exponent));
         var isShort = weight < ShortWeight;
         var i = 0;
-        for (; i <= sums.Length - 8; i += 8)
+        for (; i <= sums.Length - Lanes; i += Lanes)
         {
-            var (low, high) = (Vector256.LoadUnsafe(ref source, (nuint)i), Vector256.LoadUnsafe(ref source, (nuint)i + 4));
-            var (lower, upper) = (Vector256.ConvertToDouble(low) * scale, Vector256.ConvertToDouble(high) * scale);
+            var (low, high) = (Vector.LoadUnsafe(ref source, (nuint)i), Vector.LoadUnsafe(ref source, (nuint)(i + HalfLanes)));
+            var (lower, upper) = (Vector.ConvertToDouble(low) * scale, Vector.ConvertToDouble(high) * scale);
             if ((AreSafelyRounded(lower) && AreSafelyRounded(upper)) || (isShort && TrySettle(low, stepsPerUnit, ref lower) && TrySettle(high, stepsPerUnit, ref upper)))
             {
-                Vector256.Narrow(lower, upper).StoreUnsafe(ref target, (nuint)i);
+                Vector.Narrow(lower, upper).StoreUnsafe(ref target, (nuint)i);
             }
             else
             {
-                MeanScalar(sums.Slice(i, 8), weight, exponent, mean.Slice(i, 8));
+                MeanScalar(sums.Slice(i, Lanes), weight, exponent, mean.Slice(i, Lanes));
             }
         }
 
@@ -90,17 +94,17 @@ internal static class FixedPoint
     {
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(sums);
-        var (factors, magic) = (Vector256.Create(factor), Vector256.Create(Magic));
-        var mask = Vector256.Create(int.MaxValue);
-        var lanes = Vector256<int>.Zero;
+        var (factors, magic) = (Vector.Create(factor), Vector.Create(Magic));
+        var mask = Vector.Create(int.MaxValue);
+        var lanes = Vector<int>.Zero;
         var i = 0;
-        for (; i <= values.Length - 8; i += 8)
+        for (; i <= values.Length - Lanes; i += Lanes)
         {
-            var eight = Vector256.LoadUnsafe(ref source, (nuint)i);
-            lanes = Vector256.Max(lanes, eight.AsInt32() & mask);
-            var (lower, upper) = Vector256.Widen(eight);
-            (Vector256.LoadUnsafe(ref target, (nuint)i) + Small(lower, factors, magic)).StoreUnsafe(ref target, (nuint)i);
-            (Vector256.LoadUnsafe(ref target, (nuint)i + 4) + Small(upper, factors, magic)).StoreUnsafe(ref target, (nuint)i + 4);
+            var loaded = Vector.LoadUnsafe(ref source, (nuint)i);
+            lanes = Vector.Max(lanes, loaded.As<float, int>() & mask);
+            Vector.Widen(loaded, out var lower, out var upper);
+            (Vector.LoadUnsafe(ref target, (nuint)i) + Small(lower, factors, magic)).StoreUnsafe(ref target, (nuint)i);
+            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) + Small(upper, factors, magic)).StoreUnsafe(ref target, (nuint)(i + HalfLanes));
         }
 
         for (var at = i; at < values.Length; at++)
@@ -116,13 +120,13 @@ internal static class FixedPoint
     {
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(sums);
-        var (factors, magic) = (Vector256.Create(factor), Vector256.Create(Magic));
+        var (factors, magic) = (Vector.Create(factor), Vector.Create(Magic));
         var i = 0;
-        for (; i <= values.Length - 8; i += 8)
+        for (; i <= values.Length - Lanes; i += Lanes)
         {
-            var (lower, upper) = Vector256.Widen(Vector256.LoadUnsafe(ref source, (nuint)i));
-            (Vector256.LoadUnsafe(ref target, (nuint)i) - Small(lower, factors, magic)).StoreUnsafe(ref target, (nuint)i);
-            (Vector256.LoadUnsafe(ref target, (nuint)i + 4) - Small(upper, factors, magic)).StoreUnsafe(ref target, (nuint)i + 4);
+            Vector.Widen(Vector.LoadUnsafe(ref source, (nuint)i), out var lower, out var upper);
+            (Vector.LoadUnsafe(ref target, (nuint)i) - Small(lower, factors, magic)).StoreUnsafe(ref target, (nuint)i);
+            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) - Small(upper, factors, magic)).StoreUnsafe(ref target, (nuint)(i + HalfLanes));
         }
 
         for (; i < values.Length; i++)
@@ -132,8 +136,8 @@ internal static class FixedPoint
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector256<long> Small(Vector256<double> values, Vector256<double> factors, Vector256<double> magic) =>
-        ((values * factors) + magic).AsInt64() - magic.AsInt64();
+    private static Vector<long> Small(Vector<double> values, Vector<double> factors, Vector<double> magic) =>
+        ((values * factors) + magic).As<double, long>() - magic.As<double, long>();
 
     private static long Small(float value, double factor) => BitConverter.DoubleToInt64Bits((value * factor) + Magic) - BitConverter.DoubleToInt64Bits(Magic);
 
@@ -141,13 +145,13 @@ internal static class FixedPoint
     {
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(sums);
-        var factors = Vector256.Create(factor);
+        var factors = Vector.Create(factor);
         var i = 0;
-        for (; i <= values.Length - 8; i += 8)
+        for (; i <= values.Length - Lanes; i += Lanes)
         {
-            var (lower, upper) = Vector256.Widen(Vector256.LoadUnsafe(ref source, (nuint)i));
-            (Vector256.LoadUnsafe(ref target, (nuint)i) + ToInt64(lower * factors)).StoreUnsafe(ref target, (nuint)i);
-            (Vector256.LoadUnsafe(ref target, (nuint)i + 4) + ToInt64(upper * factors)).StoreUnsafe(ref target, (nuint)i + 4);
+            Vector.Widen(Vector.LoadUnsafe(ref source, (nuint)i), out var lower, out var upper);
+            (Vector.LoadUnsafe(ref target, (nuint)i) + ToInt64(lower * factors)).StoreUnsafe(ref target, (nuint)i);
+            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) + ToInt64(upper * factors)).StoreUnsafe(ref target, (nuint)(i + HalfLanes));
         }
 
         return i;
@@ -155,36 +159,37 @@ internal static class FixedPoint
 
     // Few instruction sets convert a double to int64: split into 32-bit halves, which the magic number converts exactly.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector256<long> ToInt64(Vector256<double> value)
+    private static Vector<long> ToInt64(Vector<double> value)
     {
-        var magic = Vector256.Create(Magic);
-        var whole = Vector256.Round(value);
-        var high = Vector256.Floor(whole * Vector256.Create(1 / TwoTo32));
-        var low = whole - (high * Vector256.Create(TwoTo32));
-        var highBits = (high + magic).AsInt64() - magic.AsInt64();
-        var lowBits = (low + magic).AsInt64() - magic.AsInt64();
+        var magic = Vector.Create(Magic);
+        var whole = Vector.Round(value);
+        var high = Vector.Floor(whole * Vector.Create(1 / TwoTo32));
+        var low = whole - (high * Vector.Create(TwoTo32));
+        var highBits = (high + magic).As<double, long>() - magic.As<double, long>();
+        var lowBits = (low + magic).As<double, long>() - magic.As<double, long>();
         return (highBits << 32) + lowBits;
     }
 
     // Means of equal weights often lie in the middle between two floats exactly, or so near to it that the quotient cannot tell. The middle has 25 bits: times a short
     // weight it is exact, and so is its comparison with the sum. False where a sum or a mean is out of the range in which all that holds.
-    private static bool TrySettle(Vector256<long> sums, Vector256<double> stepsPerUnit, ref Vector256<double> quotients)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool TrySettle(Vector<long> sums, Vector<double> stepsPerUnit, ref Vector<double> quotients)
     {
-        var bits = quotients.AsInt64();
-        var magnitude = (bits & Vector256.Create(long.MaxValue)).AsDouble();
-        var isInRange = Vector256.GreaterThan(magnitude, Vector256.Create(SmallestNormal)) & Vector256.LessThan(magnitude, Vector256.Create((double)float.MaxValue));
-        if (!Vector256.LessThanAll(Vector256.Abs(sums), Vector256.Create(ExactDouble)) || (isInRange.AsInt64() | Vector256.Equals(sums, Vector256<long>.Zero)) != Vector256<long>.AllBitsSet)
+        var bits = quotients.As<double, long>();
+        var magnitude = (bits & Vector.Create(long.MaxValue)).As<long, double>();
+        var isInRange = Vector.GreaterThan(magnitude, Vector.Create(SmallestNormal)) & Vector.LessThan(magnitude, Vector.Create((double)float.MaxValue));
+        if (!Vector.LessThanAll(Vector.Abs(sums), Vector.Create(ExactDouble)) || (isInRange | Vector.Equals(sums, Vector<long>.Zero)) != Vector<long>.AllBitsSet)
         {
             return false;
         }
 
-        var middle = (bits & Vector256.Create(~0x1FFF_FFFFL)) | Vector256.Create(0x1000_0000L);
-        var beyond = Vector256.ConvertToDouble(sums) - (middle.AsDouble() * stepsPerUnit);
-        var sign = Vector256.LessThan(beyond, Vector256<double>.Zero).AsInt64() - Vector256.GreaterThan(beyond, Vector256<double>.Zero).AsInt64();
+        var middle = (bits & Vector.Create(~0x1FFF_FFFFL)) | Vector.Create(0x1000_0000L);
+        var beyond = Vector.ConvertToDouble(sums) - (middle.As<long, double>() * stepsPerUnit);
+        var sign = Vector.LessThan(beyond, Vector<double>.Zero) - Vector.GreaterThan(beyond, Vector<double>.Zero);
         var negative = bits >> 63;
         var settled = middle + ((sign ^ negative) - negative);
-        var isNear = Vector256.LessThanOrEqual(Vector256.Abs(bits - middle), Vector256.Create(NearTheMiddle));
-        quotients = Vector256.ConditionalSelect(isNear, settled, bits).AsDouble();
+        var isNear = Vector.LessThanOrEqual(Vector.Abs(bits - middle), Vector.Create(NearTheMiddle));
+        quotients = Vector.ConditionalSelect(isNear, settled, bits).As<long, double>();
         return true;
     }
 
@@ -199,13 +204,14 @@ internal static class FixedPoint
     }
 
     // The same question as below for all lanes at once; zeros are left to the scalar answer. A quotient by the reciprocal is off by another bit, which the margin covers.
-    private static bool AreSafelyRounded(Vector256<double> quotients)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool AreSafelyRounded(Vector<double> quotients)
     {
-        var bits = quotients.AsInt64();
-        var magnitude = (bits & Vector256.Create(long.MaxValue)).AsDouble();
-        var tail = (bits & Vector256.Create(0x1FFF_FFFFL)) - Vector256.Create(0x1000_0000L);
-        return Vector256.GreaterThanAll(magnitude, Vector256.Create(SmallestNormal)) && Vector256.LessThanAll(magnitude, Vector256.Create((double)float.MaxValue))
-            && Vector256.GreaterThanAll(Vector256.Abs(tail), Vector256.Create(NearTheMiddle));
+        var bits = quotients.As<double, long>();
+        var magnitude = (bits & Vector.Create(long.MaxValue)).As<long, double>();
+        var tail = (bits & Vector.Create(0x1FFF_FFFFL)) - Vector.Create(0x1000_0000L);
+        return Vector.GreaterThanAll(magnitude, Vector.Create(SmallestNormal)) && Vector.LessThanAll(magnitude, Vector.Create((double)float.MaxValue))
+            && Vector.GreaterThanAll(Vector.Abs(tail), Vector.Create(NearTheMiddle));
     }
 
     // The double quotient is off by at most a few of its last bits: far from the middle between two floats that cannot change the float.

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -97,16 +98,16 @@ public static class ParameterMath
     {
         // Without their sign bits floats order as whole numbers do, NaN above infinity.
         ref var source = ref MemoryMarshal.GetReference(MemoryMarshal.Cast<float, int>(values));
-        var mask = Vector256.Create(int.MaxValue);
-        var (first, second) = (Vector256<int>.Zero, Vector256<int>.Zero);
+        var mask = Vector.Create(int.MaxValue);
+        var (first, second) = (Vector<int>.Zero, Vector<int>.Zero);
         var i = 0;
-        for (; i <= values.Length - 16; i += 16)
+        for (; i <= values.Length - (2 * Vector<int>.Count); i += 2 * Vector<int>.Count)
         {
-            first = Vector256.Max(first, Vector256.LoadUnsafe(ref source, (nuint)i) & mask);
-            second = Vector256.Max(second, Vector256.LoadUnsafe(ref source, (nuint)i + 8) & mask);
+            first = Vector.Max(first, Vector.LoadUnsafe(ref source, (nuint)i) & mask);
+            second = Vector.Max(second, Vector.LoadUnsafe(ref source, (nuint)(i + Vector<int>.Count)) & mask);
         }
 
-        return LargestOf(Vector256.Max(first, second), values[i..]);
+        return LargestOf(Vector.Max(first, second), values[i..]);
     }
 
     /// <summary>target += change, in one pass that also returns the largest magnitude of the sums; NaN where any is NaN.</summary>
@@ -114,14 +115,14 @@ public static class ParameterMath
     {
         ref var source = ref MemoryMarshal.GetReference(change);
         ref var sum = ref MemoryMarshal.GetReference(target);
-        var mask = Vector256.Create(int.MaxValue);
-        var lanes = Vector256<int>.Zero;
+        var mask = Vector.Create(int.MaxValue);
+        var lanes = Vector<int>.Zero;
         var i = 0;
-        for (; i <= target.Length - 8; i += 8)
+        for (; i <= target.Length - Vector<float>.Count; i += Vector<float>.Count)
         {
-            var eight = Vector256.LoadUnsafe(ref sum, (nuint)i) + Vector256.LoadUnsafe(ref source, (nuint)i);
-            lanes = Vector256.Max(lanes, eight.AsInt32() & mask);
-            eight.StoreUnsafe(ref sum, (nuint)i);
+            var loaded = Vector.LoadUnsafe(ref sum, (nuint)i) + Vector.LoadUnsafe(ref source, (nuint)i);
+            lanes = Vector.Max(lanes, loaded.As<float, int>() & mask);
+            loaded.StoreUnsafe(ref sum, (nuint)i);
         }
 
         for (var at = i; at < target.Length; at++)
@@ -133,10 +134,10 @@ public static class ParameterMath
     }
 
     /// <summary>The largest magnitude among the bits without sign in <paramref name="lanes"/> and the values of <paramref name="rest"/>.</summary>
-    internal static float LargestOf(Vector256<int> lanes, ReadOnlySpan<float> rest)
+    internal static float LargestOf(Vector<int> lanes, ReadOnlySpan<float> rest)
     {
         var largest = 0;
-        for (var lane = 0; lane < Vector256<int>.Count; lane++)
+        for (var lane = 0; lane < Vector<int>.Count; lane++)
         {
             largest = Math.Max(largest, lanes[lane]);
         }

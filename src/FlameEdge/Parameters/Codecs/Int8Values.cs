@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
-using System.Numerics.Tensors;
+using System.Numerics;
 using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Parameters.Codecs;
@@ -17,6 +16,8 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
 
     private const int ScaleBytes = 4;
     private const float Largest = 127;
+
+    private static int Lanes => Vector<float>.Count;
 
     /// <inheritdoc/>
     public override string Name => Block == UsualBlock ? "int8" : $"int8 {Block}";
@@ -60,7 +61,7 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
     /// <remarks>In one pass: what is decoded never leaves the registers.</remarks>
     public override float AddTo(ReadOnlySpan<byte> bytes, Span<float> target, Span<float> buffer)
     {
-        var largest = Vector256<int>.Zero;
+        var largest = Vector<int>.Zero;
         for (var rest = target; rest.Length > 0; rest = rest[Math.Min(block, rest.Length)..])
         {
             var count = Math.Min(block, rest.Length);
@@ -89,11 +90,11 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(codes);
         var i = 0;
-        for (; i <= values.Length - 32; i += 32)
+        for (; i <= values.Length - (4 * Lanes); i += 4 * Lanes)
         {
-            var first = Vector256.Narrow(Codes(ref source, i, scale), Codes(ref source, i + 8, scale));
-            var second = Vector256.Narrow(Codes(ref source, i + 16, scale), Codes(ref source, i + 24, scale));
-            Vector256.Narrow(first, second).StoreUnsafe(ref target, (nuint)i);
+            var first = Vector.Narrow(Codes(ref source, i, scale), Codes(ref source, i + Lanes, scale));
+            var second = Vector.Narrow(Codes(ref source, i + (2 * Lanes), scale), Codes(ref source, i + (3 * Lanes), scale));
+            Vector.Narrow(first, second).StoreUnsafe(ref target, (nuint)i);
         }
 
         for (; i < values.Length; i++)
@@ -102,52 +103,52 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
         }
     }
 
-    private static Vector256<int> Codes(ref float source, int at, float scale)
+    private static Vector<int> Codes(ref float source, int at, float scale)
     {
-        var rounded = Vector256.Round(Vector256.LoadUnsafe(ref source, (nuint)at) / Vector256.Create(scale));
-        return Vector256.ConvertToInt32Native(Vector256.Min(Vector256.Max(rounded, Vector256.Create(-Largest)), Vector256.Create(Largest)));
+        var rounded = Vector.Round(Vector.LoadUnsafe(ref source, (nuint)at) / Vector.Create(scale));
+        return Vector.ConvertToInt32Native(Vector.Min(Vector.Max(rounded, Vector.Create(-Largest)), Vector.Create(Largest)));
     }
 
-    private static void DequantizeOnto(ReadOnlySpan<sbyte> codes, float scale, Span<float> sums, ref Vector256<int> most)
+    private static void DequantizeOnto(ReadOnlySpan<sbyte> codes, float scale, Span<float> sums, ref Vector<int> most)
     {
         ref var source = ref MemoryMarshal.GetReference(codes);
         ref var target = ref MemoryMarshal.GetReference(sums);
-        var (lowest, largest) = (Vector256<sbyte>.Zero, most);
+        var (lowest, largest) = (Vector<sbyte>.Zero, most);
         var lowestOfRest = 0;
-        var scales = Vector256.Create(scale);
+        var scales = Vector.Create(scale);
         var i = 0;
-        for (; i <= codes.Length - 32; i += 32)
+        for (; i <= codes.Length - (4 * Lanes); i += 4 * Lanes)
         {
-            var quarter = Vector256.LoadUnsafe(ref source, (nuint)i);
-            lowest = Vector256.Min(lowest, quarter);
-            var (first, second) = Vector256.Widen(quarter);
-            var (a, b) = Vector256.Widen(first);
-            var (c, d) = Vector256.Widen(second);
-            largest = Vector256.Max(Vector256.Max(largest, Add(a, ref target, i)), Add(b, ref target, i + 8));
-            largest = Vector256.Max(Vector256.Max(largest, Add(c, ref target, i + 16)), Add(d, ref target, i + 24));
+            var quarter = Vector.LoadUnsafe(ref source, (nuint)i);
+            lowest = Vector.Min(lowest, quarter);
+            Vector.Widen(quarter, out var first, out var second);
+            Vector.Widen(first, out var a, out var b);
+            Vector.Widen(second, out var c, out var d);
+            largest = Vector.Max(Vector.Max(largest, Add(a, ref target, i)), Add(b, ref target, i + Lanes));
+            largest = Vector.Max(Vector.Max(largest, Add(c, ref target, i + (2 * Lanes))), Add(d, ref target, i + (3 * Lanes)));
         }
 
         for (; i < codes.Length; i++)
         {
             lowestOfRest = Math.Min(lowestOfRest, codes[i]);
             sums[i] += codes[i] * scale;
-            largest = Vector256.Max(largest, Vector256.Create(BitConverter.SingleToInt32Bits(sums[i]) & int.MaxValue));
+            largest = Vector.Max(largest, Vector.Create(BitConverter.SingleToInt32Bits(sums[i]) & int.MaxValue));
         }
 
         RequireCodes(lowest, lowestOfRest);
         most = largest;
 
-        Vector256<int> Add(Vector256<int> eight, ref float target, int at)
+        Vector<int> Add(Vector<int> loaded, ref float target, int at)
         {
-            var sum = Vector256.LoadUnsafe(ref target, (nuint)at) + (Vector256.ConvertToSingle(eight) * scales);
+            var sum = Vector.LoadUnsafe(ref target, (nuint)at) + (Vector.ConvertToSingle(loaded) * scales);
             sum.StoreUnsafe(ref target, (nuint)at);
-            return sum.AsInt32() & Vector256.Create(int.MaxValue);
+            return sum.As<float, int>() & Vector.Create(int.MaxValue);
         }
     }
 
-    private static void RequireCodes(Vector256<sbyte> lowest, int lowestOfRest)
+    private static void RequireCodes(Vector<sbyte> lowest, int lowestOfRest)
     {
-        if (lowestOfRest == sbyte.MinValue || Vector256.EqualsAny(lowest, Vector256.Create(sbyte.MinValue)))
+        if (lowestOfRest == sbyte.MinValue || Vector.EqualsAny(lowest, Vector.Create(sbyte.MinValue)))
         {
             throw new PayloadException("an int8 block has the code -128, which is not allowed");
         }
@@ -157,17 +158,17 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
     {
         ref var source = ref MemoryMarshal.GetReference(codes);
         ref var target = ref MemoryMarshal.GetReference(values);
-        var lowest = Vector256<sbyte>.Zero;
+        var lowest = Vector<sbyte>.Zero;
         var lowestOfRest = 0;
-        var scales = Vector256.Create(scale);
+        var scales = Vector.Create(scale);
         var i = 0;
-        for (; i <= codes.Length - 32; i += 32)
+        for (; i <= codes.Length - (4 * Lanes); i += 4 * Lanes)
         {
-            var quarter = Vector256.LoadUnsafe(ref source, (nuint)i);
-            lowest = Vector256.Min(lowest, quarter);
-            var (first, second) = Vector256.Widen(quarter);
+            var quarter = Vector.LoadUnsafe(ref source, (nuint)i);
+            lowest = Vector.Min(lowest, quarter);
+            Vector.Widen(quarter, out var first, out var second);
             Store(first, ref target, i);
-            Store(second, ref target, i + 16);
+            Store(second, ref target, i + (2 * Lanes));
         }
 
         for (; i < codes.Length; i++)
@@ -178,11 +179,11 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
 
         RequireCodes(lowest, lowestOfRest);
 
-        void Store(Vector256<short> half, ref float target, int at)
+        void Store(Vector<short> half, ref float target, int at)
         {
-            var (lower, upper) = Vector256.Widen(half);
-            (Vector256.ConvertToSingle(lower) * scales).StoreUnsafe(ref target, (nuint)at);
-            (Vector256.ConvertToSingle(upper) * scales).StoreUnsafe(ref target, (nuint)at + 8);
+            Vector.Widen(half, out var lower, out var upper);
+            (Vector.ConvertToSingle(lower) * scales).StoreUnsafe(ref target, (nuint)at);
+            (Vector.ConvertToSingle(upper) * scales).StoreUnsafe(ref target, (nuint)(at + Lanes));
         }
     }
 }
