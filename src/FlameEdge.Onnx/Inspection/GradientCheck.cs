@@ -6,6 +6,7 @@ using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Training;
+using FlameEdge.Parameters;
 using Microsoft.ML.OnnxRuntime;
 using Microsoft.ML.OnnxRuntime.Tensors;
 
@@ -130,7 +131,7 @@ public sealed class GradientCheck : IDisposable
         {
             var gradient = gradients[output].Values;
             var direction = Direction(gradient);
-            slopes.Add((name, TensorPrimitives.Dot(gradient, direction), [.. s_distances.Select(distance => SlopeAlong(name, direction, distance))]));
+            slopes.Add((name, PortableSums.Dot(gradient, direction), [.. s_distances.Select(distance => SlopeAlong(name, direction, distance))]));
         }
 
         if (slopes.FirstOrDefault(slope => !double.IsFinite(slope.Computed)).Name is { } broken)
@@ -168,7 +169,7 @@ public sealed class GradientCheck : IDisposable
 
     private static void Normalize(Span<float> values)
     {
-        var norm = TensorPrimitives.Norm<float>(values);
+        var norm = PortableSums.Norm<float>(values);
         if (norm > 0)
         {
             TensorPrimitives.Divide(values, norm, values);
@@ -179,7 +180,7 @@ public sealed class GradientCheck : IDisposable
     {
         var values = _forward.ValuesOf(name);
         var before = values.ToArray();
-        var step = distance * Math.Max(TensorPrimitives.Norm<float>(before), 1) / Math.Sqrt(before.Length);
+        var step = distance * Math.Max(PortableSums.Norm<float>(before), 1) / Math.Sqrt(before.Length);
         Move(+step);
         var above = _forward.Run();
         Move(-step);

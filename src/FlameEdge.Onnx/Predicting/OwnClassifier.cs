@@ -1,3 +1,4 @@
+using FlameEdge.Collaborative.Networks;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
@@ -68,7 +69,7 @@ internal sealed class OwnClassifier : IWindowClassifier
 
         if (!IsDistribution(_probabilities))
         {
-            System.Numerics.Tensors.TensorPrimitives.SoftMax<float>(_probabilities, _probabilities);
+            Logits.Softmax(_probabilities, _probabilities);
         }
 
         var best = Scoring.ArgMax(_probabilities);

@@ -117,8 +117,10 @@ internal sealed class UnaidedLearner : IRemembered
             Logits.Softmax(alone, alone);
             TensorPrimitives.Multiply(said, helped, said);
             TensorPrimitives.MultiplyAdd(alone, 1 - helped, said, said);
-            TensorPrimitives.Max(said, float.Epsilon, said); // A logarithm of 0 is no logit.
-            TensorPrimitives.Log(said, said);
+            foreach (ref var value in said)
+            {
+                value = MathF.Log(Math.Max(value, float.Epsilon)); // A logarithm of 0 is no logit.
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Numerics;
 using System.Numerics.Tensors;
 using FlameEdge.Models;
+using FlameEdge.Parameters;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data;
@@ -76,7 +77,7 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     {
         var length = 1 << BitOperations.Log2((uint)samples.Length);
         var newest = samples.AsSpan(samples.Length - length).ToArray();
-        TensorPrimitives.Subtract(newest, TensorPrimitives.Sum<double>(newest) / length, newest);
+        TensorPrimitives.Subtract(newest, PortableSums.Sum<double>(newest) / length, newest);
         var power = Fourier.Power(newest);
         var binHz = rateHz / length;
         for (var band = 0; band + 1 < limits.Count; band++)
@@ -99,7 +100,7 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         public Shape(double[] samples)
         {
             _samples = samples;
-            Mean = TensorPrimitives.Sum<double>(samples) / samples.Length;
+            Mean = PortableSums.Sum<double>(samples) / samples.Length;
             foreach (var sample in samples)
             {
                 _variance += (sample - Mean) * (sample - Mean);
@@ -116,7 +117,7 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
             "std" => Math.Sqrt(_variance),
             "min" => TensorPrimitives.Min<double>(_samples),
             "max" => TensorPrimitives.Max<double>(_samples),
-            "rms" => Math.Sqrt(TensorPrimitives.SumOfSquares<double>(_samples) / _samples.Length),
+            "rms" => Math.Sqrt(PortableSums.SumOfSquares<double>(_samples) / _samples.Length),
             "peakToPeak" => TensorPrimitives.Max<double>(_samples) - TensorPrimitives.Min<double>(_samples),
             "kurtosis" => _variance < Least
                 ? 0

@@ -1,5 +1,6 @@
 using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Boosting;
 
@@ -64,7 +65,7 @@ public static class AcceptanceGate
     }
 
     private static IEnumerable<float> Norms(ISiteModel model, UnitLayer layer) =>
-        Enumerable.Range(0, layer.Outputs).Select(unit => TensorPrimitives.Norm(layer.Row(model.Parameters, unit)));
+        Enumerable.Range(0, layer.Outputs).Select(unit => PortableSums.Norm(layer.Row(model.Parameters, unit)));
 }
 
 /// <summary>Why a site does not use a borrowed part.</summary>

@@ -2,17 +2,21 @@ using System.Numerics;
 using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Networks;
 
 /// <summary>The two products that dense layers are made of, in blocks that keep their sums in registers.</summary>
 /// <remarks>
 /// Row by row a dot product reads two values per multiplication; a block of four by two reads six for eight. On the network of the MNIST streams
-/// (784-128-64-10) a step takes a fifth of the time. The order of each sum depends on the vector length of the machine and on nothing else.
+/// (784-128-64-10) a step takes a fifth of the time. Each sum has the same order, and so the same bits, with vectors of 128 and 256 bits.
 /// </remarks>
 internal static class DenseKernels
 {
     private static int Lanes => Vector<float>.Count;
+
+    // A dot product has this many partial sums. Narrow vectors need two passes for them.
+    private static int PartialSums => Math.Max(8, Lanes);
 
     /// <summary>outputs[r, u] = inputs[r] · weights[u] + biases[u]; inputs [rows, width], weights [units, width], outputs [rows, units].</summary>
     public static void Forward(ReadOnlySpan<float> inputs, ReadOnlySpan<float> weights, ReadOnlySpan<float> biases, Span<float> outputs, int rows, int width)
@@ -24,7 +28,11 @@ internal static class DenseKernels
             var four = inputs.Slice(row * width, 4 * width);
             for (var unit = 0; unit < pair; unit += 2)
             {
-                DotFourByTwo(four, weights.Slice(unit * width, 2 * width), outputs[((row * units) + unit)..], width, units);
+                var two = weights.Slice(unit * width, 2 * width);
+                for (var lane = 0; lane < PartialSums; lane += Lanes)
+                {
+                    DotFourByTwo(four, two, outputs[((row * units) + unit)..], width, units, lane);
+                }
             }
         }
 
@@ -32,7 +40,7 @@ internal static class DenseKernels
         {
             for (var unit = rest < row ? pair : 0; unit < units; unit++)
             {
-                outputs[(rest * units) + unit] = TensorPrimitives.Dot(inputs.Slice(rest * width, width), weights.Slice(unit * width, width));
+                outputs[(rest * units) + unit] = PortableSums.Dot(inputs.Slice(rest * width, width), weights.Slice(unit * width, width));
             }
 
             var output = outputs.Slice(rest * units, units);
@@ -43,7 +51,7 @@ internal static class DenseKernels
     /// <summary>sums[i] = Σ_k factors[i · stride + k · step] · rows[k]; rows [terms, width], sums [count, width], overwritten.</summary>
     public static void WeightedSums(ReadOnlySpan<float> factors, int stride, int step, ReadOnlySpan<float> rows, int terms, Span<float> sums, int count, int width)
     {
-        var (i, blocked) = (0, width - (width % (2 * Lanes)));
+        var (i, blocked) = (0, width - (width % (2 * PartialSums)));
         for (; i + 4 <= count; i += 4)
         {
             for (var column = 0; column < blocked; column += 2 * Lanes)
@@ -67,13 +75,14 @@ internal static class DenseKernels
         }
     }
 
-    private static void DotFourByTwo(ReadOnlySpan<float> inputs, ReadOnlySpan<float> weights, Span<float> outputs, int width, int units)
+    private static void DotFourByTwo(
+        ReadOnlySpan<float> inputs, ReadOnlySpan<float> weights, Span<float> outputs, int width, int units, int lane)
     {
         ref var x = ref MemoryMarshal.GetReference(inputs);
         ref var w = ref MemoryMarshal.GetReference(weights);
         Vector<float> a0 = default, a1 = default, a2 = default, a3 = default, b0 = default, b1 = default, b2 = default, b3 = default;
-        var i = 0;
-        for (; i + Lanes <= width; i += Lanes)
+        var done = width - (width % PartialSums);
+        for (var i = lane; i < done; i += PartialSums)
         {
             var (first, second) = (At(ref w, i), At(ref w, width + i));
             var input = At(ref x, i);
@@ -86,16 +95,26 @@ internal static class DenseKernels
             (a3, b3) = (Vector.FusedMultiplyAdd(input, first, a3), Vector.FusedMultiplyAdd(input, second, b3));
         }
 
-        Finish(inputs, weights, outputs, i, width, a0, b0);
-        Finish(inputs[width..], weights, outputs[units..], i, width, a1, b1);
-        Finish(inputs[(2 * width)..], weights, outputs[(2 * units)..], i, width, a2, b2);
-        Finish(inputs[(3 * width)..], weights, outputs[(3 * units)..], i, width, a3, b3);
+        Finish(inputs, weights, outputs, lane, width, a0, b0);
+        Finish(inputs[width..], weights, outputs[units..], lane, width, a1, b1);
+        Finish(inputs[(2 * width)..], weights, outputs[(2 * units)..], lane, width, a2, b2);
+        Finish(inputs[(3 * width)..], weights, outputs[(3 * units)..], lane, width, a3, b3);
     }
 
-    private static void Finish(ReadOnlySpan<float> input, ReadOnlySpan<float> weights, Span<float> output, int done, int width, Vector<float> first, Vector<float> second)
+    private static void Finish(
+        ReadOnlySpan<float> input, ReadOnlySpan<float> weights, Span<float> output, int lane, int width,
+        Vector<float> first, Vector<float> second)
     {
         var (a, b) = (Vector.Sum(first), Vector.Sum(second));
-        for (var i = done; i < width; i++)
+        if (lane > 0)
+        {
+            a += output[0];
+            b += output[1];
+        }
+
+        // The last pass adds the values that fill no vector.
+        var rest = lane + Lanes == PartialSums ? width % PartialSums : 0;
+        for (var i = width - rest; i < width; i++)
         {
             a += input[i] * weights[i];
             b += input[i] * weights[width + i];

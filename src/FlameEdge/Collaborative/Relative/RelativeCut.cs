@@ -1,10 +1,10 @@
-using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Significance;
 using FlameEdge.Models;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Relative;
 
@@ -73,7 +73,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
             foreach (var (place, unit) in above.Index())
             {
                 var weights = whole.Layers[below + 1].Row(whole.Parameters, unit);
-                parameters[cut.Network.Layers[below + 1].BiasOffset + place] += TensorPrimitives.Dot(weights, means);
+                parameters[cut.Network.Layers[below + 1].BiasOffset + place] += PortableSums.Dot(weights, means);
             }
         }
 

@@ -66,10 +66,9 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
     {
         foreach (ref var value in values)
         {
-            value = (float)(LogDeviationOfValue * random.Normal());
+            value = MathF.Exp((float)(LogDeviationOfValue * random.Normal()));
         }
 
-        TensorPrimitives.Exp(values, values);
         TensorPrimitives.Multiply(values, Pick(Fault, random), values);
         TensorPrimitives.MultiplyAdd(values, Size(random), Pick(Usual, random), values);
     }

@@ -1,5 +1,5 @@
-using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Significance;
 
@@ -18,7 +18,7 @@ public sealed class MagnitudeSignificance : ISignificance
             scores[layer] = new float[model.Layers[layer].Outputs];
             for (var unit = 0; unit < scores[layer].Length; unit++)
             {
-                scores[layer][unit] = TensorPrimitives.Norm(model.Layers[layer].Row(model.Parameters, unit));
+                scores[layer][unit] = PortableSums.Norm(model.Layers[layer].Row(model.Parameters, unit));
             }
         }
 

@@ -1,5 +1,5 @@
-using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Significance;
 
@@ -9,14 +9,14 @@ internal static class UnitMeans
     private delegate float Reading(ReadOnlySpan<float> activations, ReadOnlySpan<float> gradients);
 
     /// <summary>Mean over rows of the activations of every hidden layer after a forward pass.</summary>
-    public static float[][] Activations(ISiteModel model, int rows) => Means(model, rows, hasGradients: false, rows, (activations, _) => TensorPrimitives.Sum(activations));
+    public static float[][] Activations(ISiteModel model, int rows) => Means(model, rows, hasGradients: false, rows, (activations, _) => PortableSums.Sum(activations));
 
     /// <summary>Mean over rows of activation times gradient after a pass whose loss was a mean over those rows.</summary>
-    public static float[][] Products(ISiteModel model, int rows) => Means(model, rows, hasGradients: true, 1, TensorPrimitives.Dot);
+    public static float[][] Products(ISiteModel model, int rows) => Means(model, rows, hasGradients: true, 1, PortableSums.Dot);
 
     /// <summary>Mean over rows of (activation times gradient)² after a pass whose loss was a sum over those rows.</summary>
     public static float[][] SquaredProducts(ISiteModel model, int rows) =>
-        Means(model, rows, hasGradients: true, rows, (activations, gradients) => MathF.Pow(TensorPrimitives.Dot(activations, gradients), 2));
+        Means(model, rows, hasGradients: true, rows, (activations, gradients) => MathF.Pow(PortableSums.Dot(activations, gradients), 2));
 
     private static float[][] Means(ISiteModel model, int rows, bool hasGradients, int divisor, Reading reading)
     {

@@ -1,5 +1,6 @@
 using System.Numerics.Tensors;
 using FlameEdge.Models;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Stored;
 
@@ -16,7 +17,7 @@ internal static class SensorFeatures
     /// <summary>Mean, RMS, peak and slope; crest, kurtosis, skewness and shape factor; log10 of the energy in 16 equal bands; amplitudes of the envelope at its four slowest bands.</summary>
     public static double[] Of(ReadOnlySpan<double> window)
     {
-        var mean = TensorPrimitives.Sum(window) / window.Length;
+        var mean = PortableSums.Sum(window) / window.Length;
         var (absolute, square, cube, fourth, peak, slope) = (0.0, 0.0, 0.0, 0.0, 0.0, 0.0);
         for (var i = 0; i < window.Length; i++)
         {
@@ -69,7 +70,7 @@ internal static class SensorFeatures
             envelope[i] = Math.Abs(window[i - 1] - (2 * window[i]) + window[i + 1]);
         }
 
-        var mean = TensorPrimitives.Sum<double>(envelope) / envelope.Length;
+        var mean = PortableSums.Sum<double>(envelope) / envelope.Length;
         TensorPrimitives.Subtract(envelope, mean, envelope);
         return envelope;
     }

@@ -32,6 +32,7 @@ public sealed class RunningMean(int length)
 
         // m + s (d − m), as a weighted sum of both so that d − m cannot leave float's range.
         var share = (float)((double)count / Count);
-        TensorPrimitives.Lerp(this.mean, change, share, this.mean);
+        TensorPrimitives.Multiply(this.mean, 1 - share, this.mean);
+        TensorPrimitives.MultiplyAdd(change, share, this.mean, this.mean);
     }
 }

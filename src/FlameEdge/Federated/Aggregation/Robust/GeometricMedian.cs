@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
@@ -59,7 +60,7 @@ public sealed class GeometricMedian : IRobustRule
         {
             for (var row = 0; row < weights.Length; row++)
             {
-                var distance = TensorPrimitives.Distance<double>(tile[row], point.AsSpan(tile.Offset, tile.Length));
+                var distance = PortableSums.Distance<double>(tile[row], point.AsSpan(tile.Offset, tile.Length));
                 squares[row] += distance * distance;
             }
         }

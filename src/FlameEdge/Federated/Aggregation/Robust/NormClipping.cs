@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
@@ -55,7 +56,7 @@ public sealed class NormClipping : IRobustRule
         {
             for (var row = 0; row < squares.Length; row++)
             {
-                squares[row] += TensorPrimitives.SumOfSquares<double>(tile[row]);
+                squares[row] += PortableSums.SumOfSquares<double>(tile[row]);
             }
         }
 

@@ -1,4 +1,4 @@
-using System.Numerics.Tensors;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
@@ -18,7 +18,7 @@ internal sealed class PairDistances
             {
                 for (var j = i + 1; j < rows.Count; j++)
                 {
-                    var distance = TensorPrimitives.Distance<double>(tile[i], tile[j]);
+                    var distance = PortableSums.Distance<double>(tile[i], tile[j]);
                     squares[i, j] += distance * distance;
                     squares[j, i] = squares[i, j];
                 }

@@ -1,4 +1,4 @@
-using System.Numerics.Tensors;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting.Daily;
 
@@ -15,7 +15,7 @@ internal static class Cholesky
         {
             for (var j = 0; j <= i; j++)
             {
-                var rest = matrix(i, j) - TensorPrimitives.Dot<double>(factor.AsSpan(i * size, j), factor.AsSpan(j * size, j));
+                var rest = matrix(i, j) - PortableSums.Dot<double>(factor.AsSpan(i * size, j), factor.AsSpan(j * size, j));
                 factor[(i * size) + j] = i == j ? Math.Sqrt(rest) : rest / factor[(j * size) + j];
             }
         }
@@ -26,7 +26,7 @@ internal static class Cholesky
         {
             for (var i = j; i < size; i++)
             {
-                var known = TensorPrimitives.Dot<double>(factor.AsSpan(i * size, i), columns.AsSpan(j * size, i));
+                var known = PortableSums.Dot<double>(factor.AsSpan(i * size, i), columns.AsSpan(j * size, i));
                 columns[(j * size) + i] = ((i == j ? 1 : 0) - known) / factor[(i * size) + i];
             }
         }
@@ -34,7 +34,7 @@ internal static class Cholesky
         var inverse = new double[size * size];
         for (var at = 0; at < inverse.Length; at++)
         {
-            inverse[at] = TensorPrimitives.Dot<double>(columns.AsSpan(at / size * size, size), columns.AsSpan(at % size * size, size));
+            inverse[at] = PortableSums.Dot<double>(columns.AsSpan(at / size * size, size), columns.AsSpan(at % size * size, size));
         }
 
         return inverse;

@@ -1,4 +1,5 @@
 using System.Numerics.Tensors;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting.Daily;
 
@@ -37,7 +38,7 @@ internal sealed class RelationModel(int own, int inputs)
         TensorPrimitives.Subtract<double>(_row, _means, _row);
         for (var value = 0; value < own; value++)
         {
-            misses[value] = TensorPrimitives.Dot(WeightsOf(value), _row);
+            misses[value] = PortableSums.Dot(WeightsOf(value), _row);
         }
     }
 
