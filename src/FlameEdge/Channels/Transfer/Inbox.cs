@@ -44,15 +44,8 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
                 return;
             }
 
-            var bytes = payload.ToArray();
             log.Add(header.MessageId);
-            mailbox.Deliver(new MessageArrived(from, header.Incarnation, new Message
-            {
-                Kind = header.MessageKind,
-                Round = header.Round,
-                Head = bytes.AsMemory(0, header.HeadBytes),
-                Body = new(bytes.AsMemory(header.HeadBytes)),
-            }));
+            mailbox.Deliver(WholeMessage.Copy(from, header, payload));
         }
 
         Answer(from, header, PacketKind.Receipt);
