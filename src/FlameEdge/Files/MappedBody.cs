@@ -32,8 +32,8 @@ internal sealed partial class MappedBody : IDisposable
         }
     }
 
-    /// <summary>SHA-256 of the whole file in lower-case hex, where whoever wrote it made it on the way; null else.</summary>
-    public string? Sha256 { get; init; }
+    /// <summary>XXH128 of the whole file; null unless it was computed while the file was written.</summary>
+    public UInt128? Checksum { get; init; }
 
     /// <summary>The file; it stays its opener's.</summary>
     public SafeFileHandle File => file;

@@ -7,7 +7,8 @@ using Microsoft.Win32.SafeHandles;
 namespace FlameEdge.State;
 
 /// <summary>Blobs as files of one folder, each named by its SHA-256.</summary>
-public sealed class FileBlobStore : IBlobStore
+/// <remarks>The folder of a worker also has its updates, whose names contain a faster checksum.</remarks>
+public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 {
     // Below it a copy is cheaper than a mapping.
     private const int MappedAboveBytes = 1024 * 1024;
@@ -37,21 +38,11 @@ public sealed class FileBlobStore : IBlobStore
     }
 
     /// <inheritdoc/>
-    public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken)
-    {
-        var body = MappedBody.Of(content);
-        var hash = body?.Sha256 ?? HashOf(content);
-        var path = PathOf(hash);
-        if (File.Exists(path) || (body is { Path: { } from } && DurableFile.TryRename(body.File, from, path)))
-        {
-            // What arrived in a file becomes the blob itself: nothing is copied.
-            return new(hash);
-        }
+    public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
+        new(Put(HashOf(content), content));
 
-        DurableFile.Write(path, content);
-
-        return new(hash);
-    }
+    ValueTask<string> IChecksumBlobStore.PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
+        new(Put(ChecksumName.New(MappedBody.Of(content)?.Checksum ?? ChecksumName.ChecksumOf(content)), content));
 
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken)
@@ -59,7 +50,7 @@ public sealed class FileBlobStore : IBlobStore
         try
         {
             var bytes = await File.ReadAllBytesAsync(PathOf(hash), cancellationToken);
-            if (Convert.ToHexStringLower(SHA256.HashData(bytes)) == hash)
+            if (IsWhole(hash, new(bytes)))
             {
                 return bytes;
             }
@@ -85,7 +76,7 @@ public sealed class FileBlobStore : IBlobStore
 
         var length = RandomAccess.GetLength(file);
         var content = length > MappedAboveBytes ? Map(file, length) : await CopyAsync(file, cancellationToken);
-        if (HashOf(content.Bytes) == hash)
+        if (IsWhole(hash, content.Bytes))
         {
             return content;
         }
@@ -105,6 +96,20 @@ public sealed class FileBlobStore : IBlobStore
     /// <inheritdoc/>
     public ValueTask<IReadOnlyList<string>> ListAsync(CancellationToken cancellationToken) =>
         new([.. Directory.EnumerateFiles(folder).Select(path => Path.GetFileName(path)).Where(IsHash)]);
+
+    private string Put(string name, ReadOnlySequence<byte> content)
+    {
+        // Content that has arrived in a file is renamed, not copied.
+        var path = PathOf(name);
+        if (!File.Exists(path) && !(MappedBody.Of(content) is { Path: { } from } body && DurableFile.TryRename(body.File, from, path)))
+        {
+            DurableFile.Write(path, content);
+        }
+
+        return name;
+    }
+
+    private static bool IsWhole(string name, ReadOnlySequence<byte> content) => ChecksumName.Fits(name, content) || HashOf(content) == name;
 
     // Most of those that are asked for are there or were never; a few are deleted meanwhile.
     private static SafeFileHandle? Opened(string path)

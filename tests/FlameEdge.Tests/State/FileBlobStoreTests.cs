@@ -22,6 +22,41 @@ public sealed class FileBlobStoreTests : IDisposable
 
     private string Blobs => Path.Combine(folder.Path, "blobs");
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_update_is_read_back_by_its_checksum_until_one_bit_of_its_file_changes(bool isAssembled)
+    {
+        var store = new FileBlobStore(Blobs);
+        string name;
+        using (var assembly = Assemble())
+        {
+            name = await IChecksumBlobStore.PutAsync(store, isAssembled ? assembly.ToSequence() : new(content), Never);
+        }
+
+        using (var opened = await store.OpenAsync(name, Never))
+        {
+            Assert.Equal(content, opened?.Bytes.ToArray());
+        }
+
+        Assert.Equal(content, await store.ReadAsync(name, Never));
+        Assert.Equal([name], await store.ListAsync(Never));
+        content[Length / 2] ^= 1;
+        await File.WriteAllBytesAsync(Path.Combine(Blobs, name), content, Never);
+        Assert.Null(isAssembled ? await store.OpenAsync(name, Never) : await store.ReadAsync(name, Never));
+    }
+
+    [Fact]
+    public async Task Two_updates_with_the_same_checksum_have_a_file_each()
+    {
+        var store = new FileBlobStore(Blobs);
+
+        await IChecksumBlobStore.PutAsync(store, new(content, 0, 100), Never);
+        await IChecksumBlobStore.PutAsync(store, new(content, 0, 100), Never);
+
+        Assert.Equal(2, (await store.ListAsync(Never)).Count);
+    }
+
     [Fact]
     public async Task An_assembled_body_becomes_the_blob_itself()
     {

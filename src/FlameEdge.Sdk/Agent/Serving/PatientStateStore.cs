@@ -72,10 +72,13 @@ internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider 
     [LoggerMessage(Level = LogLevel.Information, Message = "The state can be written again; the work continues.")]
     private partial void LogGoesOn();
 
-    private sealed class Blobs(PatientStateStore store, IBlobStore blobs) : IBlobStore
+    private sealed class Blobs(PatientStateStore store, IBlobStore blobs) : IChecksumBlobStore
     {
         public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
             store.UntilDoneAsync(() => blobs.PutAsync(content, cancellationToken), cancellationToken);
+
+        public ValueTask<string> PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
+            store.UntilDoneAsync(() => IChecksumBlobStore.PutAsync(blobs, content, cancellationToken), cancellationToken);
 
         public ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) => blobs.ReadAsync(hash, cancellationToken);
 

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Globalization;
 using System.IO.Hashing;
-using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Files;
 using FlameEdge.Topology;
@@ -23,7 +22,7 @@ internal sealed class FileAssembly : AssemblyBuffer
     private readonly PacketHeader offer;
     private readonly SafeFileHandle file;
     private readonly AssemblyJournal journal;
-    private readonly IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+    private readonly XxHash128 hash = new();
     private MappedBody? mapped;
     private long hashedBytes;
     private bool isDisposed;
@@ -81,22 +80,29 @@ internal sealed class FileAssembly : AssemblyBuffer
         }
     }
 
-    // Who stores the body names it by this hash; made here, the file need not be read once more.
+    // A stored update has this checksum in its name. Computing it here saves reading the file again.
     public override void Follow(ReadOnlySpan<byte> bytes)
     {
-        hash.AppendData(bytes);
+        hash.Append(bytes);
         hashedBytes += bytes.Length;
     }
 
     public override void StartOver()
     {
         journal.StartOver();
-        hash.GetHashAndReset();
+        hash.Reset();
         hashedBytes = 0;
     }
 
-    public override ReadOnlySequence<byte> ToSequence() =>
-        (mapped ??= new MappedBody(file, offer.BodyBytes) { Path = path + BodyEnding, Sha256 = hashedBytes == offer.BodyBytes ? Convert.ToHexStringLower(hash.GetHashAndReset()) : null }).ToSequence();
+    public override ReadOnlySequence<byte> ToSequence()
+    {
+        mapped ??= new MappedBody(file, offer.BodyBytes)
+        {
+            Path = path + BodyEnding,
+            Checksum = hashedBytes == offer.BodyBytes ? hash.GetCurrentHashAsUInt128() : null,
+        };
+        return mapped.ToSequence();
+    }
 
     public override void Suspend() => Close(isKept: true);
 
@@ -111,7 +117,6 @@ internal sealed class FileAssembly : AssemblyBuffer
 
         isDisposed = true;
         mapped?.Dispose();
-        hash.Dispose();
         journal.Dispose();
         file.Dispose();
         if (!isKept)

@@ -43,6 +43,9 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
 {
     public const string Collection = "outbox";
 
+    // The file of the update that this instance saved last, if no other document can name it.
+    private string? ownFile;
+
     /// <summary>The kept update with its bytes, if it answers exactly this request.</summary>
     public async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> FindAsync(ModelHead request, int round, CancellationToken cancellationToken)
     {
@@ -72,7 +75,23 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
             Report = report,
         };
         await state.CommitAsync([new StateChange(Collection, owner.Value, FederatedJson.Write(entry, FederatedJson.Default.OutboxEntry)), .. also], cancellationToken);
-        await BlobSweep.RunAsync(state, owner, cancellationToken);
+        await DeleteFormerAsync(entry, cancellationToken);
         return entry;
+    }
+
+    // Most trainers store nothing but their update. They need no sweep, which reads four collections.
+    private async Task DeleteFormerAsync(OutboxEntry entry, CancellationToken cancellationToken)
+    {
+        var blobs = state.BlobsOf(owner);
+        if (ownFile is not null)
+        {
+            await blobs.DeleteAsync(ownFile, cancellationToken);
+        }
+
+        ownFile = ChecksumName.Is(entry.Blob) ? entry.Blob : null;
+        if ((await blobs.ListAsync(cancellationToken)).Any(blob => blob != entry.Blob))
+        {
+            await BlobSweep.RunAsync(state, owner, cancellationToken);
+        }
     }
 }

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Exchange;
 
 /// <summary>Where the bytes of a stored update are: a small one is in its row, because a file costs two more waits for the disk.</summary>
-/// <param name="Blob">Their SHA-256. A version that knows only files finds none of this name, and asks for the update again.</param>
+/// <param name="Blob">Their file's name. Bytes in the row have a name too: an older version finds no file, and asks again.</param>
 /// <param name="InRow">The bytes for the row; null if they are in a file.</param>
 internal readonly record struct UpdateBody(string Blob, byte[]? InRow)
 {
@@ -17,5 +17,5 @@ internal readonly record struct UpdateBody(string Blob, byte[]? InRow)
         IStateStore state, WorkerId owner, ReadOnlySequence<byte> body, CancellationToken cancellationToken) =>
         body.Length <= MostBytesInRow
             ? new(FileBlobStore.HashOf(body), body.ToArray())
-            : new(await state.BlobsOf(owner).PutAsync(body, cancellationToken), null);
+            : new(await IChecksumBlobStore.PutAsync(state.BlobsOf(owner), body, cancellationToken), null);
 }

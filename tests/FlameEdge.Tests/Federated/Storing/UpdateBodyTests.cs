@@ -4,6 +4,7 @@ using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Parameters;
 using FlameEdge.State;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Storing;
@@ -57,6 +58,24 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_outbox_on_disk_keeps_one_file_also_after_a_restart()
+    {
+        using var folder = new TemporaryFolder();
+        await using var state = new StateWithFiles(_state, new(folder.Path));
+        var head = new UpdateHead { Run = "run", Base = "base", Samples = 4 };
+        var outbox = new Outbox(state, Owner);
+        foreach (var (round, writer) in new[] { outbox, outbox, new Outbox(state, Owner), outbox }.Index())
+        {
+            var body = Body(20_000 + round);
+
+            var entry = await writer.SaveAsync(round, head, new(body), null, null, [], Stop);
+
+            Assert.Equal([entry.Blob], await state.BlobsOf(Owner).ListAsync(Stop));
+            Assert.Equal(body, await state.BlobsOf(Owner).ReadAsync(entry.Blob, Stop));
+        }
+    }
+
+    [Fact]
     public async Task A_small_update_that_a_released_version_has_put_into_a_file_is_read()
     {
         var body = Body(100);
@@ -81,5 +100,21 @@ public sealed class UpdateBodyTests : IAsyncDisposable
         var bodies = new List<byte[]>();
         await new UpdateStore(_state, Owner).LoadAsync(_ => true, (_, body) => bodies.Add(body.ToArray()), Stop);
         return bodies;
+    }
+
+    private sealed class StateWithFiles(IStateStore rows, FileBlobStore files) : IStateStore
+    {
+        public IBlobStore BlobsOf(WorkerId worker) => files;
+
+        public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
+            rows.ReadAsync(collection, key, cancellationToken);
+
+        public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) =>
+            rows.ListAsync(collection, cancellationToken);
+
+        public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) =>
+            rows.CommitAsync(changes, cancellationToken);
+
+        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }
 }

@@ -1,0 +1,16 @@
+using System.Buffers;
+
+namespace FlameEdge.State;
+
+/// <summary>A store that can also keep content under a <see cref="ChecksumName"/>.</summary>
+internal interface IChecksumBlobStore : IBlobStore
+{
+    /// <summary>Stores content durably, and returns a new name for it.</summary>
+    ValueTask<string> PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken);
+
+    /// <summary>Uses the checksum if the store can, and else SHA-256.</summary>
+    static ValueTask<string> PutAsync(IBlobStore blobs, ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
+        blobs is IChecksumBlobStore quick
+            ? quick.PutWithChecksumAsync(content, cancellationToken)
+            : blobs.PutAsync(content, cancellationToken);
+}
