@@ -1,1 +1,4 @@
-return await FlameEdge.Agent.AgentHost.RunAsync(args);
+using FlameEdge.Agent;
+
+VectorBuild.Start(args);
+return await AgentHost.RunAsync(args);

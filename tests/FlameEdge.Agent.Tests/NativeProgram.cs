@@ -24,6 +24,9 @@ public sealed class NativeProgram
         Log = log;
     }
 
+    /// <summary>True on x64, where the agent also has a build for AVX2.</summary>
+    public static bool HasTwoBuilds => Architecture == "x64";
+
     /// <summary>The executable.</summary>
     public string Path { get; }
 
@@ -35,6 +38,17 @@ public sealed class NativeProgram
 
     /// <summary>The sample: a program of a user's own.</summary>
     public static Task<NativeProgram> SampleAsync() => OfAsync("samples/my-own-role");
+
+    /// <summary>Copies the program and its library into a folder, without the build for AVX2.</summary>
+    public NativeProgram PlainCopyIn(string folder)
+    {
+        Directory.CreateDirectory(folder);
+        var copy = System.IO.Path.Combine(folder, System.IO.Path.GetFileName(Path));
+        File.Copy(Path, copy);
+        const string Library = "libonnxruntime.so";
+        File.Copy(System.IO.Path.Combine(System.IO.Path.GetDirectoryName(Path)!, Library), System.IO.Path.Combine(folder, Library));
+        return new(copy, Log);
+    }
 
     /// <summary>Starts it.</summary>
     public RunningProgram Start(params string[] args) => RunningProgram.Start(Path, args, AsOnADevice);

@@ -13,9 +13,14 @@ public class PublishTests
     private const long LargestTool = 32_000_000;
 
     [Fact]
-    public async Task It_holds_the_program_and_its_library_and_no_warning_was_printed() =>
-        CheckFolder(
-            await NativeProgram.AgentAsync(), LargestAgent, "flame-edge-agent", "libonnxruntime.so", "LICENSE", "THIRD-PARTY-NOTICES.txt");
+    public async Task It_holds_the_program_and_its_library_and_no_warning_was_printed()
+    {
+        var agent = await NativeProgram.AgentAsync();
+        string[] builds = NativeProgram.HasTwoBuilds ? ["flame-edge-agent", "flame-edge-agent-avx2"] : ["flame-edge-agent"];
+
+        CheckFolder(agent, LargestAgent, [.. builds, "libonnxruntime.so", "LICENSE", "THIRD-PARTY-NOTICES.txt"]);
+        Assert.InRange(new FileInfo(Path.Combine(Path.GetDirectoryName(agent.Path)!, builds[^1])).Length, 1, LargestAgent);
+    }
 
     // The sample is the operator's tool with a role of its own: plots and their drawing library included.
     // Compiling it takes as long as the agent: ./test long publish-profiles has this done.

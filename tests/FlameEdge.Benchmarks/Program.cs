@@ -19,6 +19,7 @@ using FlameEdge.Benchmarks.Trees;
 using FlameEdge.Benchmarks.Uneven;
 using FlameEdge.Collaborative.Bench;
 using FlameEdge.LiteDb;
+using FlameEdge.RoundWorker.Crowd;
 using Microsoft.Extensions.Logging.Abstractions;
 
 // A name in brackets is a long test: ./test long NAME runs the mode. Without a mode these are BenchmarkDotNet's own arguments.
@@ -31,7 +32,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   canoe-real CASES                             a fault that one real machine knows, named on the next (canoe-machines)
 //   canoe-regression STREAMS DATA DATASET        a number in place of classes (canoe-regression)
 //   codecs DATA FOLDER                           accuracy against bytes for each codec (codec-curves)
-//   crowd AGENTS                                 what an agent costs in messages, bytes, processor time and memory (docs/large-fleets.md)
+//   crowd AGENTS [WORKER]                        what an agent costs in messages, bytes, processor time and memory (docs/large-fleets.md);
+//                                                WORKER is tests/FlameEdge.RoundWorker, published: then the agents are native code
 //   crowd BROKER FIRST COUNT FOLDER [paced]      many agents in one process (fleet-figures);
 // crowd-controller BROKER FOLDER: their controller
 //   engines [REPEATS [SECONDS [STEPS]]]          the two engines side by side (engine-figures);
@@ -108,8 +110,8 @@ static async Task<int?> SpeedAsync(string[] args)
             var length = double.Parse(seconds, CultureInfo.InvariantCulture);
             EngineMeter.Run(engine, model, Number([batch], 0, 0), length, Number([steps], 0, 0));
             return 0;
-        case ["crowd", var agents]:
-            await CrowdFigures.RunAsync(Number([agents], 0, 0), Console.Out);
+        case ["crowd", var agents, .. { Length: <= 1 } worker]:
+            await CrowdFigures.RunAsync(Number([agents], 0, 0), worker.FirstOrDefault(), Console.Out);
             return 0;
         case ["crowd", var broker, var first, var count, var folder, .. var rest]:
             await AgentCrowd.RunAsync(broker, Number([first], 0, 0), Number([count], 0, 0), folder, isPaced: rest is ["paced"]);

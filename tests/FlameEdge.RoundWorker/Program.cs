@@ -1,6 +1,17 @@
 using System.Globalization;
+using FlameEdge.Agent;
 using FlameEdge.RoundWorker;
+using FlameEdge.RoundWorker.Crowd;
 using FlameEdge.Topology;
+
+VectorBuild.Start(args);
+
+// round-worker crowd BROKER FIRST COUNT FOLDER paced
+if (args is ["crowd", var address, var first, var count, var state, "paced"])
+{
+    await AgentCrowd.RunAsync(address, Number(first), Number(count), state, isPaced: true);
+    return 0;
+}
 
 // round-worker BROKER BYTES TRAINERS GROUPS ROUNDS CODEC BACKEND FOLDER WORKER…
 if (args is not [var broker, var bytes, var trainers, var groups, var rounds, var codec, var backend, var folder, .. var workers])

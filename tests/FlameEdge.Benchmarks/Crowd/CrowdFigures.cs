@@ -9,7 +9,7 @@ namespace FlameEdge.Benchmarks.Crowd;
 
 /// <summary>Measures what an agent costs. Broker, controller and agents are processes of their own, so each has its own figures.</summary>
 /// <remarks>The job pauses after each round. Placement is all up to the end of the first round, without the cost of a round.</remarks>
-internal sealed class CrowdFigures(int agents, LoopbackBroker broker, string folder, TextWriter output) : IDisposable
+internal sealed class CrowdFigures(int agents, string? native, LoopbackBroker broker, string folder, TextWriter output) : IDisposable
 {
     private const int AgentsInProcess = 250;
     private const int Rounds = 5;
@@ -37,12 +37,12 @@ internal sealed class CrowdFigures(int agents, LoopbackBroker broker, string fol
     private CrowdProcess? _top;
 
     /// <summary>Prints the figures for so many agents. Needs mosquitto and its clients.</summary>
-    public static async Task RunAsync(int agents, TextWriter output)
+    public static async Task RunAsync(int agents, string? native, TextWriter output)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(agents, 1);
         using var folder = new TemporaryFolder();
         using var broker = await LoopbackBroker.StartAsync(folder.Path, "sys_interval 1");
-        using var figures = new CrowdFigures(agents, broker, folder.Path, output);
+        using var figures = new CrowdFigures(agents, native, broker, folder.Path, output);
         await figures.MeasureAsync();
     }
 
@@ -148,7 +148,7 @@ internal sealed class CrowdFigures(int agents, LoopbackBroker broker, string fol
     }
 
     private CrowdProcess StartAgents(int first, int count) =>
-        CrowdProcess.OfMode(["crowd", broker.Address, $"{first}", $"{count}", folder, "paced"], _lines.Writer);
+        CrowdProcess.OfMode(["crowd", broker.Address, $"{first}", $"{count}", folder, "paced"], _lines.Writer, native);
 
     private async Task<(CrowdProcess From, string Line)> NextAsync(string word)
     {

@@ -21,9 +21,12 @@ internal sealed class CrowdProcess : IDisposable
 
     public int Id => _process.Id;
 
-    /// <summary>Starts this program again, in another mode.</summary>
-    public static CrowdProcess OfMode(string[] arguments, ChannelWriter<(CrowdProcess From, string Line)>? lines = null) =>
-        new("dotnet", [typeof(CrowdProcess).Assembly.Location, .. arguments], (from, line) => lines?.TryWrite((from, line)));
+    /// <summary>Starts this program again in another mode, or a native program with that mode.</summary>
+    public static CrowdProcess OfMode(
+        string[] arguments, ChannelWriter<(CrowdProcess From, string Line)>? lines = null, string? native = null) => new(
+        native ?? "dotnet",
+        native is null ? [typeof(CrowdProcess).Assembly.Location, .. arguments] : arguments,
+        (from, line) => lines?.TryWrite((from, line)));
 
     /// <summary>The resident memory of a process, in bytes.</summary>
     public static long ResidentBytesOf(int id)

@@ -2,7 +2,7 @@ using FlameEdge.Models;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Benchmarks.Crowd;
+namespace FlameEdge.RoundWorker.Crowd;
 
 /// <summary>An engine that learns nothing: what is left is the framework's own work.</summary>
 internal sealed class NoTraining : IEngine

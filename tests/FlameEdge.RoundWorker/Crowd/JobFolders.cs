@@ -3,7 +3,7 @@ using FlameEdge.LiteDb;
 using FlameEdge.State;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace FlameEdge.Benchmarks.Crowd;
+namespace FlameEdge.RoundWorker.Crowd;
 
 /// <summary>Folders of an agent's jobs below one of its own.</summary>
 internal sealed class JobFolders(string folder) : IJobFolders

@@ -6,14 +6,14 @@ using FlameEdge.LiteDb;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
 using FlameEdge.Rounds;
-using FlameEdge.Testing;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace FlameEdge.Benchmarks.Crowd;
+namespace FlameEdge.RoundWorker.Crowd;
 
 /// <summary>Many agents in one process, each with its own session, memory and folder: the real code, whose workers learn nothing.</summary>
-internal static class AgentCrowd
+public static class AgentCrowd
 {
     private const int Rows = 4;
     private const int AgentsInGroup = 25;
@@ -32,19 +32,13 @@ internal static class AgentCrowd
             stopping.Cancel();
         });
         using var connecting = new SemaphoreSlim(ConnectingAtOnce);
-        var pace = isPaced ? new RecordingObserver { OnRound = Pause } : null;
+        var pace = isPaced ? new Pace() : null;
         await Task.WhenAll(Enumerable.Range(first, count).Select(index =>
             RunAgentAsync(broker, index, Path.Combine(folder, $"crowd-{index}"), connecting, pace, stopping.Token)));
     }
 
-    private static void Pause(RoundResult round)
-    {
-        Console.WriteLine($"round {round.Verdicts.Count(static verdict => verdict.Verdict == Verdict.Counted)}");
-        Console.ReadLine();
-    }
-
     private static async Task RunAgentAsync(
-        string broker, int index, string folder, SemaphoreSlim connecting, RecordingObserver? pace, CancellationToken cancellationToken)
+        string broker, int index, string folder, SemaphoreSlim connecting, Pace? pace, CancellationToken cancellationToken)
     {
         await connecting.WaitAsync(cancellationToken);
         var name = new AgentId($"crowd-{index}");
@@ -91,5 +85,29 @@ internal static class AgentCrowd
             },
             Datasets = new Dictionary<DatasetId, DatasetSpec> { [id] = new() { Id = id, Source = new SourceSpec { Format = "csv" } } },
         };
+    }
+
+    private sealed class Pace : IJobObserver
+    {
+        public void RoundEnded(WorkerId worker, RoundResult round)
+        {
+            Console.WriteLine($"round {round.Verdicts.Count(static verdict => verdict.Verdict == Verdict.Counted)}");
+            Console.ReadLine();
+        }
+
+        public void Say(WorkerId worker, string line)
+        {
+            // The output has only the lines that the measurement reads.
+        }
+
+        public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
+        {
+            // The counts are in the result.
+        }
+
+        public void JobEnded(WorkerId worker, JobEnd end)
+        {
+            // The measurement ends before the job.
+        }
     }
 }
