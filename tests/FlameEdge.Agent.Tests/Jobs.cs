@@ -12,9 +12,6 @@ internal static class Jobs
     /// <summary>The same with the cautious trainers of the sample.</summary>
     public static Task<string> CautiousAsync(TemporaryFolder folder, params string[] sets) => JsonAsync(folder, "my-own-role", sets);
 
-    /// <summary>Five Canoe sites and a directory, in lockstep.</summary>
-    public static Task<string> CanoeAsync(TemporaryFolder folder, params string[] sets) => JsonAsync(folder, "canoe-drift", sets);
-
     /// <summary>Two trainers of an MLP with a hundred rows each: so little data that what is measured is the program.</summary>
     public static async Task<string> SmallAsync(TemporaryFolder folder)
     {

@@ -19,7 +19,7 @@ public sealed class TwoBuildsTests : IDisposable
     [Theory]
     [InlineData("optimizer=fedadam", $"{Codec}=int8")]
     [InlineData("robust=geometric-median", $"{Codec}=float16")]
-    [InlineData("robust={ kind: norm-clipping, bound: 0.1 }", $"{Codec}=bfloat16")]
+    [InlineData("robust={ kind: norm-clipping, norm: 0.1 }", $"{Codec}=bfloat16")]
     public async Task Both_builds_learn_the_same_model(string first, string second)
     {
         var job = await Jobs.PlainAsync(_folder, "rounds.count=3", "rounds.quorum=all", first, second);

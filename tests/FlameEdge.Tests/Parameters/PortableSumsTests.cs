@@ -58,7 +58,7 @@ public sealed class PortableSumsTests
         var call = new Regex(
             @"TensorPrimitives\.(Sum|Dot|Norm|Distance|Cosine|Average|StdDev|Product|Exp|Log|Pow|Sin|Cos|Tan|Sigmoid|SoftMax|Lerp)"
             + @"|MultiplyAddEstimate|Vector\d*\.(Dot|Exp|Log|Sin|Cos|Lerp)",
-            RegexOptions.None,
+            RegexOptions.ExplicitCapture,
             SourceTree.RegexBound);
 
         Assert.DoesNotContain(SourceTree.Projects.SelectMany(static project => SourceTree.Lines(project)), line => call.IsMatch(line.Text));
