@@ -208,7 +208,7 @@ public sealed partial class Exchange : IAsyncDisposable
             {
                 outbox.Reconnected();
                 inbox.Reconnected();
-                pump.Wake();
+                Wake();
             }
         }
     }
@@ -327,7 +327,7 @@ public sealed partial class Exchange : IAsyncDisposable
                 await until.WaitAsync(cancellationToken);
                 lock (gate)
                 {
-                    pump.Wake();
+                    Wake();
                 }
             }
 
@@ -402,7 +402,14 @@ public sealed partial class Exchange : IAsyncDisposable
 
     private void Post(Outbound packet) => pump.Post(packet);
 
-    private void Wake() => pump.Wake();
+    // Waking the senders of chunks for each receipt would cost a tenth of a round with small messages.
+    private void Wake()
+    {
+        if (outbox.HasChunks)
+        {
+            pump.Wake();
+        }
+    }
 
     private void OnTaken(long bytes)
     {

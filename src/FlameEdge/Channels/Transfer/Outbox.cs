@@ -31,6 +31,9 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>Somebody present still lacks something.</summary>
     public bool HasWork => turns.Exists(message => message.IsOpen);
 
+    /// <summary>True if a message travels in chunks.</summary>
+    public bool HasChunks => turns.Exists(static message => message.ChunkCount > 0);
+
     /// <summary>Begins a message: tells its targets, and supersedes an older broadcast of its kind.</summary>
     public void Begin(Outgoing message)
     {
