@@ -14,6 +14,9 @@ internal sealed class CrowdProcess : IDisposable
         {
             StartInfo = new(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, UseShellExecute = false },
         };
+
+        // One agent collects its garbage every 4 MB. Hundreds in one process get 32 MB together.
+        _process.StartInfo.Environment["DOTNET_GCgen0MaxBudget"] = "2000000";
         _process.OutputDataReceived += (_, line) => printed(this, line.Data ?? "");
         _process.Start();
         _process.BeginOutputReadLine();
