@@ -5,6 +5,7 @@ using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Roles;
 
@@ -189,6 +190,12 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
+        foreach (var absent in attendance!.Unfinished)
+        {
+            context.Observer.Say(
+                context.Worker.Id, $"ends without {absent}, which was away for longer than rounds.patience ({Durations.Text(Patience)})");
+        }
+
         foreach (var site in metadata.Peers)
         {
             courier.Post(metadata, site.Worker, new Message { Kind = MessageKind.End }, Farewell);

@@ -20,6 +20,9 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     /// <summary>True where everybody of the plan is done, or has been away for longer than patience goes.</summary>
     public bool IsOver => planned().All(worker => done.Contains(worker) || (!here.Contains(worker) && time.GetElapsedTime(absent.GetValueOrDefault(worker, start)) > patience));
 
+    /// <summary>The planned workers that have not reported the end of their stream.</summary>
+    public IEnumerable<WorkerId> Unfinished => planned().Where(worker => !done.Contains(worker));
+
     /// <summary>A worker's stream is over.</summary>
     public void Done(WorkerId worker) => done.Add(worker);
 

@@ -38,6 +38,8 @@ internal sealed class RunningSites : IAsyncDisposable
 
     public JobPlan Plan { get; }
 
+    public IReadOnlyList<string> Lines => observer.Lines;
+
     /// <summary>What a worker has told.</summary>
     public CanoeEvent[] Told(string worker) => [.. observer.Events.Where(entry => entry.Worker.Value == worker).Select(entry => CanoeEvent.Read(entry.Event.Json.Span)!)];
 

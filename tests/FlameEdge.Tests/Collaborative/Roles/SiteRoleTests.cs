@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.State;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Collaborative.Roles;
 
@@ -28,6 +29,18 @@ public class SiteRoleTests
         await using var sites = new RunningSites(RunningSites.Endless + """ "denied": ["site_1"], """);
 
         Assert.Equal("site_2", (await sites.UntilAsync("site_0", happened => happened.Event == "verdict")).Peer);
+    }
+
+    [Fact]
+    public async Task A_directory_names_the_sites_that_it_no_longer_waits_for()
+    {
+        var job = CanoeJobs.OfCorners("corners", "memory", """ "rows-0", "rows-1" """).Replace("20s", "0.1s", StringComparison.Ordinal);
+        await using var sites = new RunningSites(job, static spec => Corners.Stream(spec.Id.Value, [0, 1], 60), workers: "directory_0");
+
+        await sites.EndAsync();
+
+        Assert.Contains(sites.Lines, static line => line.Contains("ends without site_0, which was away", StringComparison.Ordinal));
+        Assert.Contains(sites.Lines, static line => line.Contains("ends without site_1, which was away", StringComparison.Ordinal));
     }
 
     [Fact]
