@@ -58,7 +58,8 @@ internal sealed class ClusterSensor : IAsyncDisposable
         var ends = await Eventually.ValueAsync(
             async () => await _person.ReadHistoryAsync(device, TimeProvider.System.GetUtcNow() - since + TimeSpan.FromSeconds(1))
                 .Select(static window => window.Time).Where(end => end > since).ToListAsync(),
-            found => found.Exists(end => end > now));
+            found => _sending.IsFaulted || found.Exists(end => end > now));
+        Assert.Null(_sending.Exception);
         return ends.Prepend(since).Zip(ends, static (before, end) => end - before).Max();
     }
 
