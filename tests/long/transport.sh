@@ -66,11 +66,12 @@ play() {
 
 round_targets() {
   target_row '40 MB × 10, float32: round over floor' rounds '40 MB × 10' 4 1.3
-  target_row '4 MB × 10' rounds '4 MB × 10' 4 1.3
-  target_row '0.1 MB × 10' rounds '0.1 MB × 10' 4 1.0
+  target_row '4 MB × 10' rounds '4 MB × 10' 4 0.85
+  target_row 'CPU of all workers per round, 4 MB × 10' rounds '4 MB × 10' 6 0.22 ' s'
+  target_row '0.1 MB × 10' rounds '0.1 MB × 10' 4 0.3
   target_row '40 MB × 10, float16' codecs '40 MB × 10, float16' 4 0.8
   target_row '40 MB × 10, int8' codecs '40 MB × 10, int8' 4 0.5
-  target_row "aggregator's CPU per float32 round, 40 MB × 10" rounds '40 MB × 10' 5 1.5 ' s'
+  target_row "aggregator's CPU per float32 round, 40 MB × 10" rounds '40 MB × 10' 5 1.0 ' s'
   target_row 'bytes on the loopback over (3N+1)·M, 40 MB × 10' rounds '40 MB × 10' 9 1.02
   target_row "aggregator's peak memory, 40 MB × 10 (60 MB + 4 models)" rounds '40 MB × 10' 10 220 ' MB'
   target_row "aggregator's peak memory, 40 MB × 50" huge '40 MB × 50' 10 220 ' MB'
