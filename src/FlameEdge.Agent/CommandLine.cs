@@ -37,7 +37,11 @@ internal sealed class CommandLine
         try
         {
             var settings = IsAsked(parsed) ? ClientSettings.Missing(parsed) : [];
-            parsed = settings.Count == 0 ? parsed : verbs.Parse(Completed(written, settings));
+            if (settings.Count != 0)
+{
+parsed = verbs.Parse(Completed(written, settings));
+}
+
             if (parsed.Action is ParseErrorAction)
             {
                 foreach (var problem in ParseFaults.Of(parsed))

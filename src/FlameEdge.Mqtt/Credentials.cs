@@ -133,7 +133,8 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         Reading("key", keyFile, () => File.OpenRead(keyFile).Dispose());
         var certificate = Joined(file, keyFile);
         var now = time.GetUtcNow().UtcDateTime;
-        var (from, until) = (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
+        var from = certificate.NotBefore.ToUniversalTime();
+var until = certificate.NotAfter.ToUniversalTime();
         if (now > until || now < from)
         {
             certificate.Dispose();

@@ -16,7 +16,8 @@ internal static class EmbeddedTls
     public static MqttServerOptionsBuilder AddListener(MqttServerOptionsBuilder builder, EmbeddedBrokerOptions options, int port)
     {
         var files = new Credentials(new MqttOptions { CaFile = options.CaFile, CertificateFile = options.CertificateFile, KeyFile = options.KeyFile }, TimeProvider.System);
-        var (authorities, certificate) = (files.Authorities(), files.Certificate());
+        var authorities = files.Authorities();
+var certificate = files.Certificate();
         if (authorities is null || certificate is null)
         {
             throw new CredentialsException("the embedded broker needs a file of authorities, a certificate and its key for TLS: give all three");

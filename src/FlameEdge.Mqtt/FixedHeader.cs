@@ -25,7 +25,8 @@ internal readonly record struct FixedHeader(byte First, int Bytes, int BodyBytes
     /// <exception cref="MQTTnet.Exceptions.MqttProtocolViolationException">It has no end.</exception>
     public static bool TryReadLength(ReadOnlySpan<byte> bytes, out int length, out int lengthBytes)
     {
-        (length, lengthBytes) = (0, 0);
+        length = 0;
+lengthBytes = 0;
         foreach (var part in bytes[..Math.Min(bytes.Length, LongestLength)])
         {
             length |= (part & 0x7F) << (7 * lengthBytes++);

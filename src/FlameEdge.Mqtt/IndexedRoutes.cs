@@ -80,7 +80,8 @@ internal sealed class IndexedRoutes
 
     private void Add(InterceptingSubscriptionEventArgs added)
     {
-        var (client, filter) = (added.ClientId, added.TopicFilter.Topic);
+        var client = added.ClientId;
+var filter = added.TopicFilter.Topic;
         var level = LastLevel(filter);
         var filters = _routes.GetValueOrDefault(level) ?? (_routes[level] = new(StringComparer.Ordinal));
         var clients = filters.GetValueOrDefault(filter) ?? (filters[filter] = new(StringComparer.Ordinal));

@@ -241,7 +241,12 @@ internal sealed class MqttConnection : IAsyncDisposable
     }
 
     /// <summary>Asks the broker for a sign of life. It does not wait: on a stalled line the ping is behind other packets.</summary>
-    public void Ping() => asking = asking.IsCompleted ? tasks.Start(AskAsync) : asking;
+    public void Ping() {
+if (asking.IsCompleted)
+{
+asking = tasks.Start(AskAsync);
+}
+}
 
     /// <summary>Says good-bye, so that the broker keeps the will to itself.</summary>
     public async Task CloseAsync(TimeSpan bound)

@@ -222,7 +222,11 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         await CallerThread.LeaveAsync();
 
         // Each session moves from node to node by itself.
-        options = options.IsCluster ? options.Copy() : options;
+        if (options.IsCluster)
+{
+options = options.Copy();
+}
+
         var session = new MqttSession(options, agent, time ?? TimeProvider.System, loggers ?? NullLoggerFactory.Instance);
         try
         {

@@ -30,7 +30,8 @@ internal sealed class TopicListener : IAsyncDisposable
             Take,
             time,
             NullLogger.Instance);
-        (Own, Others) = (new(_link), new(_link));
+        Own = new(_link);
+Others = new(_link);
     }
 
     /// <summary>FlameEdge's topics.</summary>

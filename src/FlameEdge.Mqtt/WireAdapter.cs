@@ -68,7 +68,10 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
 
     public Task DisconnectAsync(CancellationToken cancellationToken) => channel.DisconnectAsync(cancellationToken);
 
-    public void ResetStatistics() => (BytesReceived, BytesSent) = (0, 0);
+    public void ResetStatistics() {
+BytesReceived = 0;
+BytesSent = 0;
+}
 
     public void Dispose()
     {
@@ -253,7 +256,8 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
         for (var left = header.BodyBytes; ;)
         {
             var here = Math.Min(left, end - start);
-            (start, left) = (start + here, left - here);
+            start = start + here;
+left = left - here;
             if (left == 0)
             {
                 return true;
@@ -285,7 +289,8 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
     {
         var have = end - start;
         small.AsSpan(start, have).CopyTo(large);
-        (start, end) = (0, 0);
+        start = 0;
+end = 0;
         if (acknowledgements.WrittenCount > 0)
         {
             await AcknowledgeAsync(cancellationToken);

@@ -12,7 +12,12 @@ public sealed class FlameEdgeResult : IDisposable
     private readonly string? _note;
     private FlameEdgeModel? _model;
 
-    internal FlameEdgeResult(string folder, bool isTemporary, JobResult? record, string? note) => (Folder, _isTemporary, _record, _note) = (folder, isTemporary, record, note);
+    internal FlameEdgeResult(string folder, bool isTemporary, JobResult? record, string? note) {
+Folder = folder;
+_isTemporary = isTemporary;
+_record = record;
+_note = note;
+}
 
     /// <summary>The folder with all files of the run: <c>result.json</c>, <c>predictor.onnx</c>, <c>personal/</c> and others.</summary>
     public string Folder { get; }

@@ -22,7 +22,10 @@ internal sealed class ViewServer : IAsyncDisposable
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(3);
     private readonly WebApplication _app;
 
-    private ViewServer(WebApplication app, Uri address) => (_app, Address) = (app, address);
+    private ViewServer(WebApplication app, Uri address) {
+_app = app;
+Address = address;
+}
 
     /// <summary>What a browser opens. Without a password it holds the key, so only people who see it can use the page.</summary>
     public Uri Address { get; }
@@ -68,7 +71,9 @@ internal sealed class ViewServer : IAsyncDisposable
         var app = builder.Build();
         try
         {
-            var (key, board, client) = (new PageKey(), app.Services.GetRequiredService<DeviceBoard>(), app.Services.GetRequiredService<FlameEdgeClient>());
+            var key = new PageKey();
+var board = app.Services.GetRequiredService<DeviceBoard>();
+var client = app.Services.GetRequiredService<FlameEdgeClient>();
             var requests = new PageRequests(client, time);
             var certificates = app.Services.GetService<CertificateWarning>();
             var beat = new StatusBeat(client, settings["FlameEdge:Mqtt:Broker"] ?? "mqtt://localhost:1883", certificates, time);

@@ -28,7 +28,8 @@ public sealed class ConfigurationTests : IDisposable
         var topic = TopicConfiguration.Of(read, read, new AgentPolicy(), """{ "limits": { "threads": 4 }, "labels": { "site": "north" } }"""u8.ToArray());
 
         Assert.Empty(read.Problems);
-        var (settings, broker) = (read.Settings, read.Settings.Broker);
+        var settings = read.Settings;
+var broker = read.Settings.Broker;
         Assert.Equal(("file", "first", "file", 3), (settings.Name, settings.Prefix, broker.User, settings.Limits.Threads));
         Assert.Equal("mqtt://variable:1", broker.Url.ToString());
         Assert.Equal(("drop-in", folder["agent.d", "10-a.json"] + ":1:13"), (read.Values["prefix"].Layer, read.Values["prefix"].Place));

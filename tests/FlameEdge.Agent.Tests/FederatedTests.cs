@@ -31,7 +31,8 @@ public sealed class FederatedTests : IDisposable
         await top.SaidAsync("round 2/6");
         await first.KillAsync();
         await using var second = RunningProgram.Start(Sample, [.. run, .. Trainers, "--out", folder["trainers"], "--resume"]);
-        var (ended, trained) = (await top.EndAsync(), await second.EndAsync());
+        var ended = await top.EndAsync();
+var trained = await second.EndAsync();
 
         Assert.True((ended.Code, trained.Code) == (ExitCode.Ok, ExitCode.Ok), $"{ended.Code}: {ended.Error}\n{trained.Code}: {trained.Error}");
         Assert.Contains("clipped a change", trained.Output, StringComparison.Ordinal);
@@ -53,7 +54,8 @@ public sealed class FederatedTests : IDisposable
         await using var device = agent.Start([.. run, "--worker", "trainer_0", "--out", folder["device"]]);
         await top.SaidAsync("round 2/3");
         var own = device.MostPrivateBytes();
-        var (ended, trained) = (await top.EndAsync(), await device.EndAsync());
+        var ended = await top.EndAsync();
+var trained = await device.EndAsync();
 
         Assert.True((ended.Code, trained.Code) == (ExitCode.Ok, ExitCode.Ok), $"{ended.Code}: {ended.Error}\n{trained.Code}: {trained.Error}");
         Assert.InRange(own, 1, LargestPrivate);

@@ -32,7 +32,8 @@ public sealed class PrivateFilesTests : IDisposable
     public async Task Who_brings_data_still_gets_there_and_nowhere_else()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows keeps other rights");
-        var (data, results) = (Make("state", "data"), Make("state", "results"));
+        var data = Make("state", "data");
+var results = Make("state", "results");
 
         await RunAsync();
 

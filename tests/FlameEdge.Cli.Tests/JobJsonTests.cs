@@ -71,7 +71,8 @@ public class JobJsonTests : Tool
         Assert.True(code == ExitCode.Ok, error);
         var written = Write("job.json", json);
 
-        var (first, second) = (JobFile.Read(yaml, [], null), JobFile.Read(written, [], null));
+        var first = JobFile.Read(yaml, [], null);
+var second = JobFile.Read(written, [], null);
 
         Assert.Equal("", string.Join('\n', second.Found.All));
         Assert.Equivalent(first.Plan!.Job, second.Plan!.Job, strict: true);

@@ -73,7 +73,8 @@ public sealed class RawSignalTests : IDisposable
     public async Task A_file_and_its_samples_over_MQTT_give_equal_names_and_bits()
     {
         var token = TestContext.Current.CancellationToken;
-        var (loader, dataset) = (new DatasetLoader(), Gears());
+        var loader = new DatasetLoader();
+var dataset = Gears();
         var ofFile = loader.Load(dataset);
         var settings = Settings();
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());

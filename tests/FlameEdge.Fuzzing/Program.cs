@@ -26,7 +26,8 @@ switch (args)
         Console.WriteLine(Replay.Run(ParserOf(target, number), new(folder)));
         return 0;
     case ["try", var target, var number, var folder, var file]:
-        var (run, input) = (new ParserRun(ParserOf(target, number), new(folder), "open"), File.ReadAllBytes(file));
+        var run = new ParserRun(ParserOf(target, number), new(folder), "open");
+var input = File.ReadAllBytes(file);
         File.WriteAllBytes(Path.Combine(folder, "tried.content"), run.ContentOf(input));
         run.Try(input);
         return 0;

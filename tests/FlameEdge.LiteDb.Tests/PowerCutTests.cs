@@ -40,14 +40,16 @@ public sealed class PowerCutTests : IDisposable
 
         void Flush(SafeFileHandle handle)
         {
-            var (newData, newLog) = (Read(path), Read(DatabaseFile.LogOf(path)));
+            var newData = Read(path);
+var newLog = Read(DatabaseFile.LogOf(path));
             cuts.Add((confirmed, Mix(data, newData, random), Mix(log, newLog, random)));
             cuts.Add((confirmed, Mix(data, newData, random), Mix(log, newLog, random)));
             if (Read(handle).AsSpan().SequenceEqual(newData))
             {
                 // The log is emptied next. That reaches the disk at the latest with its next pages.
                 cuts.Add((confirmed, newData, log));
-                (data, log) = (newData, []);
+                data = newData;
+log = [];
             }
             else
             {

@@ -212,10 +212,16 @@ public sealed class DirectPathTests : IAsyncLifetime
         await ExchangeAsync(aggregator, trainer);
     }
 
-    private static void Impatient(MqttOptions options) => (options.Direct.HeartbeatEvery, options.Direct.SilentAfter) = (TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(2));
+    private static void Impatient(MqttOptions options) {
+options.Direct.HeartbeatEvery = TimeSpan.FromMilliseconds(500);
+options.Direct.SilentAfter = TimeSpan.FromSeconds(2);
+}
 
-    private static void ListenBehind(MqttOptions options, int port, TcpProxy cable) =>
-        (options.Direct.FirstPort, options.Direct.LastPort, options.Direct.Announce) = (port, port, $"127.0.0.1:{cable.Port}");
+    private static void ListenBehind(MqttOptions options, int port, TcpProxy cable) {
+options.Direct.FirstPort = port;
+options.Direct.LastPort = port;
+options.Direct.Announce = $"127.0.0.1:{cable.Port}";
+}
 
     private static long DataOf(BrokerRelay relay) => relay.Bytes.Where(kind => kind.Key.Name == "data").Sum(kind => kind.Value);
 
@@ -238,7 +244,8 @@ public sealed class DirectPathTests : IAsyncLifetime
 
     private static async Task ExchangeAsync(Guest aggregator, Guest trainer)
     {
-        var (up, down) = (aggregator.Seat.Messages.Count(), trainer.Seat.Messages.Count());
+        var up = aggregator.Seat.Messages.Count();
+var down = trainer.Seat.Messages.Count();
         await aggregator.Seat.Channel.BroadcastAsync(new Message { Kind = MessageKind.Model, Body = new ReadOnlySequence<byte>(Bytes(up, Size)) }, 1, Never).WaitAsync(Seat.Bound);
         await SendAsync(trainer, Fleet.Aggregator, down);
         await aggregator.Seat.ReceivesAsync(up + 1);

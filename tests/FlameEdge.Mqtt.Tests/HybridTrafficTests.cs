@@ -29,7 +29,8 @@ public class HybridTrafficTests
         var classical = await RunAsync(TestJobs.Flat(Trainers, Spec, Training));
         var hybrid = await RunAsync(TestJobs.Hybrid(Trainers, Groups, Spec, Training));
 
-        var (single, grouped) = (Updates(classical), Updates(hybrid));
+        var single = Updates(classical);
+var grouped = Updates(hybrid);
         Assert.Equal(Trainers * Rounds, single.Count);
         Assert.Equal(Groups * Rounds, grouped.Count);
         Assert.Equal(["trainer_0", "trainer_1"], grouped.Select(update => update.From).Distinct().Order(StringComparer.Ordinal));

@@ -17,7 +17,9 @@ public sealed class MosquittoChannelTests : BrokerContract
         World.Configure = options =>
         {
             options.Transfer.AssemblyFolder = folder.FullName;
-            (options.Transfer.ChunkBytes, options.Transfer.WindowBytes, options.Transfer.BulkConcurrency) = (64 * 1024, 512 * 1024, 2);
+            options.Transfer.ChunkBytes = 64 * 1024;
+options.Transfer.WindowBytes = 512 * 1024;
+options.Transfer.BulkConcurrency = 2;
             options.Transfer.StallAfter = TimeSpan.FromSeconds(3); // What a busy machine asks for twice was not lost with the broker; a request that was may cost three stalls, each twice as long.
         };
         var (aggregator, trainers) = await SitAsync(new Fleet(Senders), Senders);

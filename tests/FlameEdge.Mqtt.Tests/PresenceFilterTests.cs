@@ -34,7 +34,8 @@ public sealed class PresenceFilterTests : IAsyncLifetime
         _server.InterceptingClientEnqueueAsync += enqueue =>
         {
             var isLost = enqueue.ReceiverClientId == s_hub.Value && enqueue.ApplicationMessage.Topic == _lostOnce;
-            (enqueue.AcceptEnqueue, _lostOnce) = (!isLost, isLost ? null : _lostOnce);
+            enqueue.AcceptEnqueue = !isLost;
+_lostOnce = isLost ? null : _lostOnce;
             return Task.CompletedTask;
         };
         await _server.StartAsync();

@@ -26,7 +26,9 @@ public sealed class SameNameTests
             return clock.Elapsed >= Span;
         });
 
-        var (errors, warnings, lines) = (log.Errors.ToList(), log.Warnings.ToList(), log.Lines.ToList());
+        var errors = log.Errors.ToList();
+var warnings = log.Warnings.ToList();
+var lines = log.Lines.ToList();
 
         // A session that ends waits for a connection to take its leave.
         var ending = Task.WhenAll(first.DisposeAsync().AsTask(), second.DisposeAsync().AsTask());

@@ -16,7 +16,8 @@ public sealed class TwoRunsTests
     {
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         var log = new TestLog();
-        var (alpha, beta) = (new Fleet(2, "alpha"), new Fleet(2, "beta"));
+        var alpha = new Fleet(2, "alpha");
+var beta = new Fleet(2, "beta");
         await using var first = Connect(broker, prefix, "alpha", log);
         await using var aggregator = await Seat.TakeAsync(first, alpha.AggregatorEnd());
         await using var early = await Seat.TakeAsync(first, alpha.TrainerEnd(0));

@@ -143,7 +143,10 @@ public sealed class WireAdapterTests
 
     private sealed class Segment : ReadOnlySequenceSegment<byte>
     {
-        public Segment(ReadOnlyMemory<byte> memory, long start) => (Memory, RunningIndex) = (memory, start);
+        public Segment(ReadOnlyMemory<byte> memory, long start) {
+Memory = memory;
+RunningIndex = start;
+}
 
         public Segment Then(ReadOnlyMemory<byte> memory)
         {

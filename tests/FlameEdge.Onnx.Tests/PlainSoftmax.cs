@@ -20,7 +20,8 @@ internal static class PlainSoftmax
     private static (double[] Parameters, double MeanLoss) Train(Dataset data, TrainingSpec training, double[] parameters, float[] correction)
     {
         var anchor = (double[])parameters.Clone();
-        var (first, second) = (new double[parameters.Length], new double[parameters.Length]);
+        var first = new double[parameters.Length];
+var second = new double[parameters.Length];
         var loss = 0.0;
         for (var step = 1; step <= training.Epochs; step++)
         {
@@ -73,13 +74,15 @@ internal static class PlainSoftmax
 
         m = (training.Beta1 * m) + ((1 - training.Beta1) * g);
         u = (training.Beta2 * u) + ((1 - training.Beta2) * g * g);
-        var (mean, square) = (m / (1 - Math.Pow(training.Beta1, step)), u / (1 - Math.Pow(training.Beta2, step)));
+        var mean = m / (1 - Math.Pow(training.Beta1, step));
+var square = u / (1 - Math.Pow(training.Beta2, step));
         return p - (training.LearningRate * mean / (Math.Sqrt(square) + training.Epsilon));
     }
 
     private static double Pass(Dataset data, double[] parameters, double[] gradient)
     {
-        var (classes, features) = (data.ClassCount, data.FeatureCount);
+        var classes = data.ClassCount;
+var features = data.FeatureCount;
         var loss = 0.0;
         for (var row = 0; row < data.Count; row++)
         {

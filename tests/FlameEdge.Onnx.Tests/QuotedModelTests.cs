@@ -34,7 +34,9 @@ public class QuotedModelTests
     [MemberData(nameof(Seeds))]
     public void No_reason_holds_what_the_file_holds(ulong seed)
     {
-        var (generator, quoted, failed) = (new PortableRandom(seed, 1), 0, 0);
+        var generator = new PortableRandom(seed, 1);
+var quoted = 0;
+var failed = 0;
         for (var mutant = 0; mutant < 40; mutant++)
         {
             var model = ModelBytes.Classifier();

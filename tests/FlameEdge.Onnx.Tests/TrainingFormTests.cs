@@ -45,7 +45,8 @@ public class TrainingFormTests
     [Fact]
     public void Statistics_move_with_training_and_travel_with_the_parameters() => WithTrainer(trainer =>
     {
-        var (mean, variance) = (trainer.Layout.Entries[^2], trainer.Layout.Entries[^1]);
+        var mean = trainer.Layout.Entries[^2];
+var variance = trainer.Layout.Entries[^1];
         Assert.Equal([ParameterKind.Buffer, ParameterKind.Buffer], [mean.Kind, variance.Kind]);
         var start = trainer.Parameters();
         Assert.Equal([0, 0, 0, 0], start[mean.Offset..(mean.Offset + 4)]);
@@ -142,7 +143,8 @@ public class TrainingFormTests
     // x -> BatchNormalization -> Gemm -> Dropout -> Gemm, everything in training mode.
     private static ModelProto Regularized() => ModelBytes.Of(["N", 4], (writer, x) =>
     {
-        var (mean, variance) = (writer.Tensor([4], [0, 0, 0, 0]), writer.Tensor([4], [1, 1, 1, 1]));
+        var mean = writer.Tensor([4], [0, 0, 0, 0]);
+var variance = writer.Tensor([4], [1, 1, 1, 1]);
         var centred = writer.Op(
             "BatchNormalization",
             3,

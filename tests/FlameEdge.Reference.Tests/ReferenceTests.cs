@@ -38,7 +38,8 @@ public class ReferenceTests
     [MemberData(nameof(Pages))]
     public void The_page_is_what_the_programs_have(string page)
     {
-        var (path, text) = (Path.Combine(Folder, page), Makers[page]());
+        var path = Path.Combine(Folder, page);
+var text = Makers[page]();
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_APPROVE") == "1")
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!); // A page lies in a folder.

@@ -116,7 +116,8 @@ internal sealed class SchemaPage(JsonElement schema)
     {
         if (value.TryGetProperty("$ref", out var reference))
         {
-            var (name, element) = (NameOf(reference), elements.GetProperty(NameOf(reference)));
+            var name = NameOf(reference);
+var element = elements.GetProperty(NameOf(reference));
             return name == "parameter" ? string.Empty
                 : headings.TryGetValue(name, out var heading) ? $"[mapping]({Markdown.Anchor(heading)})"
                 : element.TryGetProperty("title", out var title) ? title.GetString()! // It is a text.

@@ -47,7 +47,8 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
             // Until it is over.
         }
 
-        var (plan, rounds) = (client.ReadJobAsync("described", Token), client.ReadRoundsAsync("described", Token));
+        var plan = client.ReadJobAsync("described", Token);
+var rounds = client.ReadRoundsAsync("described", Token);
 
         Assert.Equal(["trainer", "aggregator"], (await plan).Job.Graph.Roles.Select(static role => role.Name.Value));
         Assert.Equal([("aggregator_0", "edge-1"), ("trainer_0", "edge-1")], (await plan).Workers.Select(static worker => (worker.Id.Value, worker.RunsOn.Value)).Order());
@@ -62,7 +63,8 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
         await using var client = new FlameEdgeClient(fleet.Url);
         await client.SubmitTextAsync(Job("told", rounds: 100_000), "told.yaml", Token);
 
-        var (round, verdicts) = (false, false);
+        var round = false;
+var verdicts = false;
         await foreach (var news in client.WatchNewsAsync("told", Token))
         {
             Assert.Equal("told", news.Job);

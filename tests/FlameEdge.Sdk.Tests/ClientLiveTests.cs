@@ -126,7 +126,8 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
     public async Task A_stream_survives_a_lost_broker_and_ends_with_its_client()
     {
         var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
-        var (port, options) = (broker.Port, new MqttOptions { Broker = broker.Uri, ReconnectAfter = TimeSpan.FromMilliseconds(50), ReconnectAtMost = TimeSpan.FromMilliseconds(200) });
+        var port = broker.Port;
+var options = new MqttOptions { Broker = broker.Uri, ReconnectAfter = TimeSpan.FromMilliseconds(50), ReconnectAtMost = TimeSpan.FromMilliseconds(200) };
         await using var line = await MqttSession.ConnectAsync(options, new("line-1"));
         var client = new FlameEdgeClient(new FlameEdgeClientOptions { Mqtt = options });
         var devices = client.WatchAsync().GetAsyncEnumerator();

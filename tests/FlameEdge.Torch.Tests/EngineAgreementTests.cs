@@ -113,7 +113,8 @@ public class EngineAgreementTests
         torch.Initialize(3);
         onnx.Initialize(3);
 
-        var (expected, got) = (onnx.Evaluate(data, TestContext.Current.CancellationToken), torch.Evaluate(data, TestContext.Current.CancellationToken));
+        var expected = onnx.Evaluate(data, TestContext.Current.CancellationToken);
+var got = torch.Evaluate(data, TestContext.Current.CancellationToken);
 
         Assert.Equal(expected.Loss, got.Loss, 1e-5);
         Assert.Equal(expected.Accuracy, got.Accuracy, 0.002); // a row of equal chances may fall either way

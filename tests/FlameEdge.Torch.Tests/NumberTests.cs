@@ -29,7 +29,8 @@ public class NumberTests
     public void Both_engines_learn_alike(string kind, LossKind loss, int? batch)
     {
         var training = s_huber with { Loss = loss, LearningRate = 0.05, Epochs = 3, BatchSize = batch };
-        var (model, data) = (kind == "mlp" ? TestModels.Mlp("relu", 12) : TestModels.Softmax, Rows(120));
+        var model = kind == "mlp" ? TestModels.Mlp("relu", 12) : TestModels.Softmax;
+var data = Rows(120);
         using var torch = new TorchEngine().Open(model, data, training);
         using var onnx = new OnnxEngine().Open(model, data, training);
         torch.Initialize(3);
@@ -39,7 +40,8 @@ public class NumberTests
 
         Assert.Equal(losses.Item1, losses.Item2, Tolerance);
         Assert.Equal(torch.Parameters(), onnx.Parameters(), TestModels.Close(Tolerance));
-        var (first, second) = (torch.Evaluate(data, default), onnx.Evaluate(data, default));
+        var first = torch.Evaluate(data, default);
+var second = onnx.Evaluate(data, default);
         Assert.Equal(first.Loss, second.Loss, Tolerance);
         Assert.Equal(["power", "temperature"], first.Numbers!.Select(number => number.Label));
         Assert.All(first.Numbers!.Zip(second.Numbers!), pair => Assert.Equal(1, pair.First.Mae / pair.Second.Mae, 1e-3));

@@ -16,7 +16,9 @@ internal sealed class OpenPage : IAsyncDisposable
 
     private OpenPage(EmbeddedBroker broker, MqttSession line, ViewServer server)
     {
-        (Broker, Line, _server) = (broker, line, server);
+        Broker = broker;
+Line = line;
+_server = server;
         Browser = NewBrowser();
     }
 

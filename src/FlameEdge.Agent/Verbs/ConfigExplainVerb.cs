@@ -67,7 +67,8 @@ internal static class ConfigExplainVerb
             return;
         }
 
-        var (key, value) = (keys.Max(line => line.Key.Length), Math.Min(48, keys.Max(line => line.Value.Length)));
+        var key = keys.Max(line => line.Key.Length);
+var value = Math.Min(48, keys.Max(line => line.Value.Length));
         foreach (var line in keys)
         {
             output.WriteLine($"{line.Key.PadRight(key)}  {line.Value.PadRight(value)}  {line.Layer}{(line.Place is null ? string.Empty : $" {line.Place}")}");

@@ -49,7 +49,9 @@ internal static class RunVerb
         verb.SetAction(async (parsed, cancellationToken) =>
         {
             var workers = parsed.GetValue(worker) ?? [];
-            var (programs, roles, streams) = (parts.Roles.Names, ChosenWorkers.RolesOf(workers), parsed.InvocationConfiguration);
+            var programs = parts.Roles.Names;
+var roles = ChosenWorkers.RolesOf(workers);
+var streams = parsed.InvocationConfiguration;
             var made = maker?.Make(parsed, arguments, parsed.GetValue(folder), cancellationToken);
             if ((made is null ? arguments.Read(parsed, programs, roles) : made.Read(programs, roles, streams.Error)) is not { } plan)
             {

@@ -62,13 +62,18 @@ internal static class CanoePlots
         using var plot = PlotLook.Begin();
         foreach (var (lane, kind) in s_lanes.Index())
         {
-            var (last, stacked) = (double.NegativeInfinity, 0);
+            var last = double.NegativeInfinity;
+var stacked = 0;
             foreach (var line in seed.Story.Where(line => line.Kind == kind))
             {
                 plot.Add.Marker(line.Batch, lane, MarkerShape.FilledCircle, 11, Palette.Default.GetColor(lane));
                 // Neighbours would write over each other: up to three stand one below the other, the rest are dots.
                 stacked = line.Batch - last < 25 ? stacked + 1 : 0;
-                last = stacked == 0 ? line.Batch : last;
+                if (stacked == 0)
+{
+last = line.Batch;
+}
+
                 if (stacked > 2)
                 {
                     continue;
@@ -91,13 +96,19 @@ internal static class CanoePlots
     {
         var before = seeds.Min(seed => seed.Before.Count);
         var count = before + seeds.Min(seed => seed.After.Count);
-        var (xs, means, lows, highs) = (new double[count], new double[count], new double[count], new double[count]);
+        var xs = new double[count];
+var means = new double[count];
+var lows = new double[count];
+var highs = new double[count];
         for (var i = 0; i < count; i++)
         {
             double[] values = [.. seeds.Select(seed => i < before ? seed.Before[seed.Before.Count - before + i] : seed.After[i - before])];
             var mean = values.Average();
             var error = values.Length < 2 ? 0 : 1.96 * Math.Sqrt(values.Sum(value => (value - mean) * (value - mean)) / (values.Length - 1) / values.Length);
-            (xs[i], means[i], lows[i], highs[i]) = (i - before + 1, mean, mean - error, mean + error);
+            xs[i] = i - before + 1;
+means[i] = mean;
+lows[i] = mean - error;
+highs[i] = mean + error;
         }
 
         var shade = plot.Add.FillY(xs, lows, highs);

@@ -51,7 +51,8 @@ internal sealed class CanoeProgress(TextWriter error, int total)
             if (open != now)
             {
                 Flush();
-                (open, seeds) = (now, 0);
+                open = now;
+seeds = 0;
             }
 
             seeds++;
@@ -65,6 +66,7 @@ internal sealed class CanoeProgress(TextWriter error, int total)
             error.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{open.Dataset} {open.Workload} {open.Method}: {seeds} seeds in {TimeProvider.System.GetElapsedTime(since).TotalSeconds:0.0} s"));
         }
 
-        (since, seeds) = (TimeProvider.System.GetTimestamp(), 0);
+        since = TimeProvider.System.GetTimestamp();
+seeds = 0;
     }
 }

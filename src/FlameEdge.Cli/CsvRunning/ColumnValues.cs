@@ -69,14 +69,17 @@ internal sealed partial class ColumnValues(string name)
     {
         var reason = ColumnUse.WhyNot(column);
         WhyNoFeature = Rows == 0 || WhyNoFeature == ColumnUse.Empty ? reason : WhyNoFeature ?? (reason == ColumnUse.Empty ? null : reason);
-        (Rows, _numbers, _others) = (Rows + column.Values.Count, _numbers + column.Numbers, _others + column.Odd.Count);
+        Rows = Rows + column.Values.Count;
+_numbers = _numbers + column.Numbers;
+_others = _others + column.Odd.Count;
         Files++;
         var seen = new HashSet<double>();
         for (var row = 0; row < column.Values.Count; row++)
         {
             if (column.Values[row] is var value && !double.IsNaN(value))
             {
-                (Least, Most) = (Math.Min(Least, value), Math.Max(Most, value));
+                Least = Math.Min(Least, value);
+Most = Math.Max(Most, value);
                 HasFractions |= !double.IsInteger(value);
                 _differsInEachRow = _differsInEachRow && !HasFractions && (seen.Count >= MostTexts || seen.Add(value));
                 if (_codes.Count <= MostCodes)

@@ -13,7 +13,8 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     /// <exception cref="TopologyException">One of them names no key of the job.</exception>
     public SpecMapping TreeOf(CsvJob job)
     {
-        var (tree, problems) = (job.Tree(), new SpecProblems());
+        var tree = job.Tree();
+var problems = new SpecProblems();
         SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
         return Unless(problems, tree);
     }
@@ -22,7 +23,8 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     /// <inheritdoc cref="TreeOf" path="/exception"/>
     public (CsvSpec Csv, string? Predict, ModelSpec Model) Basics(IReadOnlyList<string> paths)
     {
-        var (tree, problems) = (TreeOf(new CsvJob(paths, string.Empty, new() { Kind = ModelSpec.TreesKind })), new SpecProblems());
+        var tree = TreeOf(new CsvJob(paths, string.Empty, new() { Kind = ModelSpec.TreesKind }));
+var problems = new SpecProblems();
         var csv = EntryOf(tree) is { } entry
             ? new CsvFormReader(new Fields(entry, "dataset", JobKeys.Dataset, problems)).Read()
             : new CsvSpec();

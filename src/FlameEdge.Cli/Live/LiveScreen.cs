@@ -83,7 +83,8 @@ internal sealed class LiveScreen(DeviceText text)
 
     private string[] Details(DeviceReading? device, int width, int lines)
     {
-        var (alarm, question) = (device?.Alarm?.Value, device?.Question?.Value);
+        var alarm = device?.Alarm?.Value;
+var question = device?.Question?.Value;
         var asked = AnswerKeys.Asked(device);
         askedId = asked?.Id;
         return

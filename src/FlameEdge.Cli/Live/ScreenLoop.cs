@@ -56,7 +56,8 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
         screen.IsConnected = isConnected();
         if (next.Notice is { } notice)
         {
-            (screen.Notice, noticeAt) = (notice, time.GetTimestamp());
+            screen.Notice = notice;
+noticeAt = time.GetTimestamp();
         }
         else if (time.GetElapsedTime(noticeAt) > NoticeStays)
         {

@@ -96,7 +96,8 @@ internal sealed class PrometheusText
 
     private void AddHistogram(string name, string labels, ref readonly MetricPoint point)
     {
-        var (sum, before) = (0L, labels.Length > 0 ? labels + "," : labels);
+        var sum = 0L;
+var before = labels.Length > 0 ? labels + "," : labels;
         foreach (var bucket in point.GetHistogramBuckets())
         {
             sum += bucket.BucketCount;

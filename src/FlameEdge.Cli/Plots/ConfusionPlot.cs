@@ -53,7 +53,8 @@ public static class ConfusionPlot
         var size = matrix.Classes.Count;
         for (var cell = 0; cell < size * size; cell++)
         {
-            var (actual, predicted) = (cell / size, cell % size);
+            var actual = cell / size;
+var predicted = cell % size;
             var text = plot.Add.Text(matrix[actual, predicted].ToString(CultureInfo.InvariantCulture), predicted, size - 1 - actual);
             text.LabelAlignment = Alignment.MiddleCenter;
             text.LabelFontName = PlotFont.Name;

@@ -30,7 +30,8 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     /// <summary>Writes a PNG. Of many devices and signals it shows those with the most alarms, and its first line reports that.</summary>
     public void Write(string path)
     {
-        var (names, fields) = (outcome.Setup.Plan.Devices, outcome.Setup.Rows.Fields);
+        var names = outcome.Setup.Plan.Devices;
+var fields = outcome.Setup.Rows.Fields;
         var devices =
             Enumerable.Range(0, names.Count).OrderByDescending(device => outcome.Unusual.Count(alarm => alarm.Device == names[device]))
             .Take(MostDevices).Order().ToList();
@@ -75,7 +76,8 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         using var face = PlotFont.Open();
         using var font = new SKFont(face, TextSize);
         using var paint = new SKPaint { IsAntialias = true };
-        var (x, y) = ((float)Left, (HeadHeight + TextSize) / 2f);
+        var x = (float)Left;
+var y = (HeadHeight + TextSize) / 2f;
         (Color Color, string Text)[] keys = [(Alarm, "alarm"), (Silence, "values missing"), (Fault, "known fault"), (Colors.White, remark)];
         foreach (var (color, text) in keys.Where(key => key.Color != Fault || outcome.Score is not null))
         {

@@ -10,7 +10,8 @@ internal static class KnownFaults
     /// <exception cref="Diagnostics.DatasetException">The file of faults is missing or broken.</exception>
     public static IReadOnlyList<KnownFault>? Of(ReplayRequest request, ReplaySetup setup)
     {
-        var (rows, notes) = (setup.Rows, setup.Notes);
+        var rows = setup.Rows;
+var notes = setup.Notes;
         var listed = request.Faults is { } path ? FaultFile.Read(path, setup.Plan.Devices, request.Recording.Zone, notes) : null;
         var labelled = request.Recording.Label is null ? null : LabelledFaults.Of(rows, setup.Plan.Dataset.Classes.FirstOrDefault(), notes);
         if (listed is null && labelled is null)

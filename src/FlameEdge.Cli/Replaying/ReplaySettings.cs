@@ -61,7 +61,11 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
             throw new TopologyException($"--set {path}: '{text}' is no valid JSON; write a list like '[\"a\", \"b\"]', with the quotes");
         }
 
-        value = key.Inner.Count == 0 && value is SpecSequence { Items: [var only] } ? only : value;
+        if (key.Inner.Count == 0 && value is SpecSequence { Items: [var only] })
+{
+value = only;
+}
+
         var item = key.List == TelemetryList ? Telemetry : Monitor;
         var items = new NamedItems(key.List, JsonSpecReader.Read(ListOf(item), key.List, problems));
         if ((items.Change(key, value) ?? (items.Node.Items.Count == 1 ? null : $"change only the item '{Name}'")) is { } fault)

@@ -52,7 +52,8 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
 
     private void WriteRecording()
     {
-        var (dataset, pace) = (outcome.Setup.Plan.Dataset, _rows.Pace);
+        var dataset = outcome.Setup.Plan.Dataset;
+var pace = _rows.Pace;
         var every = pace == TimeSpan.Zero ? string.Empty
             : pace.TotalSeconds < 1 ? Invariant($", one every {pace.TotalMilliseconds:0.###} ms")
             : $", one every {TimeWords.Of(pace)}";

@@ -36,7 +36,8 @@ internal sealed class HeardSensors(string prefix, IReadOnlyList<string> filters,
     public Proposal Propose(JsonObject? settings)
     {
         var (topics, skipped, limits) = _survey.Read();
-        var (now, isFirst) = (Seconds, Interlocked.Increment(ref _proposals) == 1);
+        var now = Seconds;
+var isFirst = Interlocked.Increment(ref _proposals) == 1;
         var settled = topics.FindAll(topic => isFirst || topic.FirstSeconds <= Math.Max(LateSeconds, now - SettlingSeconds));
         var existing = settings?["telemetry"] as JsonArray ?? [];
         var found = new DatasetProposal(settled, new(filters, now)

@@ -16,7 +16,9 @@ internal static class ListCommand
     public static async Task RunAsync(
         SearchArguments arguments, ParseResult parsed, string agent, TimeProvider time, CancellationToken cancellationToken)
     {
-        var (filters, listening, streams) = (arguments.Filters(parsed), arguments.Listening(parsed), parsed.InvocationConfiguration);
+        var filters = arguments.Filters(parsed);
+var listening = arguments.Listening(parsed);
+var streams = parsed.InvocationConfiguration;
         if (!arguments.Broker.IsGiven(parsed))
         {
             throw new TopologyException("watch --list needs your sensors' broker: name it with --broker, such as --broker mqtt://plant");

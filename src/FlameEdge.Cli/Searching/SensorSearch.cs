@@ -24,7 +24,10 @@ internal sealed class SensorSearch : IAsyncDisposable
 
     private SensorSearch(TopicListener listener, HeardSensors heard, TimeSpan patience, TimeProvider time)
     {
-        (_listener, _heard, _patience, _time) = (listener, heard, patience, time);
+        _listener = listener;
+_heard = heard;
+_patience = patience;
+_time = time;
         _tasks = new(error => _faults.Enqueue($"The search has stopped listening: {error.Message.TrimEnd('.')}."));
     }
 

@@ -229,7 +229,8 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
 
     private void PutPolicy(string name)
     {
-        var (file, fleet) = (Path.Combine(Of(name), PolicyFile), File.ReadAllText(Of(PolicyFile)));
+        var file = Path.Combine(Of(name), PolicyFile);
+var fleet = File.ReadAllText(Of(PolicyFile));
         Put(file, File.Exists(file) ? PolicyText.Updated(File.ReadAllText(file), fleet) : fleet);
     }
 

@@ -33,7 +33,8 @@ internal sealed record FleetMembers
     /// <exception cref="TopologyException">The file cannot be read.</exception>
     public static FleetMembers Read(string folder)
     {
-        var (file, identity) = (Path.Combine(folder, FileName), Path.Combine(folder, "identity"));
+        var file = Path.Combine(folder, FileName);
+var identity = Path.Combine(folder, "identity");
         if (!File.Exists(file))
         {
             return new();

@@ -50,7 +50,8 @@ internal sealed class MemberArguments
     /// <exception cref="TopologyException">It names topics without sensors.</exception>
     public FleetMembers Read(ParseResult parsed)
     {
-        var (sensors, topics) = (Split(parsed.GetValue(_sensors)), parsed.GetValue(_sensorTopics) ?? []);
+        var sensors = Split(parsed.GetValue(_sensors));
+var topics = parsed.GetValue(_sensorTopics) ?? [];
         if (sensors.Count == 0 && topics.Length > 0)
         {
             throw new TopologyException("--sensor-topics belongs to sensors: name them with --sensors plug-1,plug-2");

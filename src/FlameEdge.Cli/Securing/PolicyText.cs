@@ -27,7 +27,8 @@ internal static class PolicyText
     /// <exception cref="TopologyException">One of the texts is no policy.</exception>
     public static string Updated(string member, string fleet)
     {
-        var (policy, common) = (Read(member), Read(fleet));
+        var policy = Read(member);
+var common = Read(fleet);
         foreach (var key in OfFleet.Where(common.ContainsKey))
         {
             policy[key] = common[key]?.DeepClone();

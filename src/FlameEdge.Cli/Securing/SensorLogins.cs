@@ -24,7 +24,8 @@ internal sealed class SensorLogins(string fleet, string hashes)
     /// <exception cref="StateException">The password is empty, or a file cannot be written.</exception>
     public bool Give(string name)
     {
-        var (file, book) = (FileOf(name), new PasswordBook(hashes));
+        var file = FileOf(name);
+var book = new PasswordBook(hashes);
         if (!File.Exists(file))
         {
             if (Has(name))

@@ -42,7 +42,8 @@ internal static class CanoeStoryVerb
             return;
         }
 
-        var (mine, others) = (story.Curve(target), alone?.Curve(target));
+        var mine = story.Curve(target);
+var others = alone?.Curve(target);
         Show(output, mine, others);
         output.WriteLine($"{target}: {story.Requests} requests, packets of {story.PacketBytes} bytes in all");
         if (picture is not null)

@@ -79,7 +79,8 @@ internal static class ControllerVerb
         InvocationConfiguration streams,
         CancellationToken cancellationToken)
     {
-        var (name, folder) = (settings.Name, settings.State);
+        var name = settings.Name;
+var folder = settings.State;
         PrivateFiles.Keep(folder);
 
         // People want to see when a standby has a copy, and which controller is in charge.
@@ -94,7 +95,8 @@ internal static class ControllerVerb
 
         async Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
         {
-            var (at, watch) = (string.Join(',', options.Brokers.Addresses), WatchCommand.Of(options, name, settings.IsStandby));
+            var at = string.Join(',', options.Brokers.Addresses);
+var watch = WatchCommand.Of(options, name, settings.IsStandby);
             streams.Output.WriteLine($"controller '{name}' at {at}, state in {Path.GetFullPath(folder)}; watch: {watch}");
             await streams.Output.FlushAsync(cancellationToken);
             if (server is null)

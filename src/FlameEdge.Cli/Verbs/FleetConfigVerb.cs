@@ -30,7 +30,8 @@ internal static class FleetConfigVerb
         verb.SetAction(async (parsed, cancellationToken) =>
         {
             var change = ConfigChange.Of(parsed.GetValue(set) ?? [], parsed.GetValue(remove) ?? []);
-            var (isNew, output) = (parsed.GetValue(replace), parsed.InvocationConfiguration.Output);
+            var isNew = parsed.GetValue(replace);
+var output = parsed.InvocationConfiguration.Output;
             var saved = parsed.GetValue(from) is { } file ? ConfigTexts.Read(file) : null;
             await using var session = await asking.ConnectAsync(parsed, cancellationToken);
             var texts = await ConfigTexts.ReadAsync(session, name => FileSystemName.MatchesSimpleExpression(parsed.GetValue(pattern), name, ignoreCase: false), saved, cancellationToken);
@@ -93,7 +94,10 @@ internal static class FleetConfigVerb
             else if (answers?.GetValueOrDefault(agent) is not { } report)
             {
                 output.WriteLine($"{agent}: posted, but it has not answered within {patience.TotalSeconds:0.#} s; `flame-edge fleet show {agent}` shows which configuration it uses");
-                code = code == ExitCode.Ok ? ExitCode.TimedOut : code;
+                if (code == ExitCode.Ok)
+{
+code = ExitCode.TimedOut;
+}
             }
             else if (report.Refused.Count > 0)
             {

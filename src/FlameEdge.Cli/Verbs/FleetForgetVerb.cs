@@ -30,7 +30,9 @@ internal static class FleetForgetVerb
         var asking = new OperatorArguments(verb, hasFormat: false);
         verb.SetAction(async (parsed, cancellationToken) =>
         {
-            var (agent, isBack, output) = (parsed.GetValue(name)!, parsed.GetValue(undo), parsed.InvocationConfiguration.Output); // not null: it is required
+            var agent = parsed.GetValue(name)!;
+var isBack = parsed.GetValue(undo);
+var output = parsed.InvocationConfiguration.Output; // not null: it is required
             if (!SafeName.IsSafe(agent))
             {
                 throw new TopologyException($"'{agent}' cannot be an agent's name; `flame-edge fleet list` shows the agents");

@@ -18,7 +18,8 @@ internal static class FleetReplaceVerb
         var asking = new OperatorArguments(verb, hasFormat: false);
         verb.SetAction(async (parsed, cancellationToken) =>
         {
-            var (old, next) = (parsed.GetValue(former)!, parsed.GetValue(agent)!); // not null: they are required
+            var old = parsed.GetValue(former)!;
+var next = parsed.GetValue(agent)!; // not null: they are required
             if (!SafeName.IsSafe(next) || old == next)
             {
                 throw new TopologyException($"'{next}' cannot replace '{old}': give the name of another device");

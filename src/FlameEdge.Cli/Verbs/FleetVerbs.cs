@@ -146,7 +146,8 @@ internal static class FleetVerbs
         var table = Terminal.Table("agent", "state", "profile", "hardware", "memory", "runtimes", "datasets", "work", "why");
         foreach (var agent in fleet)
         {
-            var (birth, hardware) = (agent.Birth, agent.Birth.Hardware);
+            var birth = agent.Birth;
+var hardware = agent.Birth.Hardware;
             table.AddRow(
                 Terminal.Cell(birth.Agent),
                 agent.IsDrained ? $"{agent.Condition}, drained" : agent.Condition,

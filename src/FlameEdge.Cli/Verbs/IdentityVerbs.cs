@@ -111,7 +111,8 @@ internal static class IdentityVerbs
         var verb = new Command("password", "Set a user's password, for fleets without certificates. Mosquitto and the broker that FlameEdge starts read the file.") { name, secret, book };
         verb.SetAction(parsed =>
         {
-            var (user, file) = (parsed.GetValue(name)!, parsed.GetValue(book)!); // An argument is required, the option has a default.
+            var user = parsed.GetValue(name)!;
+var file = parsed.GetValue(book)!; // An argument is required, the option has a default.
             new PasswordBook(file).Set(user, FirstLine(parsed.GetValue(secret)!)); // It is required.
             parsed.InvocationConfiguration.Output.WriteLine($"{user} has a password in {file}");
             return ExitCode.Ok;

@@ -34,7 +34,8 @@ internal static class ModelPredictVerb
             var file = MeasuredFile.Read(parsed.GetValue(rows)!, predictor.Description, decimalMark); // required
             var prediction = new FilePrediction(predictor, file);
             prediction.Standardize(parsed.GetValue(like), decimalMark);
-            var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
+            var output = parsed.InvocationConfiguration.Output;
+var error = parsed.InvocationConfiguration.Error;
             WriteLines(error, file.Warnings.Append(prediction.FewRows).OfType<string>());
 
             // In a file or a pipe the cells are data, and keep all their characters.

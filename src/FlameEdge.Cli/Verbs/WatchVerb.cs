@@ -37,7 +37,9 @@ internal sealed class WatchVerb
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
-        var (streams, time, filters) = (parsed.InvocationConfiguration, TimeProvider.System, _search.Filters(parsed));
+        var streams = parsed.InvocationConfiguration;
+var time = TimeProvider.System;
+var filters = _search.Filters(parsed);
         _modes.Check(parsed, filters);
         if (_replay.Read(parsed) is { } request)
         {

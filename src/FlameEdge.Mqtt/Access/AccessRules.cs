@@ -40,7 +40,8 @@ public static class AccessRules
 
     private static UserAccess OfAgent(AccessRequest request, AgentId agent)
     {
-        var (prefix, name) = (request.Prefix, agent.Value);
+        var prefix = request.Prefix;
+var name = agent.Value;
         var announcements = TopicScheme.AnyDiscovery(request.Discovery, agent);
         return new UserAccess(
             name,

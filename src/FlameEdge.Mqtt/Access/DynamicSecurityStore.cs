@@ -27,7 +27,8 @@ internal sealed class DynamicSecurityStore : IAccessStore
 
     private DynamicSecurityStore(MqttOptions options, string administrator)
     {
-        (this.options, this.administrator) = (options, administrator);
+        this.options = options;
+this.administrator = administrator;
         connection = new MqttConnection(1, message => answers.Writer.TryWrite(message.Payload.ToArray()), static () => { }, new MqttTrafficCounter());
     }
 

@@ -27,7 +27,8 @@ internal static class JobReading
         {
             // The controller numbers the workers of a growing role as devices join, and makes groups from their labels.
             var grows = place.Any(worker => growing.Contains(worker.Role));
-            var (channel, group) = (place.Key.Channel, grows && place.Key.Group == DatasetLabels.AnyGroup ? "+" : place.Key.Group);
+            var channel = place.Key.Channel;
+var group = grows && place.Key.Group == DatasetLabels.AnyGroup ? "+" : place.Key.Group;
             yield return $"{prefix}/here/{job}/{channel}/{group}/+/+";
             IEnumerable<string> to = grows || place.Count() > NamedWorkers
                 ? ["+"]

@@ -14,7 +14,11 @@ internal sealed class RabbitMqStore : IAccessStore
     private readonly string administrator;
     private readonly HttpClient client;
 
-    private RabbitMqStore(MqttOptions options, string administrator, HttpClient client) => (this.options, this.administrator, this.client) = (options, administrator, client);
+    private RabbitMqStore(MqttOptions options, string administrator, HttpClient client) {
+this.options = options;
+this.administrator = administrator;
+this.client = client;
+}
 
     public string? Notice => null;
 

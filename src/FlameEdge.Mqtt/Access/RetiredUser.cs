@@ -36,7 +36,8 @@ internal static class RetiredUser
     // From each line that begins the user's part to the next that begins another's.
     private static (List<string> Part, List<string> Others) Split(string text, Predicate<string> begins, Predicate<string> ends)
     {
-        var (part, rest) = (new List<string>(), new List<string>());
+        var part = new List<string>();
+var rest = new List<string>();
         var isUsers = false;
         foreach (var line in text.Split('\n'))
         {

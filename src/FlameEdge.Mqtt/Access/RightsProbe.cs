@@ -30,8 +30,10 @@ internal static class RightsProbe
 
     private static async Task<bool?> TryAsync(MqttSession session, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var (options, name) = (session.Options, session.Agent.Value);
-        var (forbidden, own) = (Topic(options.Prefix), $"{options.Prefix}/fleet/{name}/probe/rights");
+        var options = session.Options;
+var name = session.Agent.Value;
+        var forbidden = Topic(options.Prefix);
+var own = $"{options.Prefix}/fleet/{name}/probe/rights";
         var version = options.Versions.First(options.ProtocolWanted);
         await using var client = await ProbeClient.ConnectAsync(
             options, name, $"{name}_rights", version, will: null, isLasting: false, TimeSpan.Zero, session.Time, cancellationToken);

@@ -123,7 +123,9 @@ internal sealed partial class ConnectionKeeper(
             }
 
             connection = await retries.ExecuteAsync(async token => await ReconnectAsync(token), stopping);
-            (failures, nextLogged, LastFailure) = (0, 1, null);
+            failures = 0;
+nextLogged = 1;
+LastFailure = null;
             LogBack(clientId, At, connection.Number);
         }
     }

@@ -48,10 +48,16 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     }
 
     /// <summary>A large packet begins.</summary>
-    public void BeginsLarge() => (largeSince, IsReceiving) = (time.GetTimestamp(), true);
+    public void BeginsLarge() {
+largeSince = time.GetTimestamp();
+IsReceiving = true;
+}
 
     /// <summary>A large packet has ended, or its connection has.</summary>
-    public void EndsLarge() => (PacketTime, IsReceiving) = (time.GetElapsedTime(largeSince), false);
+    public void EndsLarge() {
+PacketTime = time.GetElapsedTime(largeSince);
+IsReceiving = false;
+}
 
     /// <summary>A message has come, or a part of one.</summary>
     public void Progressed()
@@ -104,7 +110,8 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <param name="mustAsk">True where the broker should be asked whether it is there.</param>
     public string? Look(out bool mustAsk)
     {
-        var (quiet, unsent) = (Interlocked.Increment(ref looksSinceHeard), Interlocked.Increment(ref looksSinceSent));
+        var quiet = Interlocked.Increment(ref looksSinceHeard);
+var unsent = Interlocked.Increment(ref looksSinceSent);
         mustAsk = KeepAlive > TimeSpan.Zero && (quiet == AskAfter || unsent >= AskAfter);
         if (KeepAlive > TimeSpan.Zero && quiet >= 2 * LooksPerPeriod)
         {

@@ -53,7 +53,11 @@ internal sealed class LineSpeed(TimeProvider time)
             var elapsed = time.GetElapsedTime(since);
             if (bytes == 0 || acknowledged < LeastSample)
             {
-                RoundTrip = bytes > 0 && underWay == 0 ? elapsed : RoundTrip;
+                if (bytes > 0 && underWay == 0)
+{
+RoundTrip = elapsed;
+}
+
                 return;
             }
 
@@ -66,5 +70,8 @@ internal sealed class LineSpeed(TimeProvider time)
         }
     }
 
-    private void Begin() => (acknowledged, since) = (0, time.GetTimestamp());
+    private void Begin() {
+acknowledged = 0;
+since = time.GetTimestamp();
+}
 }

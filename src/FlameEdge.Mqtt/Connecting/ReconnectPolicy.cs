@@ -73,7 +73,8 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     private (TimeSpan Least, TimeSpan Most) Doubled()
     {
         var factor = 1 << Math.Clamp(unproved - 1, 0, 3);
-        var (least, most) = (Further.Least * factor, Further.Most * factor);
+        var least = Further.Least * factor;
+var most = Further.Most * factor;
         return most < Longest.Most ? (least, most) : Longest;
     }
 

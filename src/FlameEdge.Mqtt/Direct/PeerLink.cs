@@ -59,7 +59,14 @@ internal sealed partial class PeerLink : IAsyncDisposable
         TimeProvider time,
         ILogger logger)
     {
-        (this.self, this.agent, this.handshake, this.received, this.relay, this.sent, this.options, this.logger) = (self, agent, handshake, received, relay, sent, options, logger);
+        this.self = self;
+this.agent = agent;
+this.handshake = handshake;
+this.received = received;
+this.relay = relay;
+this.sent = sent;
+this.options = options;
+this.logger = logger;
         queue = new PacketQueue(options.QueueBytes);
         redial = new ResiliencePipelineBuilder { TimeProvider = time, Name = $"dial {agent}" }
             .AddRetry(new RetryStrategyOptions
@@ -120,7 +127,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
             tasks.Add(stopping => ReadAsync(connection, stopping));
             Choose();
             surplus = open.Count > MaximumConnections ? open.First(other => other != best) : null;
-            (isNews, isUnreachable) = (isUnreachable, false);
+            isNews = isUnreachable;
+isUnreachable = false;
             reached.TrySetResult();
         }
 

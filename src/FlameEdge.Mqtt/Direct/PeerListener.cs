@@ -10,7 +10,10 @@ internal sealed class PeerListener : IDisposable
 {
     private readonly TcpListener listener;
 
-    private PeerListener(TcpListener listener, PeerAddress address) => (this.listener, Address) = (listener, address);
+    private PeerListener(TcpListener listener, PeerAddress address) {
+this.listener = listener;
+Address = address;
+}
 
     /// <summary>What is announced.</summary>
     public PeerAddress Address { get; }

@@ -196,7 +196,8 @@ public sealed class PrivateAuthority
         var now = time.GetUtcNow();
 
         // Never outside the authority's own life, which the slack may be.
-        var (first, last) = (new DateTimeOffset(authority.NotBefore.ToUniversalTime(), TimeSpan.Zero), new DateTimeOffset(authority.NotAfter.ToUniversalTime(), TimeSpan.Zero));
+        var first = new DateTimeOffset(authority.NotBefore.ToUniversalTime(), TimeSpan.Zero);
+var last = new DateTimeOffset(authority.NotAfter.ToUniversalTime(), TimeSpan.Zero);
         if (now < first || now >= last)
         {
             throw new StateException($"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u}, which is not now: check this machine's clock, or make a new authority in another folder");

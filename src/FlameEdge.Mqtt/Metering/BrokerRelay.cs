@@ -23,7 +23,8 @@ public sealed class BrokerRelay : IAsyncDisposable
 
     private BrokerRelay(Uri broker, string prefix)
     {
-        (this.broker, topics) = (broker, new TopicScheme(prefix));
+        this.broker = broker;
+topics = new TopicScheme(prefix);
         listener.Start();
 
         // The relay has no log. A failure closes its connection at once, and DisposeAsync throws it.

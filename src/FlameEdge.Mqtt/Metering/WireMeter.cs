@@ -33,7 +33,8 @@ internal sealed class WireMeter(TopicScheme topics, Action<WireKind, int> tally)
             bytes = bytes[1..];
             if (Head() is { } packet)
             {
-                (kind, rest) = (packet.Kind, packet.Bytes - head.Count);
+                kind = packet.Kind;
+rest = packet.Bytes - head.Count;
                 tally(kind, head.Count);
                 head.Clear();
             }

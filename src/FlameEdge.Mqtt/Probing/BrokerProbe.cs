@@ -43,7 +43,9 @@ public sealed class BrokerProbe
             options.RequireUsable();
             await cluster.RunAsync(cancellationToken);
             options = options.Copy();
-            (options.Broker, options.OtherBrokers, options.IsCluster) = (cluster.Reached ?? options.Broker, [], true);
+            options.Broker = cluster.Reached ?? options.Broker;
+options.OtherBrokers = [];
+options.IsCluster = true;
         }
 
         using var deadline = new Deadline(Bound, TimeProvider.System, cancellationToken);
@@ -65,7 +67,10 @@ public sealed class BrokerProbe
     {
         await using var sender = await desk.FirstAsync(cancellationToken);
         await RequireRightsAsync(sender, cancellationToken);
-        var (retained, sessions, subscriptions, flow) = (new RetainedProbe(desk, sender), new SessionProbe(desk, sender), new SubscriptionProbe(desk, sender), new FlowProbe(desk, sender));
+        var retained = new RetainedProbe(desk, sender);
+var sessions = new SessionProbe(desk, sender);
+var subscriptions = new SubscriptionProbe(desk, sender);
+var flow = new FlowProbe(desk, sender);
         var answer = sender.Connection.Answer!; // It is connected.
         int? announced = answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : null;
         var byTopic = await retained.ByTopicAsync(cancellationToken);

@@ -81,7 +81,9 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     {
         var start = TimeProvider.System.GetTimestamp();
         var tried = (int)Math.Clamp(bytesPerSecond * LongestPacket.TotalSeconds, 2 * LeastBytes, Math.Min(announced ?? MostBytes, MostBytes));
-        var (arrived, failed, isLimit) = (LeastBytes, int.MaxValue, false);
+        var arrived = LeastBytes;
+var failed = int.MaxValue;
+var isLimit = false;
 
         // Down in halves to one that arrives, then between the two to a sixteenth.
         while (failed - arrived > arrived / 16 && tried > LeastBytes && TimeProvider.System.GetElapsedTime(start) < BisectionBound)
@@ -97,7 +99,8 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
             }
             else
             {
-                (failed, isLimit) = (tried, fate == Fate.Refused);
+                failed = tried;
+isLimit = fate == Fate.Refused;
             }
 
             tried = arrived > LeastBytes ? arrived + ((failed - arrived) / 2) : tried / 2;

@@ -37,7 +37,8 @@ internal sealed class ProbeClient : IAsyncDisposable
             var attempt = isLasting ? build.Lasting(id, version, isFirst: false, will ?? string.Empty, [1]) : build.Passing(id, version);
             if (will is null)
             {
-                (attempt.Options.WillTopic, attempt.Options.WillPayload) = (null, null);
+                attempt.Options.WillTopic = null;
+attempt.Options.WillPayload = null;
             }
 
             attempt.Options.WillRetain = false;

@@ -126,7 +126,11 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         var echo = new Wakeup();
         await PostAsync(note, cancellationToken);
         await session.Short.ListenAsync("cert", [_topics.To(_name)], _ => echo.Send(), EchoAsync, cancellationToken);
-        _problem = _mayRead ? null : _problem;
+        if (_mayRead)
+{
+_problem = null;
+}
+
         return _mayRead;
 
         async Task EchoAsync(CancellationToken token)

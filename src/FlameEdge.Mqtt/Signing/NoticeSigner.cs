@@ -160,7 +160,8 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             authorities = credentials.Authorities();
             var renewed = credentials.Certificate();
             own?.Dispose();
-            (own, stamp) = (renewed, found);
+            own = renewed;
+stamp = found;
             if (renewed is not null && renewed.PublicKey.Oid.Value != "1.2.840.10045.2.1")
             {
                 LogNoKey(FleetCertificates.NameIn(renewed));

@@ -106,7 +106,8 @@ internal static class SignedText
 
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
-            var (isOurs, name) = (reader.ValueTextEquals(Member), (int)reader.TokenStartIndex);
+            var isOurs = reader.ValueTextEquals(Member);
+var name = (int)reader.TokenStartIndex;
             reader.Read();
             var value = (int)reader.TokenStartIndex;
             reader.Skip();

@@ -15,7 +15,8 @@ internal static class TrainableFile
     /// <exception cref="ModelMismatchException">There is no such file, it is refused, or it is not a model that can be understood.</exception>
     public static ForwardGraph Read(DataFolder folder, string path)
     {
-        var (model, name) = (ModelFile.Read(folder, path), Path.GetFileName(path));
+        var model = ModelFile.Read(folder, path);
+var name = Path.GetFileName(path);
         ClassifierHead.Remove(model.Graph);
         MergedTensors.Separate(model.Graph, name);
         LiftedConstants.Restore(model.Graph);

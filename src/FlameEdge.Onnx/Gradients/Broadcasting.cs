@@ -35,7 +35,8 @@ internal static class Broadcasting
         var axes = Enumerable.Range(0, leading).Select(axis => (long)axis).ToList();
         for (var axis = 0; axis < target.Dimensions.Count; axis++)
         {
-            var (own, whole) = (target.Dimensions[axis], output.Dimensions[axis + leading]);
+            var own = target.Dimensions[axis];
+var whole = output.Dimensions[axis + leading];
             if (own == 1 && whole != 1)
             {
                 axes.Add(axis + leading);
@@ -54,7 +55,8 @@ internal static class Broadcasting
     private static Value UndoAtRunTime(Value gradient, Value target)
     {
         var graph = target.Graph;
-        var (whole, own) = (gradient.Shape(), target.Shape());
+        var whole = gradient.Shape();
+var own = target.Shape();
         var one = Tensors.Of("", [1], [1L]);
         var ones = graph.Op("ConstantOfShape", [whole.Shape() - own.Shape()], Attributes.Of("value", one));
         var padded = graph.Op("Concat", [ones, own], Attributes.Of("axis", 0));

@@ -57,7 +57,8 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     /// <summary>Adds a gradient of the output's shape to an input that was broadcast to it: sums over what was repeated.</summary>
     public void GiveBroadcast(int index, Value gradient)
     {
-        var (own, whole) = (TypeOf(Input(index)), TypeOf(Output()));
+        var own = TypeOf(Input(index));
+var whole = TypeOf(Output());
         Give(index, own?.Dimensions.Count > whole?.Dimensions.Count
             ? throw Refusal($"its input {index} has more axes than its output")
             : Broadcasting.Undo(gradient, whole, Input(index), own));

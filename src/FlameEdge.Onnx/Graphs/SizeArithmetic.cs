@@ -16,7 +16,8 @@ internal sealed class SizeArithmetic
 
     public SizeArithmetic(ForwardGraph forward, ValueTypes types)
     {
-        (_forward, _types) = (forward, types);
+        _forward = forward;
+_types = types;
         foreach (var node in forward.Graph.Node)
         {
             if (node.Output.Count == 1 && Follow(node) is { Length: <= MaxCount } sizes)
@@ -64,7 +65,8 @@ internal sealed class SizeArithmetic
 
     private string?[]? Gather(NodeProto node)
     {
-        var (sizes, indices) = (Of(node.Input[0]), _types.ConstantOf(node.Input[1]));
+        var sizes = Of(node.Input[0]);
+var indices = _types.ConstantOf(node.Input[1]);
         return sizes is not null && indices is not null && indices.All(index => index >= -sizes.Length && index < sizes.Length)
             ? [.. indices.Select(index => sizes[index < 0 ? index + sizes.Length : index])]
             : null;
@@ -98,7 +100,8 @@ internal sealed class SizeArithmetic
 
     private static string?[] Range(string?[] sizes, long start, long end)
     {
-        var (from, to) = ((int)Place(start), (int)Place(end));
+        var from = (int)Place(start);
+var to = (int)Place(end);
         return from < to ? sizes[from..to] : [];
 
         long Place(long index) => Math.Clamp(index < 0 ? index + sizes.Length : index, 0, sizes.Length);

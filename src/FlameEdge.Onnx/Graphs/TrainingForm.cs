@@ -75,7 +75,8 @@ internal sealed class TrainingForm
             graph.Node.Insert(graph.Node.IndexOf(node) + 1, kept);
         }
 
-        var (x, y) = (node.Input[0], node.Output[0]);
+        var x = node.Input[0];
+var y = node.Output[0];
         node.OpType = "Mul";
         node.Input.Clear();
         node.Input.Add([x, mask.Name]);
@@ -104,7 +105,11 @@ internal sealed class TrainingForm
                 throw TrainingModes.Refusal(node, forward, $"its running statistic '{statistic}' belongs to another node as well");
             }
 
-            node.Output[index] = node.Output[index].Length > 0 ? node.Output[index] : writer.Fresh($"{node.Output[0]}.next{index}");
+            if (!(node.Output[index].Length > 0))
+{
+node.Output[index] = writer.Fresh($"{node.Output[0]}.next{index}");
+}
+
             _buffers.Add(new StateBuffer(statistic, node.Output[index]));
         }
     }

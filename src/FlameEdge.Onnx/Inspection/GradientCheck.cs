@@ -191,7 +191,8 @@ public sealed class GradientCheck : IDisposable
         foreach (var output in _outputs)
         {
             var weights = _weights[WeightOf(output)].GetTensorDataAsSpan<float>();
-            var (high, low) = (above[output].Values, below[output].Values);
+            var high = above[output].Values;
+var low = below[output].Values;
             for (var i = 0; i < high.Length; i++)
             {
                 difference += weights[i] * ((double)high[i] - low[i]);

@@ -19,7 +19,8 @@ internal sealed class DistillationLoss(string logits, string labels, string teac
         var z = graph.Existing(logits);
         var t = Target.Values(teacher).Append(graph, types, logits);
         var rows = z.Size(0).ToFloat().Reshape([]);
-        var (logP, logQ) = (Softened(z), Softened(t));
+        var logP = Softened(z);
+var logQ = Softened(t);
         var q = logQ.Exp();
 
         // d(T² KL)/dz = T (p - q) / N.

@@ -9,7 +9,10 @@ internal sealed class Target
 {
     private readonly string _input;
 
-    private Target(string input, bool isClass) => (_input, IsClass) = (input, isClass);
+    private Target(string input, bool isClass) {
+_input = input;
+IsClass = isClass;
+}
 
     /// <summary>True where the target of a row is one for its class and zero for the others.</summary>
     public bool IsClass { get; }

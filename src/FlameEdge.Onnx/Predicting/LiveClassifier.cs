@@ -14,7 +14,8 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
 
     private LiveClassifier(Predictor predictor, int[] places)
     {
-        (_predictor, _places) = (predictor, places);
+        _predictor = predictor;
+_places = places;
         _row = new float[places.Length];
     }
 

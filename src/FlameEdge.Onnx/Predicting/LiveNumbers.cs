@@ -18,7 +18,8 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
     /// <exception cref="ModelMismatchException">It needs values that windows do not have.</exception>
     public LiveNumbers(Predictor predictor, string name, IReadOnlyList<string> values)
     {
-        var (description, columns) = (predictor.Description, predictor.Columns);
+        var description = predictor.Description;
+var columns = predictor.Columns;
         DescribedFeature[] older = [.. description.Features.Where(static feature => feature.Kind == "lag")];
         _places = [.. columns.Numbers.Select(column => Array.FindIndex(older, feature => feature.Input == column) is >= 0 and var at && PlaceOf(older[at].Column, values) >= 0 ? values.Count + at : PlaceOf(column, values))];
         string[] missing = [.. columns.Numbers.Where((_, index) => _places[index] < 0), .. columns.Texts];

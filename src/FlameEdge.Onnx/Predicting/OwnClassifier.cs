@@ -23,7 +23,9 @@ internal sealed class OwnClassifier : IWindowClassifier
             throw new ModelMismatchException($"{name} does not name its classes; give the dataset 'classes' in the order of the model's outputs");
         }
 
-        (_name, Classes, _probabilities) = (name, classes, new float[classes.Count]);
+        _name = name;
+Classes = classes;
+_probabilities = new float[classes.Count];
         _session = Sessions.Open(content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
         try
         {

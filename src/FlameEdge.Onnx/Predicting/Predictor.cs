@@ -18,7 +18,10 @@ public sealed class Predictor : IDisposable
 
     private Predictor(PredictorFile file, string name)
     {
-        (Content, Description, Classes, Origin) = (file.Content, file.Description, file.Classes, file.Origin);
+        Content = file.Content;
+Description = file.Description;
+Classes = file.Classes;
+Origin = file.Origin;
         _name = name;
         _session = Sessions.Open(file.Content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
         _inputs = new RowInputs(_session.InputNames, Description);

@@ -37,7 +37,11 @@ internal sealed class GradientPass : IGradientPass
     /// <summary>Opens passes that watch <paramref name="taps"/>; <paramref name="rule"/> tells the trainer's present one.</summary>
     public GradientPass(ClassifierModel model, StateBuffers state, int classCount, IReadOnlyList<TapPoint> taps, Func<StepRule> rule, int threads)
     {
-        (_model, _state, _rule, _threads, _classCount) = (model, state, rule, threads, classCount);
+        _model = model;
+_state = state;
+_rule = rule;
+_threads = threads;
+_classCount = classCount;
         _featureCount = model.SampleShape.Aggregate(1, (product, size) => product * size);
         _samples = new RowTensor(model.SampleShape);
         _logits = new RowTensor([classCount]);

@@ -24,7 +24,8 @@ internal sealed class ShuffledFeed : BatchFeed
         int size)
         : base(data)
     {
-        (_session, _inputs) = (session, inputs);
+        _session = session;
+_inputs = inputs;
         _order = new BatchOrder(data.Count, size);
         _features = new float[size * data.FeatureCount];
         _classes = new long[data.HasNumbers ? 0 : size];

@@ -48,7 +48,11 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     public MqttOptions ReadMqtt()
     {
         var options = configuration.ReadMqtt();
-        options.Broker = configuration.NamesBroker ? options.Broker : EmbeddedBroker ?? options.Broker;
+        if (!configuration.NamesBroker)
+{
+options.Broker = EmbeddedBroker ?? options.Broker;
+}
+
         return options;
     }
 

@@ -42,7 +42,10 @@ internal static class ActiveController
             {
                 lock (gate)
                 {
-                    highest = highest?.Epoch >= birth.Epoch ? highest : birth;
+                    if (!(highest?.Epoch >= birth.Epoch))
+{
+highest = birth;
+}
                 }
             }
         }

@@ -12,7 +12,11 @@ internal sealed class ControllerConfigs
     private readonly OperatorSession session;
     private readonly IReadOnlyDictionary<BulletinTopic, ControllerConfig> known;
 
-    private ControllerConfigs(OperatorSession session, IReadOnlyDictionary<BulletinTopic, ControllerConfig> known, IReadOnlyList<string> agents) => (this.session, this.known, Agents) = (session, known, agents);
+    private ControllerConfigs(OperatorSession session, IReadOnlyDictionary<BulletinTopic, ControllerConfig> known, IReadOnlyList<string> agents) {
+this.session = session;
+this.known = known;
+Agents = agents;
+}
 
     /// <summary>Agents that have announced themselves.</summary>
     public IReadOnlyList<string> Agents { get; }

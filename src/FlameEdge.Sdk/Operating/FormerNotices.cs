@@ -60,7 +60,11 @@ internal static class FormerNotices
 
         bool NoteList(TopicMessage message)
         {
-            list = message.Topic == listTopic ? message.Payload : list;
+            if (message.Topic == listTopic)
+{
+list = message.Payload;
+}
+
             return true;
         }
     }

@@ -28,7 +28,8 @@ internal static class JobNoticeFeed
                     continue;
                 }
 
-                (controller, last) = (sender, status ?? last);
+                controller = sender;
+last = status ?? last;
             }
 
             yield return notice;

@@ -87,7 +87,8 @@ internal sealed record JobParcel(JobId Job, JsonElement Text, IReadOnlyDictionar
 
             var hash = ContentExchange.HashOf(bytes);
             var name = $"files/{hash[..12]}/{Path.GetFileName(source)}";
-            (files[name], content[hash]) = (hash, () => read(source));
+            files[name] = hash;
+content[hash] = () => read(source);
             return name;
         }
     }

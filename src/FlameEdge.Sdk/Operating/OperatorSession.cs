@@ -78,7 +78,8 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             // That was all.
         }
 
-        (Lost, Drained) = (watch.Lost, watch.Drained);
+        Lost = watch.Lost;
+Drained = watch.Drained;
         return found;
 
         void Listen()

@@ -152,7 +152,8 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
 
     private string ReasonOf(MeasuredRows rows, int row)
     {
-        var (numbers, texts) = (predictor.Columns.Numbers, predictor.Columns.Texts);
+        var numbers = predictor.Columns.Numbers;
+var texts = predictor.Columns.Texts;
         var odd = numbers.Where((_, at) => !float.IsFinite(rows.Numbers[(row * numbers.Count) + at]))
             .Concat(texts.Where((_, at) => rows.Texts[at][row].Length == 0)).FirstOrDefault();
         return odd is null ? "the model gives no number for this row" : $"column '{Excerpt.Of(odd)}' is empty or too large";

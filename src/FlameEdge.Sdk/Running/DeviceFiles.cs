@@ -10,7 +10,11 @@ internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices,
     {
         var folder = CommonFolder(paths);
         var extension = ExtensionOf(paths[0]);
-        extension = !HasPlace(extension) && paths.All(path => ExtensionOf(path) == extension) ? extension : string.Empty;
+        if (!(!HasPlace(extension) && paths.All(path => ExtensionOf(path) == extension)))
+{
+extension = string.Empty;
+}
+
         return new(folder, [.. paths.Select(path => Path.GetRelativePath(folder, path)[..^extension.Length])], extension);
     }
 

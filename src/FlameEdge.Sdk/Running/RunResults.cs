@@ -83,7 +83,8 @@ internal sealed class RunResults(
         };
         lock (gate)
         {
-            var (files, place) = (new List<string>(), experiment is null ? string.Empty : $"{worker}/");
+            var files = new List<string>();
+var place = experiment is null ? string.Empty : $"{worker}/";
             Directory.CreateDirectory(Path.Combine(folder, place));
             WriteModel(end.Model, end.Exporter, end.Description, end.Rounds.Count > 0 ? end.Rounds[^1].Round : 0, $"{place}model", $"{place}predictor", files);
             WriteOrRemove(place + ImportanceFile, null, files);
@@ -104,7 +105,8 @@ internal sealed class RunResults(
         lock (gate)
         {
             Directory.CreateDirectory(Path.Combine(folder, "personal"));
-            var (files, name) = (new List<string>(), $"personal/{worker}");
+            var files = new List<string>();
+var name = $"personal/{worker}";
             WriteModel(end.Model, end.Exporter, end.Description, end.Round, name, $"{name}.predictor", files);
             Write($"{name}.json", JsonSerializer.SerializeToUtf8Bytes(new PersonalResult(end.Kind, end.Own, end.Shared), PersonalJson.Default.PersonalResult), files);
             Files = [.. Files, .. files];

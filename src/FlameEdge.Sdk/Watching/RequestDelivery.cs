@@ -43,7 +43,8 @@ internal sealed class RequestDelivery(ILiveBoard live, TimeProvider time)
         await CallerThread.LeaveAsync();
         var before = NewMark();
         var after = NewMark();
-        var (isThere, hasArrived) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), false);
+        var isThere = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+var hasArrived = false;
         using var deadline = new Deadline(Patience, time, cancellationToken);
         try
         {

@@ -24,14 +24,21 @@ internal sealed record KnownConvolution(int Inputs, int Outputs, int Size, int K
     /// <summary>The results by definition: every product of an input, a weight and the output they meet in.</summary>
     public ConvolutionResult ByHand()
     {
-        var (input, weight, slope) = (Numbers(Batch * Inputs * Size * Size, 7), Numbers(Outputs * Inputs * Kernel * Kernel, 5), Numbers(Batch * Outputs * OutputSize * OutputSize, 3));
+        var input = Numbers(Batch * Inputs * Size * Size, 7);
+var weight = Numbers(Outputs * Inputs * Kernel * Kernel, 5);
+var slope = Numbers(Batch * Outputs * OutputSize * OutputSize, 3);
         var result = new ConvolutionResult(new float[slope.Length], new float[input.Length], new float[weight.Length]);
         for (var w = 0; w < weight.Length; w++)
         {
-            var (column, row, from, to) = (w % Kernel, w / Kernel % Kernel, w / (Kernel * Kernel) % Inputs, w / (Kernel * Kernel * Inputs));
+            var column = w % Kernel;
+var row = w / Kernel % Kernel;
+var from = w / (Kernel * Kernel) % Inputs;
+var to = w / (Kernel * Kernel * Inputs);
             for (var place = 0; place < Batch * OutputSize * OutputSize; place++)
             {
-                var (x, y, sample) = (place % OutputSize, place / OutputSize % OutputSize, place / (OutputSize * OutputSize));
+                var x = place % OutputSize;
+var y = place / OutputSize % OutputSize;
+var sample = place / (OutputSize * OutputSize);
                 var i = (((((sample * Inputs) + from) * Size) + (y * Stride) + row) * Size) + (x * Stride) + column;
                 var o = (((((sample * Outputs) + to) * OutputSize) + y) * OutputSize) + x;
                 result.Output[o] += input[i] * weight[w];

@@ -18,7 +18,8 @@ internal sealed class GradientPass : IGradientPass
 
     public GradientPass(Network network, StepRule rule, IReadOnlyList<nn.Module<Tensor, Tensor>> taps)
     {
-        (_network, _rule) = (network, rule);
+        _network = network;
+_rule = rule;
         _activations = new Tensor?[taps.Count];
         _gradients = new Tensor?[taps.Count];
         _removals = [.. taps.Select((module, tap) => (Action)module.register_forward_hook((_, _, output) => Keep(tap, output)).remove)];

@@ -41,7 +41,8 @@ internal sealed class StepRule : IDisposable
     public void Apply()
     {
         using var _ = no_grad();
-        var (parameters, gradients) = (_tensors.Parameters, _tensors.Gradients);
+        var parameters = _tensors.Parameters;
+var gradients = _tensors.Gradients;
         if (_anchor is not null)
         {
             using var way = parameters - _anchor;

@@ -76,7 +76,10 @@ internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board
                 if (history.Placement is var newest && newest != placement)
                 {
                     (Plan, PlanProblem) = await TryAsync(async () => PlanRow.Of(await client.ReadJobAsync(job, cancellationToken)), Plan);
-                    placement = PlanProblem is null ? newest : placement;
+                    if (PlanProblem is null)
+{
+placement = newest;
+}
                 }
 
                 if (history.LacksRounds(known.Status.Round))

@@ -40,7 +40,11 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
 
         if (board.HistoryOf(name) is { } history && (history != _history || history.Version != _version))
         {
-            _version = history == _history ? _version : 0;
+            if (history != _history)
+{
+_version = 0;
+}
+
             (_version, var changes) = history.Since(_version);
             _history = history;
             await page.SendAsync("changes", changes, JobJson.Default.JobChanges, cancellationToken);

@@ -68,7 +68,9 @@ internal sealed class RoundBook
     /// <summary>Forgets all: the job was started again.</summary>
     public void Clear(long version)
     {
-        (_newest, _hasPast, _step) = (default, false, 1);
+        _newest = default;
+_hasPast = false;
+_step = 1;
         ForgetAbove(0, version);
     }
 

@@ -21,7 +21,9 @@ internal sealed class PageCertificate
     /// <exception cref="CredentialsException">The files cannot be used.</exception>
     public PageCertificate(Credentials files, TextWriter log, TimeProvider time)
     {
-        (_files, _log, _time) = (files, log, time);
+        _files = files;
+_log = log;
+_time = time;
         (_stamp, _current, _looked) = (files.Stamp(), files.Certificate()!, time.GetTimestamp()); // Not null: both files are named.
     }
 

@@ -45,7 +45,11 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
     public Uri AddressOf(int port, PageKey key)
     {
         var host = Endpoint.Address.Equals(IPAddress.Any) || Endpoint.Address.Equals(IPAddress.IPv6Any) ? Dns.GetHostName() : $"{new IPEndPoint(Endpoint.Address, port)}"[..^$":{port}".Length];
-        host = Certificate is null ? host : NameIn(Certificate.Current, host);
+        if (Certificate is not null)
+{
+host = NameIn(Certificate.Current, host);
+}
+
         return new($"{(Certificate is null ? "http" : "https")}://{host}:{port}/{(Password is null ? $"?key={key.Text}" : string.Empty)}");
     }
 

@@ -30,7 +30,9 @@ internal sealed class PagePassword
             throw new TopologyException($"the page's password has {password.Length} characters, but needs at least {Shortest}, because other machines can try it");
         }
 
-        (_hash, _time, _begun) = (Hash(password), time, time.GetTimestamp());
+        _hash = Hash(password);
+_time = time;
+_begun = time.GetTimestamp();
     }
 
     /// <summary>True if a request has it. It has any user name.</summary>
@@ -48,7 +50,8 @@ internal sealed class PagePassword
         {
             if (_time.GetElapsedTime(_begun) >= Minute)
             {
-                (_begun, _wrong) = (_time.GetTimestamp(), 0);
+                _begun = _time.GetTimestamp();
+_wrong = 0;
             }
 
             isBlocked = _wrong >= MostWrong;

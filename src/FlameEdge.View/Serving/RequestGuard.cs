@@ -22,7 +22,8 @@ internal sealed class RequestGuard(PageKey key, PagePassword? password)
     /// <summary>Answers a request itself, or passes it on.</summary>
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        var (request, response) = (context.Request, context.Response);
+        var request = context.Request;
+var response = context.Response;
         foreach (var (name, value) in Headers)
         {
             response.Headers[name] = value;

@@ -24,7 +24,8 @@ internal sealed class StatusBeat(FlameEdgeClient client, string broker, Certific
             var isConnected = client.IsConnected;
             if (isConnected != wasConnected || time.GetElapsedTime(told) >= LongestSilence)
             {
-                (wasConnected, told) = (isConnected, time.GetTimestamp());
+                wasConnected = isConnected;
+told = time.GetTimestamp();
                 var status = new StatusNote(isConnected, broker, time.GetUtcNow(), certificates?.Text);
                 await page.SendAsync("status", status, ViewJson.Default.StatusNote, cancellationToken);
             }

@@ -22,7 +22,8 @@ internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposabl
     {
         lock (_gate)
         {
-            (_channel, _planned) = (channel, planned.ToDictionary());
+            _channel = channel;
+_planned = planned.ToDictionary();
             _wanted.RemoveWhere(worker => !planned.ContainsKey(worker));
         }
 

@@ -48,7 +48,11 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     public void Begin(ReadOnlySpan<int> labels, Func<int, long> storedBefore, bool alarm)
     {
         this.batch++;
-        this.alarm = alarm ? this.batch : this.alarm;
+        if (alarm)
+{
+this.alarm = this.batch;
+}
+
         foreach (var label in labels)
         {
             if (storedBefore(label) < KnownFrom && appeared[label] < 0)

@@ -170,7 +170,9 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
             return false;
         }
 
-        (stage.Fade, stage.Gain, stage.RedundantBatches) = (1, 0, 0);
+        stage.Fade = 1;
+stage.Gain = 0;
+stage.RedundantBatches = 0;
         ensemble.Add(stage);
         return true;
     }
@@ -229,7 +231,8 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
 
     private void Install(Stage stage, Arrival arrival)
     {
-        var (positives, negatives) = (replay.Rows(stage.Label), Others(stage.Label));
+        var positives = replay.Rows(stage.Label);
+var negatives = Others(stage.Label);
         Hardening.Apply(stage, positives, negatives, settings.HardeningSteps, settings.SpecialistRate, random);
         if (!ensemble.Serves(stage.Label))
         {
@@ -268,7 +271,8 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
         }
 
         var classes = setup.Classes.Count;
-        var (own, combined) = (new float[rows.Count * classes], new float[rows.Count * classes]);
+        var own = new float[rows.Count * classes];
+var combined = new float[rows.Count * classes];
         ensemble.Combine(BinaryTraining.Stack(rows), own, combined);
         return Recall(own, classes, stage.Label) >= Recall(combined, classes, stage.Label) - 0.01;
     }
@@ -371,7 +375,9 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
 
     private Arrival ReadArrival(SnapshotReader reader)
     {
-        var (bytes, helper, label) = (reader.Blob(), reader.Text(), reader.Hash());
+        var bytes = reader.Blob();
+var helper = reader.Text();
+var label = reader.Hash();
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge is not null, "a packet lacks its class");

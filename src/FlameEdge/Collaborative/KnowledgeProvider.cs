@@ -31,7 +31,11 @@ internal sealed class KnowledgeProvider : IRemembered
 
     public KnowledgeProvider(SiteSetup setup, CanoeSettings settings, Ensemble ensemble, Lineage lineage, TimeProvider clock)
     {
-        (this.setup, this.settings, this.ensemble, this.lineage, this.clock) = (setup, settings, ensemble, lineage, clock);
+        this.setup = setup;
+this.settings = settings;
+this.ensemble = ensemble;
+this.lineage = lineage;
+this.clock = clock;
         examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
         random = new PortableRandom(setup.Seed, 4);
         labelIds = setup.LabelIds;

@@ -34,7 +34,8 @@ public sealed class Lineage
         }
 
         var before = model.Parameters.ToArray();
-        var (base0, class0) = (BaseLoss(model, stage.Label, replay, isBase), Loss(model, positives, stage.Label));
+        var base0 = BaseLoss(model, stage.Label, replay, isBase);
+var class0 = Loss(model, positives, stage.Label);
         model.Load(changed);
         if (BaseLoss(model, stage.Label, replay, isBase) > base0 + MostRise || Loss(model, positives, stage.Label) >= class0)
         {
@@ -81,7 +82,8 @@ public sealed class Lineage
 
     private static double BaseLoss(ISiteModel model, int label, ExampleStore replay, Func<int, bool> isBase)
     {
-        var (sum, count) = (0.0, 0);
+        var sum = 0.0;
+var count = 0;
         foreach (var other in replay.Classes.Where(other => other != label && isBase(other)))
         {
             sum += Loss(model, replay.Rows(other), other) * replay.Rows(other).Count;

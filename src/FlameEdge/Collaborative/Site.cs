@@ -38,7 +38,9 @@ public sealed class Site : ISite
             throw new ModelMismatchException($"{setup.Name}: the network takes {model.FeatureCount} features and knows {model.ClassCount} classes, the site's rows have {setup.RowSize} values and {setup.Classes.Count}");
         }
 
-        (this.setup, this.settings, this.model) = (setup, settings, model);
+        this.setup = setup;
+this.settings = settings;
+this.model = model;
         ensemble = new Ensemble(model) { SpecialistRate = settings.SpecialistRate };
         replay = new ExampleStore(setup.Classes.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0)) { Among = settings.ReplayAmong };
         var lineage = new Lineage(model);
@@ -79,7 +81,8 @@ public sealed class Site : ISite
         Batches++;
         samples = Rows(samples);
         var classes = this.model.ClassCount;
-        var (own, combined) = (new float[labels.Length * classes], new float[labels.Length * classes]);
+        var own = new float[labels.Length * classes];
+var combined = new float[labels.Length * classes];
         ensemble.Combine(samples, own, combined);
         twin?.Judge(samples, labels, combined);
         var (alarm, isBroad) = watch.AddLabelled(samples, labels, combined);

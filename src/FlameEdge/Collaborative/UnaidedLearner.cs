@@ -32,7 +32,8 @@ internal sealed class UnaidedLearner : IRemembered
 
     private UnaidedLearner(DenseNetwork network, CanoeSettings settings, ulong seed)
     {
-        (this.network, this.settings) = (network, settings);
+        this.network = network;
+this.settings = settings;
         alone = new Ensemble(network);
         random = new PortableRandom(seed, 1);
         seen = new double[network.ClassCount];
@@ -79,7 +80,8 @@ internal sealed class UnaidedLearner : IRemembered
         lead *= Forgetting;
         for (var row = 0; row < labels.Length; row++)
         {
-            var (label, logits) = (labels[row], row * classes);
+            var label = labels[row];
+var logits = row * classes;
             var gain = Logits.LogLikelihood(combined.Slice(logits, classes), label) - Logits.LogLikelihood(own.AsSpan(logits, classes), label);
             lead += Math.Min(MostWeight, share / seen[label]) * gain;
         }

@@ -60,7 +60,11 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     public DataReport Report(DatasetSpec dataset)
     {
         var report = Table.Report(Rows) with { Standardize = dataset.Standardize.Kind, IsScored = dataset.IsScored, HeldOut = dataset.IsScored ? 0 : HeldOut };
-        report = dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, Table, Rows) : report;
+        if (dataset.ReportsSums && report.Standardize == "pooled")
+{
+report = TableMoments.AddTo(report, Table, Rows);
+}
+
         if (Overlapping > 0)
         {
             var line = $"{dataset.Id}: {Overlapping} windows are not learned from: they overlap one that is held out.";

@@ -26,7 +26,8 @@ internal static class DescribedFigures
             return description with { Mean = statistics.Mean, Deviation = statistics.Deviation };
         }
 
-        var (features, at) = (new List<DescribedFeature>(), 0);
+        var features = new List<DescribedFeature>();
+var at = 0;
         foreach (var feature in description.Features)
         {
             var end = at + feature.Width;

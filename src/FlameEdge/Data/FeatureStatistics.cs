@@ -11,7 +11,10 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     public static FeatureStatistics Of(IReadOnlyList<(RowTable Table, int[] Rows)> pool)
     {
         var features = pool[0].Table.FeatureCount;
-        var (sum, count, mean, squares) = (new double[features], new long[features], new double[features], new double[features]);
+        var sum = new double[features];
+var count = new long[features];
+var mean = new double[features];
+var squares = new double[features];
         Visit(pool, row => Sum(row, sum, count));
         for (var feature = 0; feature < features; feature++)
         {
@@ -53,7 +56,10 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
 
         foreach (ref var feature in features)
         {
-            feature = double.IsNaN(feature) ? 0 : feature;
+            if (double.IsNaN(feature))
+{
+feature = 0;
+}
         }
     }
 
@@ -64,7 +70,8 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
         {
             if (!isMeasured[feature])
             {
-                (Mean[feature], Deviation[feature]) = (0, 1);
+                Mean[feature] = 0;
+Deviation[feature] = 1;
             }
         }
 
@@ -98,7 +105,8 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     {
         foreach (var (table, rows) in pool)
         {
-            var (features, atOnce) = (table.FeatureCount, table.RowsAtOnce);
+            var features = table.FeatureCount;
+var atOnce = table.RowsAtOnce;
             var block = new double[atOnce * features];
             for (var start = 0; start < rows.Length; start += atOnce)
             {

@@ -27,7 +27,8 @@ internal sealed class IdxRows : RowTable
         }
 
         RowSelection.RequireNoColumns(source);
-        var (images, labels) = (read(source.Paths[0]), read(source.LabelsPath));
+        var images = read(source.Paths[0]);
+var labels = read(source.LabelsPath);
         RequirePair(source, images, labels);
         var rows = RowSelection.Indices(source.Paths[0], images.Dimensions[0], source.Rows);
         var classCount = LabelCount.Of(source, source.LabelsPath, TensorPrimitives.Max<byte>(labels.Bytes));

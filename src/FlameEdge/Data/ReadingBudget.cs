@@ -28,8 +28,10 @@ internal sealed class ReadingBudget
     private readonly CancellationToken _cancellationToken;
     private readonly long _heapBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    private ReadingBudget(long? limitBytes, CancellationToken cancellationToken) =>
-        (LimitBytes, _cancellationToken) = (limitBytes, cancellationToken);
+    private ReadingBudget(long? limitBytes, CancellationToken cancellationToken) {
+LimitBytes = limitBytes;
+_cancellationToken = cancellationToken;
+}
 
     /// <summary>The budget of this call. Outside of <see cref="Within"/> it is the memory of the process.</summary>
     public static ReadingBudget Current => s_current.Value ?? new(null, CancellationToken.None);

@@ -51,7 +51,8 @@ internal static class TableMoments
             return report with { Moments = moments };
         }
 
-        var (columns, at) = (new List<DescribedFeature>(), 0);
+        var columns = new List<DescribedFeature>();
+var at = 0;
         foreach (var column in report.Columns)
         {
             columns.Add(column.Kind == "category" ? column : column with { Moments = moments[at..(at + column.Width)] });

@@ -57,7 +57,11 @@ internal sealed class DataText
     public void AppendFormatted<T>(T value, string? format = null)
     {
         var text = value?.ToString();
-        text = text is not null && HasOpenedQuote() ? Excerpt.Of(text) : text;
+        if (text is not null && HasOpenedQuote())
+{
+text = Excerpt.Of(text);
+}
+
         Append(text, format == Shown ? text : Hidden);
     }
 

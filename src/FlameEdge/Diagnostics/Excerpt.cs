@@ -18,7 +18,8 @@ internal static class Excerpt
     /// <summary>The message with each quote shortened. Paths stay whole, because they show where the fault is.</summary>
     public static string InQuotes(string message)
     {
-        var (shown, copied) = (new StringBuilder(), 0);
+        var shown = new StringBuilder();
+var copied = 0;
         for (var open = 0; open < message.Length - Longest; open++)
         {
             // A quote begins and ends with a word. An apostrophe within a word does neither.

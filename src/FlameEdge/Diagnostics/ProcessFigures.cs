@@ -19,7 +19,8 @@ internal sealed class ProcessFigures
         string name, string releasedName, string unit, string description, string tag,
         params ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> first)
     {
-        (this.tag, sources) = (tag, first);
+        this.tag = tag;
+sources = first;
         Instruments =
         [
             FlameEdgeMeter.Meter.CreateObservableUpDownCounter(name, Measure, unit, description),

@@ -63,7 +63,8 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
 
     private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(ModelRequest request, CancellationToken cancellationToken)
     {
-        var (round, head) = (request.Round, request.Head);
+        var round = request.Round;
+var head = request.Head;
         var layout = Reader.LayoutOf(head, request.Arrived.Message.Body) ?? throw new PayloadException("a whole model was sent in place of a change"); // Such a codec is refused above.
         await BeginAsync(head, round, layout, cancellationToken);
         var terms = new RoundTerms(head.Run, round, head.Base, head.Step, head.Ticket, head.Plan) { Traceparent = head.Traceparent };
@@ -76,7 +77,8 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
     {
         if (run != head.Run)
         {
-            (run, buffer) = (head.Run, null);
+            run = head.Run;
+buffer = null;
             var stored = await Context.State.ReadAsync(Collection, Context.Worker.Id.Value, cancellationToken) is { } json ? FederatedJson.Read(json, FederatedJson.Default.MiddleAggregatorState) : null;
             collector!.Restart(stored?.Run == run ? stored : new() { Run = run });
         }
@@ -96,8 +98,10 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
     // What came is handed on as it is where both tiers write alike.
     private OutgoingModel HandDown(ModelRequest request, ParameterLayout layout)
     {
-        var (head, came) = (request.Head, request.Arrived.Message.Body);
-        var (above, below) = (Context.DownCodecOf(Upper), Context.DownCodecOf(Lower));
+        var head = request.Head;
+var came = request.Arrived.Message.Body;
+        var above = Context.DownCodecOf(Upper);
+var below = Context.DownCodecOf(Lower);
         if (above.Name == below.Name)
         {
             return OutgoingModel.Complete(head.Base, new(came.ToArray()));

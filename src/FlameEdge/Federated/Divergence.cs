@@ -52,10 +52,14 @@ internal static class Divergence
 
     private static (int Feature, float Value) Largest(Dataset rows)
     {
-        var (at, largest) = (0, 0f);
+        var at = 0;
+var largest = 0f;
         foreach (var (index, value) in rows.Features.ToArray().Index())
         {
-            (at, largest) = Math.Abs(value) > largest ? (index, Math.Abs(value)) : (at, largest);
+            if (Math.Abs(value) > largest)
+{
+(at, largest) = (index, Math.Abs(value));
+}
         }
 
         return (at % rows.FeatureCount, largest);

@@ -52,7 +52,8 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
 
     private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(ModelRequest request, CancellationToken cancellationToken)
     {
-        var (round, head) = (request.Round, request.Head);
+        var round = request.Round;
+var head = request.Head;
         using var both = CancellationTokenSource.CreateLinkedTokenSource(Feed.Superseded, cancellationToken);
         cohort = collector!.Members.All;
         var layout = Reader.LayoutOf(head, request.Arrived.Message.Body);
@@ -83,7 +84,8 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
     // With one codec above and below it hands on what came, so that both tiers hold the same; else it reads the model and writes it anew.
     private OutgoingModel? HandDown(ModelHead head, ReadOnlySequence<byte> body, ParameterLayout layout)
     {
-        var (above, below) = (Context.DownCodecOf(Upper), Context.DownCodecOf(Lower));
+        var above = Context.DownCodecOf(Upper);
+var below = Context.DownCodecOf(Lower);
         if (above.Name == below.Name && !above.IsDelta)
         {
             return OutgoingModel.Complete(head.Base, new(body.ToArray()));

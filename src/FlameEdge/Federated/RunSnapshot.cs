@@ -104,7 +104,8 @@ public static class RunSnapshot
     private static ITrainer? OpenWithoutEngine(ReadOnlyMemory<byte> content, JobSpec job)
     {
         var description = OriginOf(content).Description;
-        var (shape, outputs) = (job.Model?.Input ?? description?.SampleShape, job.Model?.Classes ?? description?.Count);
+        var shape = job.Model?.Input ?? description?.SampleShape;
+var outputs = job.Model?.Classes ?? description?.Count;
         return job.Model is { } model && shape is not null && outputs is { } count
             ? Features.OpenWithoutEngine(model, shape, count, job.Training)
             : null;

@@ -40,7 +40,8 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
         var final = Math.Max(0, checkpoint.Round - 1);
         if (followed.Run != checkpoint.Run || followed.Round > final || !await IsStillThereAsync(cancellationToken))
         {
-            (records, followed) = (new(), (checkpoint.Run, 0, null));
+            records = new();
+followed = (checkpoint.Run, 0, null);
         }
 
         while (followed.Round < final)

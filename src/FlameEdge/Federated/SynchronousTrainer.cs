@@ -112,7 +112,9 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
 
         if (await outbox!.FindAsync(round.Terms, round.Number, cancellationToken) is { } kept)
         {
-            (round.Head, round.Body, round.IsRepeated) = (kept.Entry.Head, kept.Body, true);
+            round.Head = kept.Entry.Head;
+round.Body = kept.Body;
+round.IsRepeated = true;
             return Flow.Next;
         }
 

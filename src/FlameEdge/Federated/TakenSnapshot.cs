@@ -15,7 +15,11 @@ internal sealed class TakenSnapshot
     /// <param name="held">What the workers below hold; null where that is the model.</param>
     public TakenSnapshot(string run, int round, SnapshotText text, byte[] model, byte[]? held)
     {
-        (Run, Round, Text, this.model, this.held) = (run, round, text, model, held);
+        Run = run;
+Round = round;
+Text = text;
+this.model = model;
+this.held = held;
         using var hasher = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         Read(hasher.AppendData);
         Hash = Convert.ToHexStringLower(hasher.GetHashAndReset());

@@ -29,7 +29,10 @@ public abstract class TierAggregator : IRole
     private OutboxEntry? entry;
     private ReadOnlySequence<byte> body;
 
-    private protected TierAggregator(RoleContext context) => (this.context, Outbox) = (context, new Outbox(context.State, context.Worker.Id));
+    private protected TierAggregator(RoleContext context) {
+this.context = context;
+Outbox = new Outbox(context.State, context.Worker.Id);
+}
 
     private protected RoleContext Context => context;
 

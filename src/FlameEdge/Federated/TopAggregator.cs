@@ -298,7 +298,8 @@ public abstract class TopAggregator : IRole
             // Not in place where the model of this round may itself still be on its way to somebody. The one before it is on nobody's, if sends end with their round.
             var next = outgoing.IsView ? former ?? new ParameterSet(model!.Layout) : model!;
             await StepAsync(collected, model!, next, cancellationToken);
-            (former, model) = (outgoing.IsView && EndsSends ? model : null, next);
+            former = outgoing.IsView && EndsSends ? model : null;
+model = next;
         }
 
         failures = isValid ? 0 : failures + 1;
@@ -371,7 +372,9 @@ public abstract class TopAggregator : IRole
     private Task CommitAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("round-aggregated");
-        var (round, forgotten, traced) = (result!, Forget(collected!, isValid).ToList(), trace);
+        var round = result!;
+var forgotten = Forget(collected!, isValid).ToList();
+var traced = trace;
         if (rounds.Count > 0)
         {
             rounds[^1] = rounds[^1].AsFormer();

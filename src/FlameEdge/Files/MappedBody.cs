@@ -23,7 +23,8 @@ internal sealed partial class MappedBody : IDisposable
     /// <param name="length">Its bytes, at least one.</param>
     public MappedBody(SafeFileHandle file, long length)
     {
-        (this.file, this.length) = (file, length);
+        this.file = file;
+this.length = length;
         map = MemoryMappedFile.CreateFromFile(file, null, length, MemoryMappedFileAccess.Read, HandleInheritability.None, leaveOpen: true);
         view = map.CreateViewAccessor(0, length, MemoryMappedFileAccess.Read);
         for (var offset = 0L; offset < length; offset += PartBytes)

@@ -102,7 +102,11 @@ internal sealed class JobData(JobSetup setup)
     private void Tell(DataSurvey survey, MergedData merged)
     {
         var lines = survey.Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // It was set just before.
-        lines = lines.Count <= LinesShown ? lines : [.. lines.Take(LinesShown), $"and {lines.Count - LinesShown} more datasets; result.json names them all"];
+        if (!(lines.Count <= LinesShown))
+{
+lines = [.. lines.Take(LinesShown), $"and {lines.Count - LinesShown} more datasets; result.json names them all"];
+}
+
         foreach (var line in lines.Concat(merged.Warnings).Concat(Absences.Select(absence => $"{absence.Key} does not take part: {absence.Value}")))
         {
             setup.Observer.Say(line);

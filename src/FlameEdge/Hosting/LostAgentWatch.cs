@@ -36,7 +36,11 @@ internal sealed class LostAgentWatch(Controller controller, Notifier notifier, F
 
         List<AlarmChange> Look(ControllerCore core, Moment now)
         {
-            core.Webhooks = WebhookReports.AreSame(core.Webhooks, reports) ? core.Webhooks : reports;
+            if (!WebhookReports.AreSame(core.Webhooks, reports))
+{
+core.Webhooks = reports;
+}
+
             return isConnected() ? ChangesOf(core, now) : [];
         }
     }

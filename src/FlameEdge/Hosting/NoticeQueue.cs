@@ -21,7 +21,9 @@ internal sealed class NoticeQueue : IAsyncDisposable
 
     public NoticeQueue(IBulletin bulletin, JobId job, AgentId agent)
     {
-        (this.bulletin, this.job, this.agent) = (bulletin, job, agent);
+        this.bulletin = bulletin;
+this.job = job;
+this.agent = agent;
         pump = Task.Run(PumpAsync);
     }
 

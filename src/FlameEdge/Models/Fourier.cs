@@ -17,7 +17,8 @@ internal static class Fourier
         var power = new double[samples.Length / 2];
         for (var bin = 0; bin < power.Length; bin++)
         {
-            var (real, imaginary) = (spectrum[bin].Real / samples.Length, spectrum[bin].Imaginary / samples.Length);
+            var real = spectrum[bin].Real / samples.Length;
+var imaginary = spectrum[bin].Imaginary / samples.Length;
             power[bin] = (real * real) + (imaginary * imaginary);
         }
 

@@ -14,7 +14,8 @@ public sealed class SampleLosses : IDisposable
     /// <param name="training">Says which loss.</param>
     public SampleLosses(ITrainer trainer, TrainingSpec training)
     {
-        (this.trainer, this.training) = (trainer, training);
+        this.trainer = trainer;
+this.training = training;
         pass = (trainer as IGradientSource)?.OpenPass([]);
     }
 

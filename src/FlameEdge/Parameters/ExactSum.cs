@@ -44,7 +44,9 @@ public sealed class ExactSum
     public void Restart(SumStep step)
     {
         Array.Clear(sums);
-        (Step, Weight, stepsPerUnit) = (step, 0, Math.ScaleB(1.0, -step.Exponent));
+        Step = step;
+Weight = 0;
+stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     }
 
     /// <summary>Adds weight · values, or refuses the whole update untouched.</summary>
@@ -160,7 +162,8 @@ public sealed class ExactSum
             fixed (float* source = model)
             fixed (float* target = next)
             {
-                var (from, to) = ((nint)source, (nint)target);
+                var from = (nint)source;
+var to = (nint)target;
                 Ranges.Run(sums.Length, (_, start, count) =>
                 {
                     Span<float> tile = stackalloc float[MeanTile];

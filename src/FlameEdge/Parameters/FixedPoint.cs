@@ -66,8 +66,10 @@ internal static class FixedPoint
         var i = 0;
         for (; i <= sums.Length - Lanes; i += Lanes)
         {
-            var (low, high) = (Vector.LoadUnsafe(ref source, (nuint)i), Vector.LoadUnsafe(ref source, (nuint)(i + HalfLanes)));
-            var (lower, upper) = (Vector.ConvertToDouble(low) * scale, Vector.ConvertToDouble(high) * scale);
+            var low = Vector.LoadUnsafe(ref source, (nuint)i);
+var high = Vector.LoadUnsafe(ref source, (nuint)(i + HalfLanes));
+            var lower = Vector.ConvertToDouble(low) * scale;
+var upper = Vector.ConvertToDouble(high) * scale;
             if ((AreSafelyRounded(lower) && AreSafelyRounded(upper)) || (isShort && TrySettle(low, stepsPerUnit, ref lower) && TrySettle(high, stepsPerUnit, ref upper)))
             {
                 Vector.Narrow(lower, upper).StoreUnsafe(ref target, (nuint)i);
@@ -94,7 +96,8 @@ internal static class FixedPoint
     {
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(sums);
-        var (factors, magic) = (Vector.Create(factor), Vector.Create(Magic));
+        var factors = Vector.Create(factor);
+var magic = Vector.Create(Magic);
         var mask = Vector.Create(int.MaxValue);
         var lanes = Vector<int>.Zero;
         var i = 0;
@@ -120,7 +123,8 @@ internal static class FixedPoint
     {
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(sums);
-        var (factors, magic) = (Vector.Create(factor), Vector.Create(Magic));
+        var factors = Vector.Create(factor);
+var magic = Vector.Create(Magic);
         var i = 0;
         for (; i <= values.Length - Lanes; i += Lanes)
         {

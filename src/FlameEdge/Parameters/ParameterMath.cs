@@ -16,7 +16,9 @@ public static class ParameterMath
         {
             fixed (float* left = from, right = to, target = difference)
             {
-                var (one, other, result) = ((nint)left, (nint)right, (nint)target);
+                var one = (nint)left;
+var other = (nint)right;
+var result = (nint)target;
                 Ranges.Run(difference.Length, (_, start, count) =>
                     TensorPrimitives.Subtract(new ReadOnlySpan<float>((float*)other + start, count), new ReadOnlySpan<float>((float*)one + start, count), new Span<float>((float*)result + start, count)));
             }
@@ -31,7 +33,8 @@ public static class ParameterMath
         {
             fixed (float* source = change, sum = target)
             {
-                var (from, to) = ((nint)source, (nint)sum);
+                var from = (nint)source;
+var to = (nint)sum;
                 Ranges.Run(target.Length, (_, start, count) =>
                 {
                     var part = new Span<float>((float*)to + start, count);
@@ -51,7 +54,8 @@ public static class ParameterMath
     public static double Norm(ReadOnlySpan<float> values)
     {
         ref var source = ref MemoryMarshal.GetReference(values);
-        var (even, odd) = (Vector256<double>.Zero, Vector256<double>.Zero);
+        var even = Vector256<double>.Zero;
+var odd = Vector256<double>.Zero;
         var i = 0;
         for (; i <= values.Length - 8; i += 8)
         {
@@ -74,7 +78,8 @@ public static class ParameterMath
     public static double SumOfMagnitudes(ReadOnlySpan<float> values)
     {
         ref var source = ref MemoryMarshal.GetReference(values);
-        var (even, odd) = (Vector256<double>.Zero, Vector256<double>.Zero);
+        var even = Vector256<double>.Zero;
+var odd = Vector256<double>.Zero;
         var i = 0;
         for (; i <= values.Length - 8; i += 8)
         {
@@ -99,7 +104,8 @@ public static class ParameterMath
         // Without their sign bits floats order as whole numbers do, NaN above infinity.
         ref var source = ref MemoryMarshal.GetReference(MemoryMarshal.Cast<float, int>(values));
         var mask = Vector.Create(int.MaxValue);
-        var (first, second) = (Vector<int>.Zero, Vector<int>.Zero);
+        var first = Vector<int>.Zero;
+var second = Vector<int>.Zero;
         var i = 0;
         for (; i <= values.Length - (2 * Vector<int>.Count); i += 2 * Vector<int>.Count)
         {

@@ -17,8 +17,12 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     // [actual, predicted], row-major; empty where only the sums are known.
     private readonly long[] _counts;
 
-    private ConfusionMatrix(IReadOnlyList<ClassScore> classes, long[] counts) =>
-        (Classes, _counts, Rows, Right) = (classes, counts, classes.Sum(one => one.Rows), classes.Sum(one => one.Right));
+    private ConfusionMatrix(IReadOnlyList<ClassScore> classes, long[] counts) {
+Classes = classes;
+_counts = counts;
+Rows = classes.Sum(one => one.Rows);
+Right = classes.Sum(one => one.Right);
+}
 
     /// <summary>Rows, precision and recall of each class, in the model's order.</summary>
     public IReadOnlyList<ClassScore> Classes { get; }
@@ -53,7 +57,8 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
         var classes = new ClassScore[size];
         for (var i = 0; i < size; i++)
         {
-            var (rows, predicted) = (0L, 0L);
+            var rows = 0L;
+var predicted = 0L;
             for (var j = 0; j < size; j++)
             {
                 rows += counts[(i * size) + j];

@@ -47,7 +47,10 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     {
         for (var field = 0; field < latest.Length && fields != 0; field++, fields >>= 1)
         {
-            latest[field] = (fields & 1) == 1 ? double.NaN : latest[field];
+            if ((fields & 1) == 1)
+{
+latest[field] = double.NaN;
+}
         }
     }
 
@@ -69,7 +72,8 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     {
         for (var field = 0; field < latest.Length; field++)
         {
-            (latest[field], isNew[field]) = (reader.ReadDouble(), reader.ReadBoolean());
+            latest[field] = reader.ReadDouble();
+isNew[field] = reader.ReadBoolean();
         }
     }
 

@@ -12,7 +12,8 @@ internal sealed class LearnedColumns
     private LearnedColumns(TelemetrySettings settings)
     {
         string[] names = [.. WindowFeatures.NamesOf(settings)];
-        var (terms, each) = (NumberTerms.Of(settings), names.Length / Math.Max(1, settings.Fields.Count)); // Checks ask before they refuse.
+        var terms = NumberTerms.Of(settings);
+var each = names.Length / Math.Max(1, settings.Fields.Count); // Checks ask before they refuse.
         bool IsLabel(string field) => terms?.Labels.Any(label => label.Column == field) == true;
         _ofWindow = [.. Enumerable.Range(0, names.Length).Where(at => terms?.Ahead is not null || !IsLabel(settings.Fields[at / each]))];
         _ofValues = terms?.Ahead is null ? [] : [.. Enumerable.Range(0, terms.Labels.Count).Where(at => !names.Contains($"{terms.Labels[at].Column} mean"))];

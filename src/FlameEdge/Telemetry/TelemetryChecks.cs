@@ -99,7 +99,8 @@ internal static class TelemetryChecks
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> Devices(TelemetrySettings settings)
     {
-        var (levels, fields) = (settings.DeviceLevels, settings.DeviceFields);
+        var levels = settings.DeviceLevels;
+var fields = settings.DeviceFields;
         var filters = settings.Topics.Values.Append(settings.Filter).Where(static filter => filter.Length > 0);
         var count = filters.Select(static filter => filter.EndsWith('#') ? int.MaxValue : filter.Split('/').Length).DefaultIfEmpty().Min();
         yield return ("deviceLevel", levels.TrueForAll(level => level >= 0 && level < count), "it counts the levels of the topics from 0");

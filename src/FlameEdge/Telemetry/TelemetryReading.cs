@@ -16,7 +16,8 @@ public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, 
     /// <summary>Reads the list. Whatever the text, the answer is a reading: one wrong item takes nothing from the others.</summary>
     public static TelemetryReading Read(ReadOnlySpan<byte> json)
     {
-        var (sources, refused) = (new List<TelemetrySettings>(), new List<TelemetryRefusal>());
+        var sources = new List<TelemetrySettings>();
+var refused = new List<TelemetryRefusal>();
         try
         {
             using var document = JsonDocument.Parse(JsonFile.ToStrict(json));

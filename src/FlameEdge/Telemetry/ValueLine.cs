@@ -43,7 +43,11 @@ internal sealed class ValueLine(double reach, double? hold = null)
             Tolerance = _steps.Order().ElementAt(_steps.Count / 2) / 2;
         }
 
-        Since = _known.Count == 0 ? seconds : Since;
+        if (_known.Count == 0)
+{
+Since = seconds;
+}
+
         _known.Add((seconds, values));
 
         // A label or a held value may be that of the window before.
@@ -81,7 +85,8 @@ internal sealed class ValueLine(double reach, double? hold = null)
     // The place of the first values that are not older.
     private int From(double seconds)
     {
-        var (low, high) = (0, _known.Count);
+        var low = 0;
+var high = _known.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

@@ -33,7 +33,8 @@ internal sealed class WaitingWindows
     public WaitingWindows(TelemetrySettings settings, Action<DropReason, string, long> drop)
     {
         (_terms, _columns, _drop) = (NumberTerms.Of(settings)!, LearnedColumns.Of(settings), drop); // The caller knows the labels.
-        (_rowBytes, _valueBytes) = (BytesOf(settings), Overhead + (_terms.Labels.Count * sizeof(double)));
+        _rowBytes = BytesOf(settings);
+_valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
     }
 
     /// <summary>True if most windows find no value at the times of <c>ahead</c> or <c>lags</c>, and <c>hold</c> is not set.</summary>
@@ -102,7 +103,8 @@ internal sealed class WaitingWindows
 
     private void Remember(Device device, double seconds, double[] values, bool isLate)
     {
-        var (line, count) = (device.Line, device.Line.Count);
+        var line = device.Line;
+var count = device.Line.Count;
         var most = (int)Math.Clamp(((MostBytes - _bytes) / _valueBytes) + count, 2, MostOfDevice);
         if (isLate)
         {

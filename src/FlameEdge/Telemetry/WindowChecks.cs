@@ -46,7 +46,8 @@ internal static class WindowChecks
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> OfFeatures(TelemetrySettings settings)
     {
-        var (features, bands) = (settings.Features, settings.Bands);
+        var features = settings.Features;
+var bands = settings.Bands;
         yield return ("features",
             features.Count + bands.Count > 0 && features.TrueForAll(WindowSpec.Known.Contains)
                 && features.Distinct().Count() == features.Count,

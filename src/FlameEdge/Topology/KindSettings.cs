@@ -15,7 +15,11 @@ public sealed class KindSettings
     /// <param name="element">What messages call it.</param>
     /// <param name="node">The kind as it was written: a word, or a mapping.</param>
     /// <param name="problems">Takes faults.</param>
-    internal KindSettings(string element, SpecNode node, SpecProblems problems) => (this.element, this.node, this.problems) = (element, node as SpecMapping ?? new(node.Position, []), problems);
+    internal KindSettings(string element, SpecNode node, SpecProblems problems) {
+this.element = element;
+this.node = node as SpecMapping ?? new(node.Position, []);
+this.problems = problems;
+}
 
     /// <summary>Where the kind stands.</summary>
     internal SpecPosition Position => node.Position;

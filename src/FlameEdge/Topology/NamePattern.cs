@@ -10,20 +10,25 @@ public static class NamePattern
     /// <summary>True where <paramref name="name"/> is one of those meant; linear in both lengths but for backtracking to the last star.</summary>
     public static bool Matches(string pattern, string name)
     {
-        var (at, star, resume) = (0, -1, 0);
+        var at = 0;
+var star = -1;
+var resume = 0;
         for (var letter = 0; letter < name.Length;)
         {
             if (at < pattern.Length && pattern[at] == '*')
             {
-                (star, resume) = (at++, letter);
+                star = at++;
+resume = letter;
             }
             else if (at < pattern.Length && pattern[at] == name[letter])
             {
-                (at, letter) = (at + 1, letter + 1);
+                at = at + 1;
+letter = letter + 1;
             }
             else if (star >= 0)
             {
-                (at, letter) = (star + 1, ++resume);
+                at = star + 1;
+letter = ++resume;
             }
             else
             {

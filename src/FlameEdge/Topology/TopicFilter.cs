@@ -41,7 +41,8 @@ public static class TopicFilter
             return false;
         }
 
-        var (given, asked) = (allowed.Split('/'), wanted.Split('/'));
+        var given = allowed.Split('/');
+var asked = wanted.Split('/');
         for (var level = 0; level < given.Length; level++)
         {
             if (given[level] == "#")
@@ -104,10 +105,12 @@ public static class TopicFilter
     /// <summary>Whether some topic matches both filters.</summary>
     internal static bool Overlap(string one, string other)
     {
-        var (first, second) = (one.Split('/'), other.Split('/'));
+        var first = one.Split('/');
+var second = other.Split('/');
         for (var level = 0; level < Math.Max(first.Length, second.Length); level++)
         {
-            var (left, right) = (first.ElementAtOrDefault(level), second.ElementAtOrDefault(level));
+            var left = first.ElementAtOrDefault(level);
+var right = second.ElementAtOrDefault(level);
             if (left == "#" || right == "#")
             {
                 return true;

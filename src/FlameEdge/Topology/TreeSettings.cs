@@ -26,7 +26,8 @@ internal static class TreeSettings
     /// <summary>A share of the model's values that holds all changes of one round, for any number of outputs.</summary>
     public static double ChangedShare(ModelSpec model)
     {
-        var (trees, depth) = (model.Trees ?? UsualTrees, model.Depth ?? UsualDepth);
+        var trees = model.Trees ?? UsualTrees;
+var depth = model.Depth ?? UsualDepth;
 
         // A round writes as many splits and leaves as one tree has, the plan, and the counter. One output gives the largest share.
         var tree = (2.0 * ((1 << depth) - 1)) + (1 << depth);

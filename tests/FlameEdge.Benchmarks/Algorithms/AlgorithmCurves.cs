@@ -61,7 +61,10 @@ internal static class AlgorithmCurves
         foreach (var rate in one.Rates ?? [])
         {
             var accuracy = (await RunAsync(data, bed, one, rate, TuningSeed)).Rounds.TakeLast(5).Average(round => round.Accuracy ?? 0);
-            best = accuracy > best.Accuracy ? (rate, accuracy) : best;
+            if (accuracy > best.Accuracy)
+{
+best = (rate, accuracy);
+}
         }
 
         return best.Rate;
@@ -95,7 +98,8 @@ internal static class AlgorithmCurves
     {
         if (one.Topology is { } topology)
         {
-            var (start, end) = (text.IndexOf("topology:", StringComparison.Ordinal), text.IndexOf("datasets:\n", StringComparison.Ordinal));
+            var start = text.IndexOf("topology:", StringComparison.Ordinal);
+var end = text.IndexOf("datasets:\n", StringComparison.Ordinal);
             text = $"{text[..start]}{Topologies.Over(topology, clients)}\n{text[end..]}";
         }
 
@@ -106,7 +110,11 @@ internal static class AlgorithmCurves
         }
 
         // Who counts steps counts no epochs.
-        text = one.Epochs is null ? text : text.Replace(", steps: 5", string.Empty, StringComparison.Ordinal);
+        if (one.Epochs is not null)
+{
+text = text.Replace(", steps: 5", string.Empty, StringComparison.Ordinal);
+}
+
         return $"{text}\n{one.Lines.Replace("{rate}", rate?.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)}\n";
     }
 

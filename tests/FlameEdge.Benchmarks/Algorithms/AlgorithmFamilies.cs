@@ -6,7 +6,8 @@ internal static class AlgorithmFamilies
     /// <summary>The families by the names of their files. <paramref name="clients"/> and a third of them stand in settings that depend on how many there are; <paramref name="attribute"/> is the feature fedgft is fair by.</summary>
     public static IEnumerable<(string Name, IReadOnlyList<AlgorithmCase> Cases)> Of(int clients, string? attribute)
     {
-        var (half, hostile) = (clients / 2, Math.Max(1, (clients - 3) / 4));
+        var half = clients / 2;
+var hostile = Math.Max(1, (clients - 3) / 4);
         yield return ("optimizers",
         [
             new("fedavg"),

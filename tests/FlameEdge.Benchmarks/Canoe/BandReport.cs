@@ -22,7 +22,8 @@ internal static class BandReport
             return 2;
         }
 
-        var (inside, outside) = (0, new List<string>());
+        var inside = 0;
+var outside = new List<string>();
         foreach (var dataset in datasets.Count > 0 ? datasets : bench.Datasets)
         {
             var rate = bands.IsolatedRate(dataset);

@@ -32,7 +32,8 @@ internal static class LiveLearning
     public static void Run(string path, TextWriter output)
     {
         var results = Play(LabelledStream.Read(path));
-        var (late, last) = (s_late[^1], s_late.Length - 1);
+        var late = s_late[^1];
+var last = s_late.Length - 1;
         var one = results[s_one][last];
         output.WriteLine("| what | figure | goal |");
         output.WriteLine("|---|---:|---:|");

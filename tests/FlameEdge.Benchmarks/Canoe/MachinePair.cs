@@ -18,7 +18,8 @@ internal static class MachinePair
     public static LabelledStream Make(int pair, VibrationClass unknown, double variation)
     {
         var settings = VibrationSettings.Of(new Dictionary<string, double> { ["variation"] = variation });
-        var (rows, names) = (new List<float[]>(), new List<string>());
+        var rows = new List<float[]>();
+var names = new List<string>();
         VibrationMachine[] machines = [VibrationMachine.Of(settings, 2 * pair), VibrationMachine.Of(settings, (2 * pair) + 1)];
         var draws = new PortableRandom((ulong)pair, (ulong)unknown);
         var states = new VibrationClass[machines.Length];

@@ -42,8 +42,10 @@ internal static class NewFaults
     private static FaultRun Judge(LabelledStream rows, LivePlayer player, int fault)
     {
         var watches = s_limits.Select(limit => new NewClassWatch(limit.Confidence, limit.Least, rows.Classes.Count)).ToArray();
-        var (found, wrong) = (new bool[watches.Length], new int[watches.Length]);
-        var (right, count) = (0, 0);
+        var found = new bool[watches.Length];
+var wrong = new int[watches.Length];
+        var right = 0;
+var count = 0;
         var known = new HashSet<int>(rows.Labels[..(WatchedFrom - (Late / 2))]);
         for (var row = WatchedFrom; row < rows.Labels.Length; row++)
         {

@@ -74,20 +74,23 @@ internal static class CodecCurves
     private static bool Write(TextWriter writer, string dataset, List<(string Name, IReadOnlyList<JobResult> Results)> runs)
     {
         var last = runs[0].Results[0].Rounds.Count - 1;
-        var (plain, plainBytes) = (Accuracy(runs[0].Results, last), Uploaded(runs[0].Results, last));
+        var plain = Accuracy(runs[0].Results, last);
+var plainBytes = Uploaded(runs[0].Results, last);
         writer.WriteLine($"## {dataset}, {last + 1} rounds, {runs[0].Results.Count} seeds");
         writer.WriteLine();
         writer.WriteLine("| up | accuracy | against float32, points | uploaded, MB | fewer | payload before / after | down, payload before / after |");
         writer.WriteLine("|---|---|---|---|---|---|---|");
         foreach (var (name, results) in runs)
         {
-            var (accuracy, bytes) = (Accuracy(results, last), Uploaded(results, last));
+            var accuracy = Accuracy(results, last);
+var bytes = Uploaded(results, last);
             writer.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"| {name} | {accuracy:0.0000} | {(accuracy - plain) * 100:+0.00;-0.00;0} | {bytes / 1e6:0.000} | {plainBytes / bytes:0.0} × | {Saving(results, round => round.UpdateBytes):0.0} × | {Saving(results, round => round.ModelBytes):0.0} × |"));
         }
 
         writer.WriteLine();
-        var (sparse, sparseBytes) = (Accuracy(runs.Single(run => run.Name == "top-k 1%").Results, last), Uploaded(runs.Single(run => run.Name == "top-k 1%").Results, last));
+        var sparse = Accuracy(runs.Single(run => run.Name == "top-k 1%").Results, last);
+var sparseBytes = Uploaded(runs.Single(run => run.Name == "top-k 1%").Results, last);
         var holds = plain - sparse <= LargestLoss && plainBytes / sparseBytes >= LeastSaving;
         writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"top-k 1%: {plainBytes / sparseBytes:0.0} × fewer bytes for {(plain - sparse) * 100:0.00} points (wanted: at least {LeastSaving:0} × for at most {LargestLoss * 100:0}){(holds ? "" : " **missed**")}"));
         writer.WriteLine();

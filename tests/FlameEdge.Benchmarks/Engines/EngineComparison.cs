@@ -17,7 +17,8 @@ internal static class EngineComparison
         output.WriteLine("|---|---|---|---|---|---|---|---|---|---|---|");
         foreach (var (model, batch, must) in s_cases)
         {
-            var (onnx, torch) = (new List<EngineFigures>(), new List<EngineFigures>());
+            var onnx = new List<EngineFigures>();
+var torch = new List<EngineFigures>();
             for (var repeat = 0; repeat < repeats; repeat++)
             {
                 onnx.Add(Measure("onnx", model, batch, seconds, 0));

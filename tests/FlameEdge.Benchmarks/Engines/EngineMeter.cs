@@ -30,13 +30,18 @@ internal static class EngineMeter
             trainer.Train(data, (ulong)call, CancellationToken.None);
         }
 
-        var (cpu, allocated) = (Environment.CpuUsage.TotalTime, GC.GetTotalAllocatedBytes(precise: true));
-        var (done, early) = (0L, 0L);
+        var cpu = Environment.CpuUsage.TotalTime;
+var allocated = GC.GetTotalAllocatedBytes(precise: true);
+        var done = 0L;
+var early = 0L;
         while ((Environment.CpuUsage.TotalTime - cpu).TotalSeconds < seconds || done < steps)
         {
             trainer.Train(data, (ulong)done, CancellationToken.None);
             done += StepsPerCall;
-            early = early == 0 && done * 10 >= steps ? Status("VmRSS") : early;
+            if (early == 0 && done * 10 >= steps)
+{
+early = Status("VmRSS");
+}
         }
 
         var spent = (Environment.CpuUsage.TotalTime - cpu).TotalSeconds;

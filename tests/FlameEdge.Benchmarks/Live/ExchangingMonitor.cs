@@ -32,9 +32,12 @@ internal sealed class ExchangingMonitor
 
     private ExchangingMonitor(IStateStore state, DateTimeOffset start, int model, TextWriter output)
     {
-        (_output, _time, _next) = (output, new(start), model + 1);
+        _output = output;
+_time = new(start);
+_next = model + 1;
         _random = new((int)start.ToUnixTimeSeconds());
-        (_models, _memories) = (new(state), new(state));
+        _models = new(state);
+_memories = new(state);
 
         // An alarm would widen what an answer is about.
         var settings = new MonitorSettings { Dataset = Dataset.Name, Model = NumberedModel.Job, SilentAfter = MonitorSettings.Never, QuestionsPerDay = 24, Alarm = new() { RaiseAfter = "365d" } };
@@ -91,7 +94,8 @@ internal sealed class ExchangingMonitor
     {
         await PassAsync(Pause, cancellationToken);
         await OfferAsync(cancellationToken);
-        var (isFaulty, shownAt) = (_random.Next(2) == 1, _time.GetUtcNow());
+        var isFaulty = _random.Next(2) == 1;
+var shownAt = _time.GetUtcNow();
 
         // The second value grows day by day: people are asked only about windows that look new.
         float[] window = [(float)((isFaulty ? 7 : 3) + _random.NextDouble()), (float)(shownAt - DateTimeOffset.UnixEpoch).TotalDays];
@@ -100,7 +104,8 @@ internal sealed class ExchangingMonitor
         await PassAsync(Minute, cancellationToken);
 
         var name = isFaulty ? "bearing" : "healthy";
-        var (from, to) = ($"{shownAt:O}", $"{_time.GetUtcNow():O}");
+        var from = $"{shownAt:O}";
+var to = $"{_time.GetUtcNow():O}";
         var answer = _question is { } asked && asked.Time == shownAt ? $$"""{"id":"{{asked.Id}}","class":"{{name}}"}""" : $$"""{"from":"{{from}}","to":"{{to}}","class":"{{name}}"}""";
         if (_run.Monitor.Requests.Answer(Device, answer) is { } why)
         {

@@ -37,7 +37,8 @@ internal sealed class ModelExchanges
         try
         {
             var play = new ModelExchanges(folder.FullName);
-            var (kills, settled) = (0, default(long?));
+            var kills = 0;
+var settled = default(long?);
 
             // The first model takes nobody's place.
             for (; play._model <= exchanges; kills++)
@@ -90,7 +91,8 @@ internal sealed class ModelExchanges
 
     private void Take(string line)
     {
-        var (word, rest) = (line[..line.IndexOf(' ')], line[(line.IndexOf(' ') + 1)..]);
+        var word = line[..line.IndexOf(' ')];
+var rest = line[(line.IndexOf(' ') + 1)..];
         switch (word)
         {
             case "time":

@@ -76,7 +76,8 @@ internal static class SpoiledModels
     // Each class has a centre of its own, and a window in twenty lies far from it.
     private static IEnumerable<(float[] Values, int Class)> Rows(Random random, int count) => Enumerable.Range(0, count).Select(row =>
     {
-        var (kind, spread) = (row % Classes.Length, random.Next(20) == 0 ? 2 : 0.5);
+        var kind = row % Classes.Length;
+var spread = random.Next(20) == 0 ? 2 : 0.5;
         return (Enumerable.Range(0, Width).Select(value => (float)((value % Classes.Length == kind ? 2 : 0) + (spread * (random.NextDouble() + random.NextDouble() - 1)))).ToArray(), kind);
     });
 }

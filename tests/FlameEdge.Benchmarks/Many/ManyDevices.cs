@@ -26,7 +26,9 @@ internal static class ManyDevices
     {
         using var folder = new TemporaryFolder();
         await using var state = LiteDbStateStore.Open(folder["state"], NullLogger.Instance);
-        var (feed, board, dataset) = (new TestFeed(), new TestBoard(), Dataset(fields: 2));
+        var feed = new TestFeed();
+var board = new TestBoard();
+var dataset = Dataset(fields: 2);
         await using var collector = new TelemetryCollector(feed, state, TimeProvider.System, output.WriteLine);
         await using var monitors = new LiveMonitors(collector, new()
         {
@@ -77,7 +79,8 @@ internal static class ManyDevices
 
     private static long AgedBytes(int fields)
     {
-        var (time, random) = (new TestClock(), new PortableRandom(1));
+        var time = new TestClock();
+var random = new PortableRandom(1);
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var monitor = new DatasetMonitor(MonitorTerms.Of(new() { Dataset = "rooms" }, Dataset(fields)), time);
         List<HistoryRow> history = [];

@@ -32,7 +32,8 @@ internal static class ManyTrainers
             training: { learningRate: 0.1, batchSize: 16 }
             rounds: { count: {{Rounds}}, deadline: 5m, patience: 10m }
             """;
-        var (seconds, peakBytes) = (new List<double>(), 0L);
+        var seconds = new List<double>();
+var peakBytes = 0L;
         await ToolRun.RunAsync(folder.Path, job, options, (line, tool) =>
         {
             if (seconds.Count < LastMeasured && line.StartsWith($"round {seconds.Count + 1}/{Rounds} ", StringComparison.Ordinal))

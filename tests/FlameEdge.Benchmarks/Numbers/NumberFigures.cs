@@ -26,7 +26,9 @@ internal static class NumberFigures
         writer.WriteLine("|---|---|---|---|---|---|---|---|");
         foreach (var (title, ahead) in Tasks)
         {
-            var (alone, all, together) = (new List<IReadOnlyList<NumberScore>>(), new List<IReadOnlyList<NumberScore>>(), new List<IReadOnlyList<NumberScore>>());
+            var alone = new List<IReadOnlyList<NumberScore>>();
+var all = new List<IReadOnlyList<NumberScore>>();
+var together = new List<IReadOnlyList<NumberScore>>();
             foreach (var seed in Seeds)
             {
                 together.Add(await ScoresAsync(data, stations, stations, ahead, seed, isMerged: false));
@@ -46,9 +48,13 @@ internal static class NumberFigures
 
     private static bool Write(TextWriter writer, string title, List<IReadOnlyList<NumberScore>> alone, List<IReadOnlyList<NumberScore>> all, List<IReadOnlyList<NumberScore>> together)
     {
-        var (own, central, best, federated) = (Mean(alone, static run => run[^1]), Mean(all, static run => run[^1]), Mean(all, static run => run.MinBy(score => score.Mae)!), Mean(together, static run => run[^1])); // Each run has scores.
+        var own = Mean(alone, static run => run[^1]);
+var central = Mean(all, static run => run[^1]);
+var best = Mean(all, static run => run.MinBy(score => score.Mae)!);
+var federated = Mean(together, static run => run[^1]); // Each run has scores.
         var rivals = together[0][^1];
-        var (mae, rmse) = ((federated.Mae / best.Mae) - 1, (federated.Rmse / best.Rmse) - 1);
+        var mae = (federated.Mae / best.Mae) - 1;
+var rmse = (federated.Rmse / best.Rmse) - 1;
         var isKept = mae <= MostAbove && rmse <= MostAbove && federated.Mae < own.Mae && federated.Mae < rivals.Mean!.Mae && !(federated.Mae >= rivals.Last?.Mae); // Every score has the mean's.
         writer.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"| {title} | {Text(rivals.Mean)} | {(rivals.Last is { } last ? Text(last) : "not known")} | {Text(own)} | {Text(central)} | {Text(best)} | **{Text(federated)}** | {mae * 100:+0.0;-0.0;0.0} / {rmse * 100:+0.0;-0.0;0.0} %{(isKept ? "" : " **missed**")} |"));

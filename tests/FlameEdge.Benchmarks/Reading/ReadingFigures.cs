@@ -19,14 +19,16 @@ internal static class ReadingFigures
         try
         {
             Make(path, rows);
-            var (loader, library) = (new List<Reading>(), new List<Reading>());
+            var loader = new List<Reading>();
+var library = new List<Reading>();
             for (var turn = 0; turn < turns; turn++)
             {
                 loader.Add(Measure("loader", path));
                 library.Add(Measure("library", path));
             }
 
-            var (size, features) = (new FileInfo(path).Length / 1e6, rows * Features * sizeof(float) / 1e6);
+            var size = new FileInfo(path).Length / 1e6;
+var features = rows * Features * sizeof(float) / 1e6;
             var memory = Median(loader.Select(run => run.Megabytes));
             output.WriteLine("| file, MB | loader, MB per CPU second | first time | Sep alone | ratio | memory, MB | features, MB | ratio |");
             output.WriteLine("|---:|---:|---:|---:|---:|---:|---:|---:|");

@@ -25,7 +25,8 @@ internal sealed class Uplink : IAsyncDisposable
 
         // A timer comes some milliseconds late: what the line could have carried meanwhile must not be lost to it, beside the piece that waits.
         var burst = PieceBytes + (int)(bytesPerSecond / 50);
-        (up, down) = (new TokenBucket(bytesPerSecond, burst), new TokenBucket(bytesPerSecond, burst));
+        up = new TokenBucket(bytesPerSecond, burst);
+down = new TokenBucket(bytesPerSecond, burst);
         listener.Start();
         accepting = AcceptAsync();
     }
@@ -63,7 +64,8 @@ internal sealed class Uplink : IAsyncDisposable
         using (var server = new TcpClient { NoDelay = true, ReceiveBufferSize = SystemBytes })
         using (var closing = CancellationTokenSource.CreateLinkedTokenSource(ending.Token))
         {
-            (client.NoDelay, client.ReceiveBufferSize) = (true, SystemBytes);
+            client.NoDelay = true;
+client.ReceiveBufferSize = SystemBytes;
             try
             {
                 await server.ConnectAsync(IPAddress.Loopback, brokerPort, closing.Token);

@@ -98,7 +98,8 @@ public sealed class MadeJobTests : IDisposable
     [Fact]
     public async Task A_second_run_replaces_its_own_job_and_keeps_an_edited_one()
     {
-        var (file, token) = (_files.Press("a.csv"), TestContext.Current.CancellationToken);
+        var file = _files.Press("a.csv");
+var token = TestContext.Current.CancellationToken;
         await _files.LearnAsync(file, "--label", "state");
         await _files.LearnAsync(file, "--label", "state", "--ignore", "noise");
         var edited = (await File.ReadAllTextAsync(_files.Job, token)).Replace("20%", "30%", StringComparison.Ordinal);
@@ -114,7 +115,8 @@ public sealed class MadeJobTests : IDisposable
     [Fact]
     public async Task A_run_that_cannot_resume_leaves_the_saved_job_alone()
     {
-        var (first, token) = (_files.Press("a.csv"), TestContext.Current.CancellationToken);
+        var first = _files.Press("a.csv");
+var token = TestContext.Current.CancellationToken;
         await _files.LearnAsync(first, "--label", "state");
         var saved = await File.ReadAllTextAsync(_files.Job, token);
 

@@ -58,7 +58,8 @@ internal sealed partial class DocumentationPage
                 continue;
             }
 
-            var (start, indent) = (index + 1, fence.Groups["indent"].Length);
+            var start = index + 1;
+var indent = fence.Groups["indent"].Length;
             for (index++; index < lines.Length && lines[index].Trim() != "```"; index++)
             {
             }

@@ -11,7 +11,8 @@ internal static partial class KnownCommands
     /// <summary>What is wrong with a command line; null where each of its commands and options exists.</summary>
     public static async Task<string?> FaultAsync(string program, IReadOnlyList<string> arguments)
     {
-        var (path, index) = (program, 0);
+        var path = program;
+var index = 0;
         var help = await HelpAsync(path);
         for (; index < arguments.Count && help.Commands.Contains(arguments[index]); index++)
         {

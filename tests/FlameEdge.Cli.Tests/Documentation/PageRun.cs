@@ -75,7 +75,10 @@ internal static partial class PageRun
                 yield return string.Create(CultureInfo.InvariantCulture, $"{page.Name}:{block.Line + index}: the output has no line '{block.Lines[index].Trim()}'. It ends with:\n{Last(OutputOf(before, output))}");
             }
 
-            before = block.Mark == "shows" ? before : block;
+            if (block.Mark != "shows")
+{
+before = block;
+}
         }
     }
 

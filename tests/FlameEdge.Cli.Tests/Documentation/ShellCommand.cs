@@ -15,7 +15,8 @@ internal sealed partial record ShellCommand(int Line, IReadOnlyList<string> Word
     {
         for (var index = 0; index < lines.Count; index++)
         {
-            var (first, text) = (index, lines[index]);
+            var first = index;
+var text = lines[index];
             while (text.EndsWith('\\') && index + 1 < lines.Count)
             {
                 text = text[..^1] + lines[++index];

@@ -61,7 +61,8 @@ public sealed class FleetInitTests : IDisposable
     public async Task Rights_that_the_owner_changed_stay_as_they_are()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1");
-        var (file, narrow) = (folder["fleet", "broker", "acl"], "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter\ntopic read flameedge/fleet/+/metrics\n");
+        var file = folder["fleet", "broker", "acl"];
+var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter\ntopic read flameedge/fleet/+/metrics\n";
         File.WriteAllText(file, narrow);
 
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-2");

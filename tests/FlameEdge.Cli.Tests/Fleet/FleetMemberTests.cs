@@ -39,7 +39,8 @@ public sealed class FleetMemberTests : IDisposable
     public async Task Members_stay_when_a_device_is_added_and_the_rights_are_written_again()
     {
         await InitAsync(Whole);
-        var (passwords, configuration) = (Read("broker", "passwords"), Read("broker", "mosquitto.conf"));
+        var passwords = Read("broker", "passwords");
+var configuration = Read("broker", "mosquitto.conf");
 
         await AclAsync("--agents", "mill-1", "--telemetry", "hall/Saw 1/#", "--remove");
         await InitAsync("--agents", "mill-2");

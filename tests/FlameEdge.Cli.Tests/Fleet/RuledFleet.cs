@@ -21,7 +21,10 @@ internal sealed class RuledFleet : IAsyncDisposable
     private Task watching = Task.CompletedTask;
     private Task<int> agent = Task.FromResult(0);
 
-    private RuledFleet(string? profile, bool isSigned) => (this.profile, this.isSigned) = (profile, isSigned);
+    private RuledFleet(string? profile, bool isSigned) {
+this.profile = profile;
+this.isSigned = isSigned;
+}
 
     /// <summary>The controller's exit code, once it has ended.</summary>
     public Task<int> Controller { get; private set; } = Task.FromResult(0);

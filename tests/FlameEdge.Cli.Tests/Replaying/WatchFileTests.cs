@@ -93,7 +93,8 @@ public sealed class WatchFileTests : Tool
             ConfigLayer.OfJson("file", "agent.json", Encoding.UTF8.GetBytes(output[output.IndexOf("\n{", StringComparison.Ordinal)..]));
         var agent = new AgentConfiguration([pasted, ConfigLayer.OfCommandLine([("name", "line-3", "--name")])], new());
         Assert.Empty(agent.Faults);
-        var (dataset, monitor) = (Assert.Single(agent.Settings.Telemetry.Sources), Assert.Single(agent.Settings.Watched.Monitors));
+        var dataset = Assert.Single(agent.Settings.Telemetry.Sources);
+var monitor = Assert.Single(agent.Settings.Watched.Monitors);
         Assert.Equal(["oil", "load [%]"], dataset.Fields);
         Assert.Equal((3, "2m", 0.1), (dataset.Window.Samples, monitor.Alarm.RaiseAfter, monitor.Alarm.FalseAlarmsPerWeek));
     }

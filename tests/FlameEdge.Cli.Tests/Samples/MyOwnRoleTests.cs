@@ -44,7 +44,8 @@ public sealed class MyOwnRoleTests : IDisposable
         await using var tool = RealProcess.Start([.. job, "--out", folder["top"], "--worker", "aggregator_0"]);
         var broker = (await tool.SaidAsync("broker mqtt://")).Split(' ')[1];
         await using var own = RunningProgram.Start(Program, [.. job, "--out", folder["trainers"], "--broker", broker, .. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })]);
-        var (top, trainers) = (await tool.EndAsync(), await own.EndAsync());
+        var top = await tool.EndAsync();
+var trainers = await own.EndAsync();
 
         Assert.True((top.Code, trainers.Code) == (ExitCode.Ok, ExitCode.Ok), $"{top.Code}: {top.Error}\n{trainers.Code}: {trainers.Error}");
         Assert.Contains("clipped a change", trainers.Output, StringComparison.Ordinal);

@@ -13,7 +13,8 @@ internal static class Replay
         var inputs = folder.InputsIn("afl/default/queue", "id*").Concat(folder.InputsIn("findings", "*.input"));
         var (edges, reached) = Cover(inputs, new ParserRun(parser, folder, "open").Try);
         var blocks = Instrumentation.BlocksOf(parser);
-        var (own, all) = (reached.Count(block => blocks.ContainsKey(block.Method)), blocks.Values.Sum());
+        var own = reached.Count(block => blocks.ContainsKey(block.Method));
+var all = blocks.Values.Sum();
         return string.Create(
             CultureInfo.InvariantCulture, $"{parser.Name} | {folder.Runs:N0} | {edges:N0} | {100.0 * own / all:0} % of {all:N0}");
     }

@@ -17,7 +17,8 @@ internal sealed class CanoeSites
 
     public CanoeSites()
     {
-        var (target, helper) = (New("target"), New("helper"));
+        var target = New("target");
+var helper = New("helper");
         Learn(target, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, HelperBatches);
         target.IsAsking = true;

@@ -94,7 +94,8 @@ internal static class NoticeParsers
 
     private static void Ask(string text)
     {
-        var (clock, dataset) = (new TestClock(), PayloadParsers.Timed.Settings);
+        var clock = new TestClock();
+var dataset = PayloadParsers.Timed.Settings;
         var terms = MonitorTerms.Of(new() { Dataset = dataset.Name }, dataset);
         var monitor = new DatasetMonitor(terms, clock);
         monitor.Restore([]);

@@ -51,7 +51,8 @@ internal static class PacketParsers
     // The worker is sending a message of its own, so that requests and receipts have something to answer.
     private static async Task TakeAsync(byte[] input)
     {
-        var (fleet, clock) = (new Fleet(1), new TestClock());
+        var fleet = new Fleet(1);
+var clock = new TestClock();
         var options = new TransferOptions { ChunkBytes = ChunkBytes, MaximumAssemblyBytes = LargestMessage };
         Task sending;
         await using (var exchange = new Exchange(fleet.AggregatorEnd(), new SilentPort(), options, () => 1, clock, NullLogger.Instance))

@@ -57,7 +57,8 @@ internal static class StateParsers
 
     private static async Task RecallAsync(byte[] input)
     {
-        var (state, owner) = (new MemoryStateStore(), new WorkerId("site_0"));
+        var state = new MemoryStateStore();
+var owner = new WorkerId("site_0");
         var blob = await state.BlobsOf(owner).PutAsync(new(input), default);
         await state.CommitAsync([new(SiteMemory.Collection, owner.Value, Parts.Of($"{{'blob':'{blob}'}}"))], default);
         await new SiteMemory(state, owner).RecallAsync(CanoeSites.New("target"), null, default);
@@ -65,7 +66,8 @@ internal static class StateParsers
 
     private static async Task<byte[]> StoreAsync(PlayedSensors sensors, string key)
     {
-        var (state, clock) = (new MemoryStateStore(), new TestClock());
+        var state = new MemoryStateStore();
+var clock = new TestClock();
         await new IntakeStore(state, sensors.Settings, sensors.Play(sensors.Seed, clock).Intake, clock).SaveAsync(0, true, default);
         var json = await state.ReadAsync(PacedDocument.Collection, key, default);
         return JsonSerializer.Deserialize(json, CheckedBytesJson.Default.CheckedBytes)!.Bytes!;
@@ -73,7 +75,8 @@ internal static class StateParsers
 
     private static async Task LoadAsync(PlayedSensors sensors, string key, byte[] input)
     {
-        var (state, clock) = (new MemoryStateStore(), new TestClock());
+        var state = new MemoryStateStore();
+var clock = new TestClock();
         clock.Advance(TimeSpan.FromSeconds(Parts.Split(sensors.Seed).Count));
         await new PacedDocument(state, key, clock).SaveAsync(input, default);
         await new IntakeStore(state, sensors.Settings, new(sensors.Settings, clock, static _ => { }), clock).LoadAsync(0, default);
@@ -92,7 +95,8 @@ internal static class StateParsers
 
     private static async Task LoadRowsAsync(PlayedSensors sensors, byte[] input)
     {
-        var (state, settings) = (new MemoryStateStore(), sensors.Settings);
+        var state = new MemoryStateStore();
+var settings = sensors.Settings;
         var documents = Parts.Split(input)
             .Select(static (json, index) => new StateChange(Rows, index == 0 ? "plant" : $"plant.{index}", json));
         await state.CommitAsync([.. documents], default);

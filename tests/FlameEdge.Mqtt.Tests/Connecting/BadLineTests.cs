@@ -85,13 +85,15 @@ public sealed class BadLineTests : IAsyncLifetime
         var subscribed = Line.Count(PacketType.SubAck) + 2;
         var births = session.Bulletin.WatchAsync(Birth, Never).GetAsyncEnumerator(Never);
         var states = session.Bulletin.WatchAsync(State, Never).GetAsyncEnumerator(Never);
-        var (birth, state) = (births.MoveNextAsync().AsTask(), states.MoveNextAsync().AsTask());
+        var birth = births.MoveNextAsync().AsTask();
+var state = states.MoveNextAsync().AsTask();
         await session.Bulletin.PostAsync(Birth, "1"u8.ToArray(), Never);
         await session.Bulletin.PostAsync(State, "1"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
         // A notice can overtake it. The next one is that to the new connection.
         await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= subscribed);
-        (birth, state) = (births.MoveNextAsync().AsTask(), states.MoveNextAsync().AsTask());
+        birth = births.MoveNextAsync().AsTask();
+state = states.MoveNextAsync().AsTask();
 
         Line.Answer(PacketType.SubAck, reason: 0x87);
         Line.End();

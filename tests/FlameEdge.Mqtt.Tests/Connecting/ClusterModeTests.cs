@@ -122,7 +122,10 @@ public sealed class ClusterModeTests : IAsyncLifetime
     public async Task The_broker_keeps_nothing_for_a_program_that_is_away(string protocol)
     {
         var options = Options();
-        (options.OtherBrokers, options.IsCluster, options.PostsState, options.Protocol) = ([], true, true, protocol);
+        options.OtherBrokers = [];
+options.IsCluster = true;
+options.PostsState = true;
+options.Protocol = protocol;
         await using var session = await ConnectAsync(options);
         await using var person = await MqttSession.ConnectAsync(Direct(), new("person"), cancellationToken: Token);
         var commands = new LiveTopic(s_agent, "ovens", "oven-1", LiveKind.Command);

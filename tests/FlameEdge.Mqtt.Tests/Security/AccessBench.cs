@@ -28,7 +28,8 @@ internal sealed class AccessBench : IAsyncDisposable
         var plan = new ClientOptionsBuilder(options, new(user), TimeProvider.System).Passing(clientId ?? user, version).Options;
         if (will is { } last)
         {
-            (plan.WillTopic, plan.WillPayload) = (last.Topic, System.Text.Encoding.UTF8.GetBytes(last.Text));
+            plan.WillTopic = last.Topic;
+plan.WillPayload = System.Text.Encoding.UTF8.GetBytes(last.Text);
         }
 
         // With a token, the client ignores the short timeout of its options, which a busy broker may miss.

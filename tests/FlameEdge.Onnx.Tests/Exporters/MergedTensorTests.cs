@@ -31,7 +31,8 @@ public class MergedTensorTests
     public void A_layer_that_is_used_twice_stays_one_layer()
     {
         var export = new TorchExport(isMerging: true, "N", 4);
-        var (weight, zeros) = (export.Parameter("cell.weight", 4, 4), export.Uniform("cell.bias", 0, 4));
+        var weight = export.Parameter("cell.weight", 4, 4);
+var zeros = export.Uniform("cell.bias", 0, 4);
         var once = export.Op("cell", "Tanh", [export.Linear("cell", export.X, weight, zeros)]);
         var twice = export.Op("cell", "Tanh", [export.Linear("cell@1", once, weight, zeros)]);
 
@@ -117,8 +118,10 @@ public class MergedTensorTests
     {
         var export = new TorchExport(isMerging, "N", 4);
         var value = export.Linear("fc1", export.X, export.Parameter("fc1.weight", 5, 4), export.Parameter("fc1.bias", 5));
-        var (scale, bias) = (export.Uniform("norm.weight", 1, 5), export.Uniform("norm.bias", 0, 5));
-        var (mean, variance) = (export.Tensor("norm.running_mean", [5], new float[5], "BUFFER"), export.Tensor("norm.running_var", [5], [1, 1, 1, 1, 1], "BUFFER"));
+        var scale = export.Uniform("norm.weight", 1, 5);
+var bias = export.Uniform("norm.bias", 0, 5);
+        var mean = export.Tensor("norm.running_mean", [5], new float[5], "BUFFER");
+var variance = export.Tensor("norm.running_var", [5], [1, 1, 1, 1, 1], "BUFFER");
         value = export.Op("norm", "BatchNormalization", [value, scale, bias, mean, variance]);
         return export.Finish(export.Linear("fc2", value, export.Parameter("fc2.weight", 3, 5), export.Parameter("fc2.bias", 3)));
     }
@@ -128,7 +131,8 @@ public class MergedTensorTests
     {
         var ones = Store("norm1.weight", 1);
         var zeros = Store("norm1.bias", 0);
-        var (moreOnes, moreZeros) = (Again("norm2.weight", ones, 1), Again("norm2.bias", zeros, 0));
+        var moreOnes = Again("norm2.weight", ones, 1);
+var moreZeros = Again("norm2.bias", zeros, 0);
         var value = writer.Op("LayerNormalization", x, ones, zeros);
         value = writer.Op("Gemm", value, writer.Add(Tensors.Of(writer.Fresh("fc.weight"), [4, 4], ModelBytes.Values(4, 4))), writer.Add(Tensors.Of(writer.Fresh("fc.bias"), [4], ModelBytes.Values(4))));
         value = writer.Op("LayerNormalization", value, moreOnes, moreZeros);

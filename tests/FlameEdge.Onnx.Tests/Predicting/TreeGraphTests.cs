@@ -72,7 +72,8 @@ public sealed class TreeGraphTests
     {
         var shape = new TreeShape(20, depth, 4, outputs);
         var random = new PortableRandom(1);
-        var (model, mean) = (new float[shape.Model.Length], new float[shape.Sums.Length]);
+        var model = new float[shape.Model.Length];
+var mean = new float[shape.Sums.Length];
         var grower = new TreeGrower(shape, 0.2, 1);
         for (var round = 0; round < shape.Rounds - 2; round++)
         {

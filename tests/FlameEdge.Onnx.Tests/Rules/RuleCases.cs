@@ -190,7 +190,8 @@ internal static class RuleCases
 
     private static Value Trained(GraphWriter writer, Value z, int channels)
     {
-        var (mean, variance) = (writer.Tensor([channels], new float[channels]), writer.Tensor([channels], new float[channels]));
+        var mean = writer.Tensor([channels], new float[channels]);
+var variance = writer.Tensor([channels], new float[channels]);
         return writer.Op("BatchNormalization", 3, [z, ModelBytes.Weight(writer, channels), ModelBytes.Weight(writer, channels), mean, variance], Attributes.Of("training_mode", 1))[0];
     }
 }

@@ -56,7 +56,8 @@ public class CanoeFleetTests
         var found = new SpecProblems();
         var plan = Expansion.Expand(JobReader.Read(JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(Job), "job.json", found)!, "/jobs", [], null, found)!); // It has been run above.
         var access = AccessRules.For(new AccessRequest { Agents = [.. Agents.Select(agent => new AgentId(agent)), new AgentId("server")], Jobs = [plan] });
-        var (target, other) = (access.Users.Single(user => user.User == "gw-0"), access.Users.Single(user => user.User == "gw-1"));
+        var target = access.Users.Single(user => user.User == "gw-0");
+var other = access.Users.Single(user => user.User == "gw-1");
 
         Assert.True(target.MayWrite($"flameedge/data/{Name}/packet/default/gw-0/site_0/site_1"));
         Assert.True(target.MayWrite($"flameedge/data/{Name}/request/default/gw-0/site_0/directory_0"));

@@ -107,7 +107,8 @@ public sealed class ClusterFaults
             }
         }
 
-        var (job, monitor) = (pauses.ConvertAll(static pause => pause.Job), pauses.ConvertAll(static pause => pause.Monitor));
+        var job = pauses.ConvertAll(static pause => pause.Job);
+var monitor = pauses.ConvertAll(static pause => pause.Monitor);
         var late = pauses.Count(static pause => pause.Job > s_goal || pause.Monitor > s_goal);
         var row = $"| {name} | {(isSilent ? "silent" : "killed")} | {pauses.Count} | {Spread(job)} | {Spread(monitor)} | {late} |";
         TestContext.Current.TestOutputHelper?.WriteLine(row);

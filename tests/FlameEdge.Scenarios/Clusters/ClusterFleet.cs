@@ -56,7 +56,8 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
         await fleet.SubmitAsync(s_job.Text);
         await fleet.UntilAsync((_, _) => Round > 0 && fleet.StatusOf(s_job.Name)?.Generation != former, "a round");
 
-        var (since, start) = (TimeProvider.System.GetUtcNow(), Stopwatch.GetTimestamp());
+        var since = TimeProvider.System.GetUtcNow();
+var start = Stopwatch.GetTimestamp();
         await fault();
         var round = Round;
         Assert.True(round + RoundsThatProve < s_job.Rounds, $"The job was at round {round} before the fault.\n{fleet.History}");
@@ -80,7 +81,9 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
     public async Task UntilAcceptsAsync(ClusterProcess node)
     {
         var options = FleetBench.OptionsOf(cluster, identities, "operator");
-        (options.Broker, options.OtherBrokers, options.IsVisit) = (new UriBuilder(options.Broker) { Port = node.Port }.Uri, [], true);
+        options.Broker = new UriBuilder(options.Broker) { Port = node.Port }.Uri;
+options.OtherBrokers = [];
+options.IsVisit = true;
         await using var visit = await MqttSession.ConnectAsync(options, new("operator"));
     }
 

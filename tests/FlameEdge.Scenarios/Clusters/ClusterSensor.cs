@@ -31,7 +31,8 @@ internal sealed class ClusterSensor : IAsyncDisposable
 
     private ClusterSensor(MqttSession session, FlameEdgeClient person)
     {
-        (_session, _person) = (session, person);
+        _session = session;
+_person = person;
         _sending = SendAsync(_stopping.Token);
     }
 

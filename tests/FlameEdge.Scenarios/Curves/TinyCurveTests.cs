@@ -49,7 +49,8 @@ public class TinyCurveTests
 
     private static string Row(int row)
     {
-        var (x, y) = (7 * row % 23, 5 * row % 17);
+        var x = 7 * row % 23;
+var y = 5 * row % 17;
         var level = ((17 * x) + (23 * y)) switch { < 280 => "low", < 460 => "mid", _ => "high" };
         var site = (row % 6) switch { 0 => 'a', < 3 => 'b', _ => 'c' };
         return $"{site},{x},{y},{level}";

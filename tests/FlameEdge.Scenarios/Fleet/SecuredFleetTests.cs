@@ -118,7 +118,8 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
     public async Task Who_shows_no_certificate_a_foreign_one_or_anothers_name_is_nobody_or_himself()
     {
         using var foreign = await FleetIdentities.MakeAsync("gw-0");
-        var (own, stranger) = (fleet.Identities.FilesOf("gw-3"), foreign.FilesOf("gw-0"));
+        var own = fleet.Identities.FilesOf("gw-3");
+var stranger = foreign.FilesOf("gw-0");
         PlainClient[] attackers =
         [
             await PlainClient.ConnectAsync(fleet.Broker.Port, "gw-0-x", own, showsCertificate: false),

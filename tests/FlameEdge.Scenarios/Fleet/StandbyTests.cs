@@ -51,7 +51,9 @@ public sealed class StandbyTests
         }
 
         pauses.Sort();
-        var (median, longest, late) = (pauses[times / 2].TotalSeconds, pauses[^1].TotalSeconds, pauses.Count(static one => one > s_goal));
+        var median = pauses[times / 2].TotalSeconds;
+var longest = pauses[^1].TotalSeconds;
+var late = pauses.Count(static one => one > s_goal);
         var row = string.Create(CultureInfo.InvariantCulture, $"| {times} | {median:0.0} | {longest:0.0} | {late} |");
         TestContext.Current.TestOutputHelper?.WriteLine(row);
         Assert.True(released is not null || pauses[^1] <= s_goal, row);

@@ -166,7 +166,8 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
 
         string Row(string state, bool isSpeedFirst, Random random)
         {
-            var (speed, load) = (Value(state is "worn" or "hot" ? 3 : 0), Value(state is "loose" or "hot" ? 3 : 0));
+            var speed = Value(state is "worn" or "hot" ? 3 : 0);
+var load = Value(state is "loose" or "hot" ? 3 : 0);
             return isSpeedFirst ? $"{speed},{load},{state}" : $"{load},{speed},{state}";
 
             string Value(double middle) => (middle + random.NextDouble()).ToString("0.000", CultureInfo.InvariantCulture);

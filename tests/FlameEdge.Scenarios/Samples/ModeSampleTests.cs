@@ -17,7 +17,8 @@ public class ModeSampleTests
     [MemberData(nameof(Modes))]
     public void Only_the_topology_section_differs(string mode)
     {
-        var (classical, other) = (Read("classical"), Read(mode));
+        var classical = Read("classical");
+var other = Read(mode);
 
         Assert.Equal(WithoutFirstLine(classical.Before), WithoutFirstLine(other.Before));
         Assert.Equal(classical.After, other.After);
@@ -82,7 +83,8 @@ public class ModeSampleTests
     /// <summary>Lines that went and lines that came, as diff counts them.</summary>
     private static int ChangedLines(string before, string after)
     {
-        var (old, fresh) = (before.TrimEnd().Split('\n'), after.TrimEnd().Split('\n'));
+        var old = before.TrimEnd().Split('\n');
+var fresh = after.TrimEnd().Split('\n');
         var common = new int[old.Length + 1, fresh.Length + 1];
         for (var i = old.Length - 1; i >= 0; i--)
         {

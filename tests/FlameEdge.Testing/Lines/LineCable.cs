@@ -16,7 +16,8 @@ internal sealed class LineCable
 
     private LineCable(Socket client, Socket broker, LineProxy line)
     {
-        (this.client, this.broker) = (client, broker);
+        this.client = client;
+this.broker = broker;
         Over = Task.WhenAll(CarryAsync(line.BytesPerSecond), AnswerAsync(line));
     }
 

@@ -10,7 +10,9 @@ internal static class PacketReader
     public static async Task<byte[]?> ReadAsync(Stream stream, CancellationToken cancellationToken)
     {
         var header = new List<byte>(5);
-        var (one, length, shift) = (new byte[1], 0, 0);
+        var one = new byte[1];
+var length = 0;
+var shift = 0;
         do
         {
             if (await stream.ReadAsync(one, cancellationToken) == 0)

@@ -93,7 +93,8 @@ public abstract class GradientContract(IEngine engine)
         var sums = new double[Hidden];
         for (var at = 0; at < Rows * Hidden; at++)
         {
-            var (row, unit) = (at / Hidden, at % Hidden);
+            var row = at / Hidden;
+var unit = at % Hidden;
             var expected = Enumerable.Range(0, Classes).Sum(k => seeds[(row * Classes) + k] * weights[(k * Hidden) + unit]);
             Assert.Equal(Math.Max(pass.Activation(0)[at], 0), pass.Activation(1)[at]);
             Assert.Equal(expected, pass.ActivationGradient(1)[at], 1e-5);

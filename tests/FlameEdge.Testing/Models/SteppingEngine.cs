@@ -54,7 +54,8 @@ public sealed class SteppingEngine : IEngine
             trainer.Save(values);
             for (var i = 0; i < logits.Length; i++)
             {
-                var (row, k) = (i / classes, i % classes);
+                var row = i / classes;
+var k = i % classes;
                 var sum = (double)values[(features * classes) + k];
                 for (var j = 0; j < features; j++)
                 {
@@ -70,7 +71,8 @@ public sealed class SteppingEngine : IEngine
             Array.Clear(gradients);
             for (var i = 0; i < logitGradients.Length; i++)
             {
-                var (row, k) = (i / classes, i % classes);
+                var row = i / classes;
+var k = i % classes;
                 gradients[(features * classes) + k] += logitGradients[i];
                 for (var j = 0; j < features; j++)
                 {

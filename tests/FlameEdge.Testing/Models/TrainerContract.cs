@@ -195,7 +195,8 @@ public abstract class TrainerContract(IEngine engine)
     [Fact]
     public void Rounds_on_changing_data_depend_on_the_data_of_the_round_alone()
     {
-        var (one, other) = (TestModels.Clusters(70, 3, seed: 1, shape: 8), TestModels.Clusters(37, 3, seed: 2, shape: 8));
+        var one = TestModels.Clusters(70, 3, seed: 1, shape: 8);
+var other = TestModels.Clusters(37, 3, seed: 2, shape: 8);
         using var trainer = engine.Open(TestModels.Softmax, one, Sgd);
         var results = new List<float[]>();
         foreach (var data in new[] { one, one, other, one })

@@ -43,7 +43,8 @@ public sealed class AssemblyResumeTests : IDisposable
     public async Task What_does_not_fit_is_sent_anew(string fault)
     {
         await LeavePartialAsync();
-        var (body, journal) = (Directory.GetFiles(folder.Path, "*.body").Single(), Directory.GetFiles(folder.Path, "*.journal").Single());
+        var body = Directory.GetFiles(folder.Path, "*.body").Single();
+var journal = Directory.GetFiles(folder.Path, "*.journal").Single();
         var bytes = File.ReadAllBytes(journal);
         switch (fault)
         {

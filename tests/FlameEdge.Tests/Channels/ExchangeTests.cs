@@ -142,7 +142,8 @@ public sealed class ExchangeTests
 
         // On a busy machine the network's time passes faster than the packets are sent.
         await network.RunAsync(Eventually.HoldsAsync(() => network.BytesFrom(Fleet.Trainer(0)) >= bytes - Small.ChunkBytes));
-        var (early, before) = (aggregator.Messages.Count(), network.BytesFrom(Fleet.Trainer(0)));
+        var early = aggregator.Messages.Count();
+var before = network.BytesFrom(Fleet.Trainer(0));
         durable.SetResult();
         await network.RunAsync(sending);
 

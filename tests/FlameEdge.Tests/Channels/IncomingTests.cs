@@ -69,7 +69,10 @@ public sealed class IncomingTests : IDisposable
         for (var i = 0; i < Chunks; i++)
         {
             incoming.Take(i, [1], Window);
-            asked = incoming.Refill() ? [.. asked, .. Request().Listed] : asked;
+            if (incoming.Refill())
+{
+asked = [.. asked, .. Request().Listed];
+}
         }
 
         Assert.True(incoming.IsComplete);

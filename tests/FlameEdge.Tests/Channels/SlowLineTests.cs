@@ -135,7 +135,11 @@ public sealed class SlowLineTests : IAsyncDisposable
             lock (gate)
             {
                 answers++;
-                expected = header.Kind == PacketKind.Receipt ? header.Sequence : expected;
+                if (header.Kind == PacketKind.Receipt)
+{
+expected = header.Sequence;
+}
+
                 if (answers == expected)
                 {
                     AllAnswered.TrySetResult();

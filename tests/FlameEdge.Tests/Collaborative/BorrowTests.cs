@@ -16,8 +16,10 @@ public class BorrowTests
     [InlineData(false)]
     public void A_model_that_knows_the_rows_is_taken_in_and_one_that_knows_other_names_is_not(bool isSound)
     {
-        var (target, helper) = (Learned("target", 120, shift: 0), Learned("helper", 60, shift: isSound ? 0 : 1));
-        var (own, theirs) = (target.Ensemble.Model.Parameters.ToArray(), helper.Ensemble.Model.Parameters.ToArray());
+        var target = Learned("target", 120, shift: 0);
+var helper = Learned("helper", 60, shift: isSound ? 0 : 1);
+        var own = target.Ensemble.Model.Parameters.ToArray();
+var theirs = helper.Ensemble.Model.Parameters.ToArray();
 
         target.Deliver(helper.Help(Request(target))!, "helper"); // It has learned enough.
         Batch(target, shift: 0);
@@ -29,8 +31,10 @@ public class BorrowTests
     [Fact]
     public void Without_a_twin_a_model_that_is_no_better_is_not_taken_in()
     {
-        var (target, helper) = (Learned("target", 120, shift: 0, keepsTwin: false), Learned("helper", 60, shift: 0));
-        var (own, theirs) = (target.Ensemble.Model.Parameters.ToArray(), helper.Ensemble.Model.Parameters.ToArray());
+        var target = Learned("target", 120, shift: 0, keepsTwin: false);
+var helper = Learned("helper", 60, shift: 0);
+        var own = target.Ensemble.Model.Parameters.ToArray();
+var theirs = helper.Ensemble.Model.Parameters.ToArray();
 
         target.Deliver(helper.Help(Request(target))!, "helper"); // It has learned enough.
         Batch(target, shift: 0);

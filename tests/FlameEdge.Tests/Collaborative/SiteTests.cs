@@ -17,7 +17,8 @@ public class SiteTests
     [Fact]
     public void A_site_asks_for_its_new_class_uses_what_comes_and_is_good_at_once()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
 
         var request = Assert.Single(Batch(target, [0, 1, 2]).Requests);
         Assert.Equal(SiteSetup.LabelId("c2"), Assert.Single(request.Classes).LabelId);
@@ -42,7 +43,8 @@ public class SiteTests
     [Fact]
     public void An_inverted_packet_is_refused_and_the_next_helper_asked()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         var request = Batch(target, [0, 1, 2]).Requests[0];
         var packet = PacketReader.Read(helper.Help(request)!).Knowledge!; // It knows the class.
         var inverted = packet.Classes[0] with { Output = [.. packet.Classes[0].Output.Select(value => (sbyte)-value)], OutputBias = -packet.Classes[0].OutputBias };
@@ -59,7 +61,8 @@ public class SiteTests
     public void A_site_that_waited_in_vain_makes_up_for_it()
     {
         var settings = new CanoeSettings { KeepsTwin = false }; // The twin waits for nobody, and would hide it.
-        var (alone, waiting) = (Learned("alone", [0, 1], settings), Learned("waits", [0, 1], settings));
+        var alone = Learned("alone", [0, 1], settings);
+var waiting = Learned("waits", [0, 1], settings);
         Batch(alone, [0, 1, 2]);
         Batch(waiting, [0, 1, 2]);
         alone.Decline(SiteSetup.LabelId("c2"));
@@ -85,7 +88,8 @@ public class SiteTests
     [Fact]
     public void A_packet_that_comes_twice_is_installed_once()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         var packet = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
 
         target.Deliver(packet, "helper");
@@ -100,7 +104,8 @@ public class SiteTests
     [Fact]
     public void An_expired_packet_and_one_for_other_inputs_are_refused()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         var packet = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
         var foreign = PacketReader.Read(packet).Knowledge! with { InputContract = 1 }; // It holds specialists.
         clock.Advance(TimeSpan.FromHours(25));
@@ -114,7 +119,8 @@ public class SiteTests
     [Fact]
     public void Revoking_a_model_removes_what_was_cut_from_it()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         var packet = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
         target.Deliver(packet, "helper");
         Batch(target, [0, 1, 2]);
@@ -128,7 +134,8 @@ public class SiteTests
     [Fact]
     public void What_a_target_received_it_passes_on_under_its_first_name()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         var request = Batch(target, [0, 1, 2]).Requests[0];
         var packet = helper.Help(request)!; // It knows the class.
         target.Deliver(packet, "helper");
@@ -145,7 +152,8 @@ public class SiteTests
     [Fact]
     public void What_was_revoked_is_not_passed_on()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         var request = Batch(target, [0, 1, 2]).Requests[0];
         var packet = helper.Help(request)!; // It knows the class.
         target.Deliver(packet, "helper");
@@ -163,7 +171,8 @@ public class SiteTests
     [Fact]
     public void A_packet_from_the_future_or_for_ever_lasts_a_week_at_most()
     {
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         var packet = PacketReader.Read(helper.Help(Batch(target, [0, 1, 2]).Requests[0])!).Knowledge!; // It knows the class.
         var future = packet with { CreatedMilliseconds = packet.CreatedMilliseconds * 3 };
 
@@ -179,7 +188,8 @@ public class SiteTests
     {
         // The target learns slowly, so that it is still wrong when it notices.
         var settings = new CanoeSettings { AsksToRefresh = true, Extraction = new() { RefreshedValues = 12 } };
-        var (target, helper) = (Learned("target", [0, 1], settings with { LearningRate = 0.002f, SpecialistRate = 0.002f }), Learned("helper", [0, 1, 2], settings));
+        var target = Learned("target", [0, 1], settings with { LearningRate = 0.002f, SpecialistRate = 0.002f });
+var helper = Learned("helper", [0, 1, 2], settings);
         var whole = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
         target.Deliver(whole, "helper");
         for (var batch = 0; batch < 60; batch++)
@@ -214,7 +224,8 @@ public class SiteTests
     {
         // Near enough to class 0 to be taken for it.
         height = 0;
-        var (target, helper) = (Learned("target", [0, 1]), Learned("helper", [0, 1, 2]));
+        var target = Learned("target", [0, 1]);
+var helper = Learned("helper", [0, 1, 2]);
         Assert.Empty(Observed(target, [0, 1], batches: 30));
 
         var request = Assert.Single(Observed(target, [2], batches: 12));

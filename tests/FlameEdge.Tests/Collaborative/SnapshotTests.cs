@@ -17,7 +17,8 @@ public class SnapshotTests
     [Fact]
     public void A_site_that_came_back_decides_and_learns_to_the_last_bit_as_if_it_had_never_been_away()
     {
-        var (one, helper) = (New("target"), New("helper"));
+        var one = New("target");
+var helper = New("helper");
         Learn(one, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, 120);
         one.IsAsking = helper.IsAsking = true;
@@ -29,7 +30,8 @@ public class SnapshotTests
         var two = Copy(one);
         for (var batch = Corners.WarmUp + 4; batch < Corners.WarmUp + 100; batch++)
         {
-            var (first, second) = (Step(one, batch), Step(two, batch));
+            var first = Step(one, batch);
+var second = Step(two, batch);
             Assert.Equal(first.Verdicts, second.Verdicts);
             Assert.Equal(first.Alarm, second.Alarm);
         }
@@ -42,7 +44,8 @@ public class SnapshotTests
     [Fact]
     public void What_waits_in_the_shadow_is_revoked_or_is_pending_comes_back_too()
     {
-        var (one, helper) = (New("target"), New("helper"));
+        var one = New("target");
+var helper = New("helper");
         Learn(one, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, 120);
         one.IsAsking = true;
@@ -62,7 +65,8 @@ public class SnapshotTests
     [Fact]
     public void A_specialist_that_was_refreshed_comes_back_as_it_was_and_can_be_refreshed_again()
     {
-        var (one, helper) = (New("target"), New("helper"));
+        var one = New("target");
+var helper = New("helper");
         Learn(one, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, 120);
         one.IsAsking = true;

@@ -66,7 +66,9 @@ public class TwinTests
         var network = DenseNetwork.Drawn(1, s_widths);
         var twin = UnaidedLearner.Of(network, new CanoeSettings(), 1)!; // Dense.
         int[] labels = [.. Enumerable.Repeat(0, 15), 2];
-        var (rows, own, helped) = (Rows(labels), new float[3 * 16], new float[3 * 16]);
+        var rows = Rows(labels);
+var own = new float[3 * 16];
+var helped = new float[3 * 16];
         network.Forward(rows, own);
         helped[(3 * 15) + 2] = 20; // Sure of the one rare row, and knows nothing of the others.
 
@@ -80,7 +82,8 @@ public class TwinTests
     [Fact]
     public void Help_that_harms_costs_half()
     {
-        var (kept, bare) = (Harmed(new CanoeSettings { IsGated = false }), Harmed(new CanoeSettings { IsGated = false, KeepsTwin = false }));
+        var kept = Harmed(new CanoeSettings { IsGated = false });
+var bare = Harmed(new CanoeSettings { IsGated = false, KeepsTwin = false });
 
         Assert.True(bare < 0.8, $"{bare}: the packet did no harm, and nothing is shown");
         Assert.True(kept > bare + 0.08, $"{kept} beside {bare}");
@@ -111,7 +114,8 @@ public class TwinTests
     [Fact]
     public void A_memory_from_before_there_were_twins_is_read_and_the_twin_begins_at_the_network()
     {
-        var (before, after) = (New(new CanoeSettings { KeepsTwin = false }), New(new CanoeSettings()));
+        var before = New(new CanoeSettings { KeepsTwin = false });
+var after = New(new CanoeSettings());
         for (var batch = 0; batch < 60; batch++)
         {
             var (rows, labels) = Batch([0, 1]);
@@ -129,7 +133,8 @@ public class TwinTests
     // Accuracy over thirty batches after an inverted packet was let in.
     private double Harmed(CanoeSettings settings)
     {
-        var (target, helper) = (New(settings), New(new CanoeSettings(), "helper"));
+        var target = New(settings);
+var helper = New(new CanoeSettings(), "helper");
         for (var batch = 0; batch < 150; batch++)
         {
             Learn(target, [0, 1]);
@@ -144,7 +149,8 @@ public class TwinTests
         Learn(target, [0, 1, 2]);
         foreach (var stage in target.Ensemble.Stages)
         {
-            (stage.Slope, stage.Offset) = (-1, 8); // What hardening and the line search had mended.
+            stage.Slope = -1;
+stage.Offset = 8; // What hardening and the line search had mended.
         }
 
         var right = 0.0;
@@ -155,7 +161,8 @@ public class TwinTests
             target.Learn(rows, labels);
             foreach (var stage in target.Ensemble.Stages)
             {
-                (stage.Slope, stage.Offset) = (-1, 8);
+                stage.Slope = -1;
+stage.Offset = 8;
             }
         }
 

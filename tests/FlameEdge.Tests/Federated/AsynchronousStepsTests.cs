@@ -52,7 +52,8 @@ public class AsynchronousStepsTests
         using var refused = new ManualResetEventSlim();
         using var written = new ManualResetEventSlim();
         using var fresh = new ManualResetEventSlim();
-        var (round, begins) = (0, 0);
+        var round = 0;
+var begins = 0;
         void Await(ManualResetEventSlim what, CancellationToken token) => Assert.True(what.Wait(TimeSpan.FromSeconds(20), token), "it was given nothing more");
         var engine = new SoftmaxEngine
         {

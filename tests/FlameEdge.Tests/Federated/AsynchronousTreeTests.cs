@@ -95,7 +95,8 @@ public class AsynchronousTreeTests
     public async Task An_aggregator_in_the_middle_that_comes_back_counts_nothing_twice()
     {
         var plan = Plan(4, 2, Rounds with { Count = 30 });
-        var (hub, state) = (new MemoryHub(), new MemoryStateStore());
+        var hub = new MemoryHub();
+var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         var observer = new RecordingObserver { OnRound = round => _ = round.Round == 5 ? death.CancelAsync() : null };
         WorkerId victim = new("middle_1");

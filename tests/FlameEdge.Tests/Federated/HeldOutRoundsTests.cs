@@ -164,9 +164,11 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         foreach (var dataset in plan.Job.Datasets.Values)
         {
             var rows = File.ReadAllLines(dataset.Source!.Paths[0])[1..].Select(line => line.Split(',')).Select(cells => (Value: double.Parse(cells[0], CultureInfo.InvariantCulture), IsWorn: cells[1] == "worn")).ToList();
-            var (ok, worn) = (rows.Where(row => !row.IsWorn).ToList(), rows.Where(row => row.IsWorn).ToList());
+            var ok = rows.Where(row => !row.IsWorn).ToList();
+var worn = rows.Where(row => row.IsWorn).ToList();
             var learned = ok.SkipLast(6).Concat(worn.SkipLast(3)).Select(row => row.Value).ToList();
-            var (mean, deviation) = (learned.Average(), Math.Sqrt(learned.Average(value => value * value) - (learned.Average() * learned.Average())));
+            var mean = learned.Average();
+var deviation = Math.Sqrt(learned.Average(value => value * value) - (learned.Average() * learned.Average()));
             foreach (var (value, isWorn) in ok.TakeLast(6).Concat(worn.TakeLast(3)))
             {
                 var x = (value - mean) / deviation;

@@ -78,7 +78,8 @@ public class HybridJobTests
         var cancellationToken = TestContext.Current.CancellationToken;
         var plan = TestJobs.Hybrid(5, 2, Rounds with { Count = 4, QuorumShare = 0.6 }, Training);
         var lost = WorkerId.Of(new("trainer"), victim);
-        var (hub, state) = (new MemoryHub(), new MemoryStateStore());
+        var hub = new MemoryHub();
+var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         using var gone = new ManualResetEventSlim();
 
@@ -214,7 +215,8 @@ public class HybridJobTests
                 case { Kind: MessageKind.Model } model:
                     using (var head = JsonDocument.Parse(model.Head))
                     {
-                        var (run, start) = (head.RootElement.GetProperty("run").GetString(), head.RootElement.GetProperty("base").GetString());
+                        var run = head.RootElement.GetProperty("run").GetString();
+var start = head.RootElement.GetProperty("base").GetString();
                         if (lostReports-- <= 0)
                         {
                             await leader.SendAsync(item.Worker, new Message { Kind = MessageKind.Report, Round = 1, Body = new(Encoding.UTF8.GetBytes($"[{said}]")) }, cancellationToken);
@@ -239,7 +241,9 @@ public class HybridJobTests
 
     private static ChannelEndpoint EndOf(JobPlan plan, int trainer)
     {
-        var (worker, aggregator, channel) = (plan.Find(WorkerId.Of(new("trainer"), trainer))!, plan.Workers[0], new ChannelName("global"));
+        var worker = plan.Find(WorkerId.Of(new("trainer"), trainer))!;
+var aggregator = plan.Workers[0];
+var channel = new ChannelName("global");
         return new()
         {
             Job = plan.Job.Name,

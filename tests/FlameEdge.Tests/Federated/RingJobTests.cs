@@ -50,7 +50,8 @@ public class RingJobTests
     [Fact]
     public async Task An_optimizer_that_carries_state_takes_the_same_steps_on_every_member()
     {
-        var (flat, ring) = (TestJobs.Flat(3, Rounds, Training), TestJobs.Ring(3, Rounds, Training));
+        var flat = TestJobs.Flat(3, Rounds, Training);
+var ring = TestJobs.Ring(3, Rounds, Training);
         var optimizer = new OptimizerSpec { Kind = "fedadam", Rate = 0.05 };
 
         var expected = await new InMemoryJob(new(flat.Job with { Optimizer = optimizer }, flat.Workers)).RunAsync();
@@ -91,7 +92,8 @@ public class RingJobTests
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         var plan = TestJobs.Ring(4, Rounds with { Count = 4, Quorum = 3 }, Training);
-        var (hub, state) = (new MemoryHub(), new MemoryStateStore());
+        var hub = new MemoryHub();
+var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         using var trained = new CountdownEvent(4);
         using var gone = new ManualResetEventSlim();
@@ -246,7 +248,8 @@ public class RingJobTests
 
     private static ChannelEndpoint EndOf(JobPlan plan, int index)
     {
-        var (worker, channel) = (plan.Workers[index], plan.Job.Graph.Channels[0].Name);
+        var worker = plan.Workers[index];
+var channel = plan.Job.Graph.Channels[0].Name;
         return new()
         {
             Job = plan.Job.Name,

@@ -19,7 +19,8 @@ public class SampledPrivacyTests
         var drawn = await RunAsync(Noisy, new() { Kind = SelectorSpec.Poisson, Rate = 0.25 }, 3);
         var chosen = await RunAsync(Noisy, new() { Kind = SelectorSpec.Random, Count = 2 }, 3);
 
-        var (sampled, plain) = (new RdpAccountant(0.25, 2), new RdpAccountant(1, 2));
+        var sampled = new RdpAccountant(0.25, 2);
+var plain = new RdpAccountant(1, 2);
         Assert.All(drawn.Rounds, round => Assert.Equal(sampled.Epsilon(round.Round, 1e-5).Epsilon, round.Epsilon!.Value, 1e-12));
         Assert.All(chosen.Rounds, round => Assert.Equal(plain.Epsilon(round.Round, 1e-5).Epsilon, round.Epsilon!.Value, 1e-12));
         Assert.True(drawn.Rounds[^1].Epsilon < chosen.Rounds[^1].Epsilon / 2);
@@ -31,7 +32,8 @@ public class SampledPrivacyTests
         Assert.Equal(RdpAccountant.Divergence(1, 1e-9, 2), RdpAccountant.Divergence(0.25, 1e-9, 2));
 
         // Where the integral begins to be used it is below that bound, and by no more than the logarithm of the rate allows: A is at least q^α times the unsampled moment.
-        var (sampled, plain) = (RdpAccountant.Divergence(0.25, 0.05, 2), RdpAccountant.Divergence(1, 0.05, 2));
+        var sampled = RdpAccountant.Divergence(0.25, 0.05, 2);
+var plain = RdpAccountant.Divergence(1, 0.05, 2);
         Assert.InRange(sampled, plain + (2 * Math.Log(0.25)) - 1e-9, plain);
     }
 

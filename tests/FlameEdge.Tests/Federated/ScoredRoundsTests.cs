@@ -32,7 +32,8 @@ public sealed class ScoredRoundsTests
     [Fact]
     public async Task A_resumed_job_still_has_the_matrix_of_its_last_round()
     {
-        var (plan, state) = (TestJobs.Flat(3, Rounds, Training), new MemoryStateStore());
+        var plan = TestJobs.Flat(3, Rounds, Training);
+var state = new MemoryStateStore();
         var first = await new InMemoryJob(plan) { State = state }.RunAsync();
 
         var again = await new InMemoryJob(plan) { State = state }.RunAsync();

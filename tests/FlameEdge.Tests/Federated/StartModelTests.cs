@@ -74,7 +74,8 @@ public class StartModelTests
     public async Task A_run_without_any_quorum_still_has_the_model_that_it_began_with_when_it_is_resumed()
     {
         var (first, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]));
-        var (files, state) = (Files(["ok", "worn"], ["hot", "ok"]), new MemoryStateStore());
+        var files = Files(["ok", "worn"], ["hot", "ok"]);
+var state = new MemoryStateStore();
         var vain = TestJobs.Flat(2, Plan.Job.Rounds with { Count = 1, Deadline = TimeSpan.FromMilliseconds(300) }, Plan.Job.Training);
         var broken = new SoftmaxEngine { OnTrain = (_, token) => Assert.True(token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20))) };
 
@@ -92,7 +93,8 @@ public class StartModelTests
     // Each worker in a process of its own, as on a fleet.
     private static async Task<(RecordingObserver Observer, byte[] Snapshot)> RunAsync(DeviceFiles files, StartModel? start = null)
     {
-        var (hub, state) = (new MemoryHub(), new MemoryStateStore());
+        var hub = new MemoryHub();
+var state = new MemoryStateStore();
         var runs = Plan.Workers.Select(worker => new InMemoryJob(Plan) { Hub = hub, Workers = [worker.Id], Datasets = files, State = worker.Id == Top ? state : new(), Start = worker.Id == Top ? start : null });
         var observers = await Task.WhenAll(runs.Select(run => run.RunAsync()));
         return (observers[0], (await RunSnapshot.TakeAsync(state, Top, CancellationToken.None))!); // not null: it has rounds

@@ -114,7 +114,8 @@ public sealed class DataFolderTests : IDisposable
     [Fact]
     public async Task A_link_that_changes_all_the_time_never_leads_outside()
     {
-        var (link, next) = (_machine["data", "link.csv"], _machine["data", "next"]);
+        var link = _machine["data", "link.csv"];
+var next = _machine["data", "next"];
         File.CreateSymbolicLink(link, "rows.csv");
         using var stopping = new CancellationTokenSource();
         var changing = Task.Run(

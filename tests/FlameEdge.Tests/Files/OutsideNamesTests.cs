@@ -34,7 +34,8 @@ public sealed class OutsideNamesTests : IDisposable
     public void A_dataset_behind_a_link_is_refused_also_where_the_device_has_read_the_file_itself(string kind)
     {
         var loader = new DatasetLoader();
-        var (csv, idx) = (Csv(_machine["data", "link", "digits.csv"]), Idx(_machine["data", "link", "images.idx"]));
+        var csv = Csv(_machine["data", "link", "digits.csv"]);
+var idx = Idx(_machine["data", "link", "images.idx"]);
         File.Copy(_machine["home", "images.idx"], _machine["data", "images.idx"]);
         File.Copy(_machine["home", "digits.csv"], _machine["data", "digits.csv"]);
         var dataset = kind switch

@@ -45,7 +45,8 @@ public class QuotedContentTests : TemporaryFiles
             (pieces, isPacked) =>
             {
                 byte[] bytes = [.. pieces.SelectMany(piece => piece)];
-                var (secret, other) = (Save(bytes, isPacked), Save(Encoding.Latin1.GetBytes(Encoding.Latin1.GetString(bytes).Replace(Secret, Other, StringComparison.Ordinal)), isPacked));
+                var secret = Save(bytes, isPacked);
+var other = Save(Encoding.Latin1.GetBytes(Encoding.Latin1.GetString(bytes).Replace(Secret, Other, StringComparison.Ordinal)), isPacked);
                 var images = Write("images.idx", Idx([1, 2, 3, 4, 5, 6], 6, 1));
 
                 Assert.Equal(Told(secret, path => Load(Labels(images, path))), Told(other, path => Load(Labels(images, path))));

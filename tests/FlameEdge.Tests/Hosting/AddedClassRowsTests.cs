@@ -33,7 +33,8 @@ public sealed class AddedClassRowsTests
     [Fact]
     public async Task Two_gateways_that_added_classes_in_other_orders_give_their_rows_the_same_labels()
     {
-        var (first, second) = (new MemoryStateStore(), new MemoryStateStore());
+        var first = new MemoryStateStore();
+var second = new MemoryStateStore();
         await TeachAsync(first, ("ok", 1), ("bearing", 4), ("belt", 9));
         await TeachAsync(second, ("ok", 1), ("belt", 9), ("bearing", 4));
         await using var one = await StartAsync(first);

@@ -51,7 +51,9 @@ public sealed class DeviceMessageTests
     public async Task Fields_with_topics_of_their_own_make_samples_of_the_latest_values()
     {
         var settings = Settings("temperature", "humidity", "door");
-        (settings.Filter, settings.DeviceLevel, settings.Window.Samples) = (string.Empty, 1, 1);
+        settings.Filter = string.Empty;
+settings.DeviceLevel = 1;
+settings.Window.Samples = 1;
         settings.Topics = new() { ["temperature"] = "home/+/temperature", ["humidity"] = "home/+/humidity", ["door"] = "home/+/door" };
         await using var collector = await StartAsync(settings);
         Send("home/kitchen/door", "OFF");

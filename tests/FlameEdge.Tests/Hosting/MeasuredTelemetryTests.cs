@@ -111,7 +111,8 @@ public sealed class MeasuredTelemetryTests
     public async Task A_scale_that_is_given_needs_no_sums()
     {
         var settings = Settings(null);
-        (settings.Label.Mean, settings.Label.Deviation) = (2, 4);
+        settings.Label.Mean = 2;
+settings.Label.Deviation = 4;
         await using var collector = await StartAsync(settings);
         Measure(1, 0, 3);
         await collector.UntilAsync(static status => status.Rows == 3);
@@ -126,7 +127,8 @@ public sealed class MeasuredTelemetryTests
     public async Task A_job_of_the_other_kind_is_refused_with_the_remedy()
     {
         var classes = Settings(null);
-        (classes.Classes, classes.Label) = (["on", "off"], new() { Field = "status" });
+        classes.Classes = ["on", "off"];
+classes.Label = new() { Field = "status" };
         await using (var collector = await StartAsync(Settings(null)))
         {
             var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(new() { Id = new("oven") }, TimeSpan.Zero, TestContext.Current.CancellationToken));

@@ -45,7 +45,8 @@ public sealed class TelemetryCollectorTests
     public async Task Who_watches_sees_windows_without_a_class_and_hears_what_cannot_be_used()
     {
         var settings = Settings();
-        (settings.Classes, settings.Label) = ([], new());
+        settings.Classes = [];
+settings.Label = new();
         await using var collector = await StartAsync(settings);
         var seen = new Seen();
         await collector.ObserveAsync(_ => seen, TestContext.Current.CancellationToken);
@@ -229,7 +230,8 @@ public sealed class TelemetryCollectorTests
     [Fact]
     public async Task The_newest_rows_are_held_out_and_none_of_them_was_ever_learned()
     {
-        var (dataset, learned) = (Rows with { HoldOut = 0.25 }, new HashSet<float>());
+        var dataset = Rows with { HoldOut = 0.25 };
+var learned = new HashSet<float>();
         for (var start = 0; start < 60; start += 6)
         {
             await using var collector = await StartAsync(Settings());

@@ -110,7 +110,8 @@ public sealed class DisturbedWeekTests
         var alarm = new AlarmSettings { Classes = ["warm"], RaiseAfter = "22m", ClearAfter = "7m" };
         var agent = new PlayedAgent(
             dataset, new() { Dataset = "rooms", SilentAfter = silentAfter, Alarm = alarm }, static () => new PlayedRoom.Thermostat());
-        var (late, retained) = ((string?)null, (string?)null);
+        var late = (string?)null;
+var retained = (string?)null;
         for (var minute = 1; minute <= Week; minute++)
         {
             agent.Time.Advance(TimeSpan.FromMinutes(1));

@@ -27,7 +27,10 @@ public sealed class FiveWeeksTests
         var names = Enumerable.Range(0, machines).Select(machine => $"press-{machine}").ToList();
         var history = names.ToDictionary(name => name, _ => new Queue<HistoryRow>());
         var levels = names.Select(_ => 1 + (random.NextDouble() * 0.2)).ToArray();
-        var (falseAlarms, hasFound, hasRejected, wasSilent) = (0, false, false, false);
+        var falseAlarms = 0;
+var hasFound = false;
+var hasRejected = false;
+var wasSilent = false;
         var alarmed = new HashSet<string>();
         for (var minute = 0; minute < Weeks * 7 * 24 * 60; minute++)
         {

@@ -13,7 +13,8 @@ public sealed class ComputeGateTests
     {
         using var gate = new ComputeGate(limit);
         using var release = new ManualResetEventSlim();
-        var (now, most) = (0, 0);
+        var now = 0;
+var most = 0;
         var all = Enumerable.Range(0, 8).Select(_ => gate.RunAsync(threads, () =>
         {
             InterlockedMax(ref most, Interlocked.Increment(ref now));

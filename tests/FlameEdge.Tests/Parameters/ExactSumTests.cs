@@ -29,7 +29,8 @@ public class ExactSumTests
             {
                 var step = SumStep.For(weights.Sum(), 1000);
                 var inOrder = new ExactSum(vectors[0].Length, step);
-                var (left, right) = (new ExactSum(vectors[0].Length, step), new ExactSum(vectors[0].Length, step));
+                var left = new ExactSum(vectors[0].Length, step);
+var right = new ExactSum(vectors[0].Length, step);
                 for (var i = 0; i < vectors.Length; i++)
                 {
                     inOrder.Add(weights[i], vectors[i]);
@@ -121,7 +122,8 @@ public class ExactSumTests
         Gen.Select(Gen.Int[1, 60].SelectMany(length => Gen.OneOf(Value, Gen.Float[-1e-38f, 1e-38f], Gen.Const(0f), Gen.Int[-9, 9].Select(whole => whole / 8f)).Array[length]), Gen.Long[1, 1_000_000]).Sample((values, weight) =>
         {
             var step = SumStep.For(weight * 4, 1000);
-            var (whole, onto) = (new ExactSum(values.Length, step), new float[values.Length]);
+            var whole = new ExactSum(values.Length, step);
+var onto = new float[values.Length];
             whole.Add(weight, values);
             Array.Fill(onto, 0.25f);
             whole.AddMean(onto, onto);

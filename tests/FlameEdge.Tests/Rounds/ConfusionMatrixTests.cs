@@ -46,7 +46,8 @@ public sealed class ConfusionMatrixTests
     public void Json_reads_back_to_the_same_matrix_and_sums_do_not_depend_on_the_order() =>
         Gen.Int[1, 6].SelectMany(size => Gen.Select(Counts(size), Counts(size), Gen.Bool)).Sample((a, b, isTable) =>
         {
-            var (one, other) = (Form(a), Form(b));
+            var one = Form(a);
+var other = Form(b);
             Assert.Equal(one.Plus(other), other.Plus(one));
             Assert.Equal(a.Sum() + b.Sum(), one.Plus(other).Rows);
             Assert.Equal(one, JsonSerializer.Deserialize<ConfusionMatrix>(JsonSerializer.Serialize(one)));

@@ -27,7 +27,8 @@ public sealed class StoredContentTests
     [Fact]
     public async Task A_site_with_any_number_set_to_0_or_1_is_restored_or_reported()
     {
-        var (site, writer) = (NewSite(), new SnapshotWriter());
+        var site = NewSite();
+var writer = new SnapshotWriter();
         site.Learn(new float[] { 1, 1, -1, -1 }, [0, 1]);
         ((IRemembered)site).Write(writer);
         var snapshot = writer.Bytes.ToArray();
@@ -99,7 +100,8 @@ public sealed class StoredContentTests
 
     private static async Task RecallAsync(byte[] snapshot)
     {
-        var (state, owner) = (new MemoryStateStore(), new WorkerId("site_0"));
+        var state = new MemoryStateStore();
+var owner = new WorkerId("site_0");
         var blob = await state.BlobsOf(owner).PutAsync(new(snapshot), Token);
         await state.CommitAsync([new(SiteMemory.Collection, owner.Value, Encoding.UTF8.GetBytes($$"""{"blob":"{{blob}}"}"""))], Token);
         await new SiteMemory(state, owner).RecallAsync(NewSite(), null, Token);

@@ -30,7 +30,8 @@ public class CanoeSectionTests
     public void Every_number_of_the_section_changes_what_a_site_or_a_directory_does()
     {
         string[] others = ["preset", "inputs", "classes", "warmUp", "batches", "batchesPerSecond", "scoreEvery", "saveEvery", "stream", "streamData", "lockstep", "offers", "value", "denied", "revoked", "units", "oldestRecord", "significance"];
-        var (settings, directory) = (CanoeTerms.SettingsOf(new CanoeSpec()), CanoeTerms.DirectoryOf(new CanoeSpec()));
+        var settings = CanoeTerms.SettingsOf(new CanoeSpec());
+var directory = CanoeTerms.DirectoryOf(new CanoeSpec());
 
         foreach (var key in JobKeys.Canoe.Except(others))
         {

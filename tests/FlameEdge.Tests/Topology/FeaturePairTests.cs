@@ -71,7 +71,8 @@ public class FeaturePairTests
         {
             for (var second = first + 1; second < possible.Length; second++)
             {
-                var (one, other) = (possible[first], possible[second]);
+                var one = possible[first];
+var other = possible[second];
                 if (one.CanStandWith(other) && !IsSound(jobOf(one.With(other))))
                 {
                     yield return $"{topology}: not {one.Name} with {other.Name}";

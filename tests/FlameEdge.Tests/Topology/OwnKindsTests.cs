@@ -28,7 +28,8 @@ public class OwnKindsTests
     [Fact]
     public async Task A_job_runs_with_a_selector_an_optimizer_and_a_format_of_the_programs_own()
     {
-        var (roles, loader) = (Roles(), new DatasetLoader());
+        var roles = Roles();
+var loader = new DatasetLoader();
         var (job, found) = Read(Job, roles.Kinds);
         Assert.Empty(found.All);
         var run = new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = spec => loader.Load(spec) }; // not null: nothing was found
@@ -73,7 +74,8 @@ public class OwnKindsTests
     [Fact]
     public async Task Updates_travel_in_a_format_of_the_programs_own()
     {
-        var (roles, loader) = (Roles().AddValueFormat(static () => new WholeNumbers(128)), new DatasetLoader());
+        var roles = Roles().AddValueFormat(static () => new WholeNumbers(128));
+var loader = new DatasetLoader();
         var (job, found) = Read(Job.Replace("\"selector\"", "\"codec\": { \"up\": \"whole-numbers\" }, \"selector\"", StringComparison.Ordinal).Replace("0.25", "1", StringComparison.Ordinal), roles.Kinds);
         Assert.Empty(found.All);
 

@@ -32,7 +32,10 @@ public class BackboneTests
         using var onnx = SiteModels.Backbone("onnx", seed: 1, Width);
         using var other = SiteModels.Backbone("onnx", seed: 2, Width);
         var random = new PortableRandom(2);
-        var (helper, target, stranger, plain) = (Site("north", torch, 1), Site("south", onnx, 2), Site("east", other, 3), SiteModels.Site("west", SiteModels.Mlp("plain", 4, 10, 6), 4));
+        var helper = Site("north", torch, 1);
+var target = Site("south", onnx, 2);
+var stranger = Site("east", other, 3);
+var plain = SiteModels.Site("west", SiteModels.Mlp("plain", 4, 10, 6), 4);
         foreach (var site in new[] { target, stranger, plain })
         {
             site.IsAsking = false;

@@ -139,7 +139,8 @@ public class ConvolutionTests
     private static float[] Image(int label, PortableRandom random)
     {
         float[] image = [.. Enumerable.Range(0, Edge * Edge).Select(_ => (float)(0.3 * random.Normal()))];
-        var (top, left) = ((label / 2 * 6) + random.Below(4), (label % 2 * 6) + random.Below(3));
+        var top = (label / 2 * 6) + random.Below(4);
+var left = (label % 2 * 6) + random.Below(3);
         for (var x = 0; x < 4; x++)
         {
             image[(top * Edge) + left + x] += 1.5f;

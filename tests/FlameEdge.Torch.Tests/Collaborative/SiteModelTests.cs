@@ -24,7 +24,8 @@ public class SiteModelTests
         using var plain = SiteModels.Mlp("plain", 7, 10, 6);
         using var model = SiteModels.Mlp(engine, 7, 10, 6);
         var (samples, _) = SiteModels.Batch(new PortableRandom(1), SiteModels.Classes);
-        var (expected, logits) = (new float[16 * SiteModels.Classes], new float[16 * SiteModels.Classes]);
+        var expected = new float[16 * SiteModels.Classes];
+var logits = new float[16 * SiteModels.Classes];
         var seeds = expected.Select((_, i) => MathF.Sin(i)).ToArray();
 
         plain.Forward(samples, expected);
@@ -69,7 +70,8 @@ public class SiteModelTests
         var random = new PortableRandom(2);
         var sample = new ClassSample(1, [.. Enumerable.Range(0, 30).SelectMany(_ => SiteModels.Row(1, random))], [.. Enumerable.Range(0, 30).SelectMany(i => SiteModels.Row(2 * (i % 2), random))]);
 
-        var (expected, scores) = (criterion.Score(plain, sample), criterion.Score(model, sample));
+        var expected = criterion.Score(plain, sample);
+var scores = criterion.Score(model, sample);
 
         for (var layer = 0; layer < expected.Length; layer++)
         {
@@ -86,7 +88,8 @@ public class SiteModelTests
         using var model = SiteModels.Mlp(engine, 7, 24, 12);
         model.Load(plain.Parameters);
 
-        var (expected, knowledge) = (Cut(plain), Cut(model));
+        var expected = Cut(plain);
+var knowledge = Cut(model);
 
         Assert.Equal(expected.Units.SelectMany(units => units.Kept), knowledge.Units.SelectMany(units => units.Kept));
         Assert.True(expected.Claims.Auc > 0.9, $"{expected.Claims}");

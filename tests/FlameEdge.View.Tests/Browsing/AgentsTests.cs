@@ -53,7 +53,8 @@ public sealed class AgentsTests(Chromium chromium)
         await using var fleet = await StartAsync();
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("agents=all"));
         await tab.UntilAsync("document.querySelector('#agents-view .shown')?.textContent.startsWith('No agents yet')");
-        var (first, second) = (await JoinAsync(fleet, "line-1"), await JoinAsync(fleet, "line-2"));
+        var first = await JoinAsync(fleet, "line-1");
+var second = await JoinAsync(fleet, "line-2");
         await tab.UntilAsync($"{States} === 'line-1 init,line-2 init'");
 
         await second.DisposeAsync();

@@ -68,7 +68,8 @@ public sealed class FirstHoursTests(Chromium chromium)
     public async Task An_alarm_offers_the_classes_of_its_dataset_on_other_agents(string first, string word, bool keepsBox, string sent)
     {
         await using var fleet = await StartAsync();
-        var (agent, other) = (await fleet.AddAgentAsync("line-1"), await fleet.AddAgentAsync("line-2"));
+        var agent = await fleet.AddAgentAsync("line-1");
+var other = await fleet.AddAgentAsync("line-2");
         await NameClassesAsync("pumps", "dry");
         await NameClassesAsync("presses", first, "Worn", "coolant");
         await PostAsync(agent, "press-1", Press with { Alarm = true });

@@ -48,7 +48,8 @@ public class PageFigures(Chromium chromium)
         Interlocked.Exchange(ref asked, 0);
 
         // Each device changes once in ten seconds.
-        var (before, begun) = (await chromium.RenderersAsync(), Stopwatch.GetTimestamp());
+        var before = await chromium.RenderersAsync();
+var begun = Stopwatch.GetTimestamp();
         for (var turn = 1; Stopwatch.GetElapsedTime(begun) < Watched; turn++)
         {
             await PostAllAsync(turn);

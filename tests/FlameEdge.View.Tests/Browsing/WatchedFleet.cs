@@ -13,7 +13,10 @@ internal sealed class WatchedFleet : IAsyncDisposable
     private readonly List<MqttSession> agents = [];
     private readonly ViewServer server;
 
-    private WatchedFleet(Mosquitto broker, ViewServer server) => (Broker, this.server) = (broker, server);
+    private WatchedFleet(Mosquitto broker, ViewServer server) {
+Broker = broker;
+this.server = server;
+}
 
     public Mosquitto Broker { get; }
 

@@ -53,7 +53,9 @@ internal static class BrokerJob
     {
         var built = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
         var start = File.Exists(built) ? new ProcessStartInfo("dotnet", [built, .. arguments]) : new ProcessStartInfo(Environment.ProcessPath!, arguments); // A program that runs has a path.
-        (start.UseShellExecute, start.RedirectStandardOutput, start.RedirectStandardError) = (false, true, true);
+        start.UseShellExecute = false;
+start.RedirectStandardOutput = true;
+start.RedirectStandardError = true;
         return Process.Start(start)!; // Null only with the shell.
     }
 }

@@ -17,7 +17,8 @@ internal static class WireWindow
     /// <param name="cancellationToken">The job is over.</param>
     public static async Task<BrokerBytes?> OfBatchesAsync(BrokerRelay relay, string events, int batches, CancellationToken cancellationToken)
     {
-        var (start, isWarm) = (relay.Bytes, false);
+        var start = relay.Bytes;
+var isWarm = false;
         while (!cancellationToken.IsCancellationRequested)
         {
             var before = relay.Bytes;
@@ -29,7 +30,11 @@ internal static class WireWindow
 
             // On a busy machine a glance may come late: the one before it counts, so that nothing of the first batch is left out.
             isWarm |= told.Any(happened => happened.Event == "warm");
-            start = isWarm ? start : before;
+            if (!isWarm)
+{
+start = before;
+}
+
             await PauseAsync(cancellationToken);
         }
 
@@ -39,13 +44,21 @@ internal static class WireWindow
     /// <summary>From the first model on its way to the last one that has come: the rounds of a federated job.</summary>
     public static async Task<BrokerBytes?> OfModelsAsync(BrokerRelay relay, CancellationToken cancellationToken)
     {
-        var (start, end) = (relay.Bytes, relay.Bytes);
+        var start = relay.Bytes;
+var end = relay.Bytes;
         do
         {
             await PauseAsync(cancellationToken);
             var seen = relay.Bytes;
-            start = BrokerBytes.Of(seen).Model == 0 ? seen : start;
-            end = BrokerBytes.Of(seen).Model > BrokerBytes.Of(end).Model ? seen : end;
+            if (BrokerBytes.Of(seen).Model == 0)
+{
+start = seen;
+}
+
+            if (BrokerBytes.Of(seen).Model > BrokerBytes.Of(end).Model)
+{
+end = seen;
+}
         }
         while (!cancellationToken.IsCancellationRequested);
 

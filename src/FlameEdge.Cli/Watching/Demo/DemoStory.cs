@@ -35,7 +35,9 @@ internal sealed class DemoStory(
     /// <exception cref="JobFailedException">It has ended in another way.</exception>
     public async Task PlayAsync(CancellationToken cancellationToken)
     {
-        var (first, second, third) = (machines[0], machines[1], machines[2]);
+        var first = machines[0];
+var second = machines[1];
+var third = machines[2];
         await StartAsync(cancellationToken);
         await LabelFaultAsync(first, cancellationToken);
         await UntilAsync($"a packet for {second.Gateway}", () => watcher.UsesPacket(second), cancellationToken);

@@ -10,7 +10,8 @@ internal static class BracedEntries
     public static IReadOnlyList<string> Of(string text, string[] comments)
     {
         List<string> entries = [];
-        var (depth, start) = (0, 0);
+        var depth = 0;
+var start = 0;
         for (var at = 0; at < text.Length && depth >= 0; at++)
         {
             if (text[at] is '"' or '\'')

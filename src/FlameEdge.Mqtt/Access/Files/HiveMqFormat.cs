@@ -40,7 +40,8 @@ internal sealed class HiveMqFormat : IRightsFormat
         }
 
         var file = XDocument.Parse(fresh);
-        var (users, roles) = (file.Root!.Element("users")!, file.Root.Element("roles")!); // Our writer has made it.
+        var users = file.Root!.Element("users")!;
+var roles = file.Root.Element("roles")!; // Our writer has made it.
         foreach (var part in kept.Select(static part => XElement.Parse(part.Text)))
         {
             var known = roles.Elements().Select(static role => role.Element("id")?.Value).ToHashSet(StringComparer.Ordinal);

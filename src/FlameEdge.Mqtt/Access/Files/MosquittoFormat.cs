@@ -27,7 +27,11 @@ internal sealed class MosquittoFormat : IRightsFormat
         foreach (var line in text.Split('\n').Select(static line => line.TrimEnd()).Where(static line => line.Length > 0))
         {
             var words = Words(line, 2);
-            user = words is ["user", var name] ? name : user;
+            if (words is ["user", var name])
+{
+user = name;
+}
+
             if (words is ["pattern", ..])
             {
                 parts.Add(new(null, line)); // It holds for all users, wherever it is written.

@@ -25,7 +25,8 @@ internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, I
     /// <param name="removesOthers">Whether all other users lose them too.</param>
     public static RightsRewrite Of(IAccessWriter writer, AccessList list, string former, string prefix, bool removesOthers)
     {
-        var (format, fresh) = (Formats[writer.Product], writer.Write(list));
+        var format = Formats[writer.Product];
+var fresh = writer.Write(list);
         if (string.IsNullOrWhiteSpace(former))
         {
             return new(fresh, [], []);
@@ -47,7 +48,8 @@ internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, I
         var removed = removesOthers ? unlisted : [.. unlisted.Intersect(members, StringComparer.Ordinal)];
         var kept = unlisted.Except(removed, StringComparer.Ordinal).ToList();
         var text = format.Merge(fresh, parts, [.. parts.Where(part => part.User is { } user && kept.Contains(user))]);
-        var (before, after) = (WithPassword(parts), WithPassword(format.Read(text)));
+        var before = WithPassword(parts);
+var after = WithPassword(format.Read(text));
         var rules = parts.Count(static part => part.User is null);
         return new(
             text,

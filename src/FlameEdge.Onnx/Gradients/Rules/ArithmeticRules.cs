@@ -72,7 +72,8 @@ internal static class ArithmeticRules
     // Y = A^B: dA = dY B A^(B-1), dB = dY Y ln A; ln A is taken as 0 where A is not positive, as Y has no slope in B there.
     private static void Pow(NodeGradient node)
     {
-        var (a, b) = (node.Input(0), node.Input(1));
+        var a = node.Input(0);
+var b = node.Input(1);
         if (node.Wants(0))
         {
             var exponent = node.ElementsOf(b) == node.ElementsOf(a) ? b : b.ToFloat();
@@ -94,7 +95,8 @@ internal static class ArithmeticRules
 
     private static void Where(NodeGradient node)
     {
-        var (condition, zero) = (node.Input(0), node.Graph.Scalar(0));
+        var condition = node.Input(0);
+var zero = node.Graph.Scalar(0);
         foreach (var index in Wanted(node, 1, 2))
         {
             node.GiveBroadcast(index, index == 1 ? condition.Choose(node.Gradient, zero) : condition.Choose(zero, node.Gradient));

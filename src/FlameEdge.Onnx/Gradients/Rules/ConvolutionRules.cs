@@ -17,8 +17,12 @@ internal static class ConvolutionRules
 
     private static void Conv(NodeGradient node)
     {
-        var (x, w, dY) = (node.Input(0), node.Input(1), node.Gradient);
-        var (input, output, weight) = (node.SizesOf(x, 1), node.SizesOf(node.Output(), 1), node.SizesOf(w));
+        var x = node.Input(0);
+var w = node.Input(1);
+var dY = node.Gradient;
+        var input = node.SizesOf(x, 1);
+var output = node.SizesOf(node.Output(), 1);
+var weight = node.SizesOf(w);
         var group = node.Node.Int("group", 1);
         var windows = Windows.Of(node.Node, Kernel(weight), input, output);
         if (node.Wants(0))
@@ -37,8 +41,12 @@ internal static class ConvolutionRules
     // The transposed convolution is the convolution's input gradient, so its own gradients are a convolution's the other way round.
     private static void ConvTranspose(NodeGradient node)
     {
-        var (x, w, dY) = (node.Input(0), node.Input(1), node.Gradient);
-        var (input, output, weight) = (node.SizesOf(x, 1), node.SizesOf(node.Output(), 1), node.SizesOf(w));
+        var x = node.Input(0);
+var w = node.Input(1);
+var dY = node.Gradient;
+        var input = node.SizesOf(x, 1);
+var output = node.SizesOf(node.Output(), 1);
+var weight = node.SizesOf(w);
         var group = node.Node.Int("group", 1);
         var windows = node.Node.Find("output_shape") is null
             ? Windows.Of(node.Node, Kernel(weight), output, input)

@@ -124,7 +124,8 @@ internal static class IndexingRules
 
     private static Value Places(NodeGradient node)
     {
-        var (graph, x) = (node.Graph, node.Input(0));
+        var graph = node.Graph;
+var x = node.Input(0);
         return graph.Op("Range", graph.Integer(0), graph.Op("Size", x), graph.Integer(1)).Reshape(node.ShapeOf(x));
     }
 

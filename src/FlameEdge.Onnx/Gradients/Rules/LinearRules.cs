@@ -14,7 +14,9 @@ internal static class LinearRules
     // Y = alpha * A' B' + beta * C, where A' is A or its transpose; [M, K] x [K, N].
     private static void Gemm(NodeGradient node)
     {
-        var (a, b, dY) = (node.Input(0), node.Input(1), node.Gradient);
+        var a = node.Input(0);
+var b = node.Input(1);
+var dY = node.Gradient;
         var alpha = node.Node.Float("alpha", 1);
         var transA = node.Node.Int("transA", 0) != 0;
         var transB = node.Node.Int("transB", 0) != 0;
@@ -36,7 +38,9 @@ internal static class LinearRules
 
     private static void MatMul(NodeGradient node)
     {
-        var (a, b, dY) = (node.Input(0), node.Input(1), node.Gradient);
+        var a = node.Input(0);
+var b = node.Input(1);
+var dY = node.Gradient;
         if (node.TypeOf(a) is not { } left || node.TypeOf(b) is not { } right)
         {
             throw node.Refusal("the ranks of both factors must be known before it runs");
@@ -64,7 +68,8 @@ internal static class LinearRules
         if (right.Dimensions.Count == 2)
         {
             // All matrices of the stack meet the same weights: one product over all rows sums them up.
-            var (rows, columns) = (Rows(a, left, right.Dimensions[0]), Rows(dY, left, right.Dimensions[1]));
+            var rows = Rows(a, left, right.Dimensions[0]);
+var columns = Rows(dY, left, right.Dimensions[1]);
             node.Give(1, Product(rows, columns, true, false));
             return;
         }
@@ -76,9 +81,19 @@ internal static class LinearRules
     // A vector on the left is a matrix of one row, one on the right of one column; its axis is missing in the output.
     private static void WithVector(NodeGradient node, bool isRow, bool isColumn, int leftRank, int rightRank)
     {
-        var (a, b, dY) = (node.Input(0), node.Input(1), node.Gradient);
-        dY = isColumn ? dY.Unsqueeze(-1) : dY;
-        dY = isRow ? dY.Unsqueeze(isColumn ? 0 : -2) : dY;
+        var a = node.Input(0);
+var b = node.Input(1);
+var dY = node.Gradient;
+        if (isColumn)
+{
+dY = dY.Unsqueeze(-1);
+}
+
+        if (isRow)
+{
+dY = dY.Unsqueeze(isColumn ? 0 : -2);
+}
+
         if (node.Wants(0))
         {
             var product = node.Graph.Op("MatMul", dY, isColumn ? b.Unsqueeze(0) : Swapped(b, rightRank));

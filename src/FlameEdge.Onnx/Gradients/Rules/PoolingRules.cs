@@ -16,7 +16,8 @@ internal static class PoolingRules
     // The gradient goes to where the maximum came from; the runtime counts that place over the whole input tensor.
     private static void MaxPool(NodeGradient node)
     {
-        var (x, dY) = (node.Input(0), node.Gradient);
+        var x = node.Input(0);
+var dY = node.Gradient;
         var windows = WindowsOf(node);
         var places = PlacesOf(node);
         var isWhole = windows.ArePlain && windows.Remainder(node.SizesOf(x, 2), node.SizesOf(node.Output(), 2)).All(left => left >= 0);
@@ -51,8 +52,10 @@ internal static class PoolingRules
 
     private static void AveragePool(NodeGradient node)
     {
-        var (x, dY) = (node.Input(0), node.Gradient);
-        var (input, output) = (node.SizesOf(x, 1), node.SizesOf(node.Output(), 1));
+        var x = node.Input(0);
+var dY = node.Gradient;
+        var input = node.SizesOf(x, 1);
+var output = node.SizesOf(node.Output(), 1);
         var windows = WindowsOf(node);
         var remainder = windows.Remainder(input, output);
         var taps = windows.Kernel.Aggregate((product, size) => product * size);

@@ -21,7 +21,8 @@ internal static class ReductionRules
 
     private static void Mean(NodeGradient node)
     {
-        var (whole, kept) = (node.Graph.Op("Size", node.Input(0)), node.Graph.Op("Size", node.Output()));
+        var whole = node.Graph.Op("Size", node.Input(0));
+var kept = node.Graph.Op("Size", node.Output());
         node.Give(0, Spread(node, node.Gradient / (whole / kept).ToFloat()));
     }
 

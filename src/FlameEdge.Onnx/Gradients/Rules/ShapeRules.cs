@@ -62,7 +62,8 @@ internal static class ShapeRules
     // Between floating types the gradient passes; through whole numbers there is no slope.
     private static void Cast(NodeGradient node)
     {
-        var (from, to) = (node.ElementsOf(node.Input(0)), node.ElementsOf(node.Output()));
+        var from = node.ElementsOf(node.Input(0));
+var to = node.ElementsOf(node.Output());
         if (IsFloating(from) && IsFloating(to))
         {
             node.Give(0, node.Graph.Op("Cast", [node.Gradient], Attributes.Of("to", (long)from)));

@@ -14,7 +14,8 @@ internal sealed class AgentConfiguration
     /// <param name="host">What the program that contains the agent decides itself; null for the agent as a program of its own.</param>
     public AgentConfiguration(IReadOnlyList<ConfigLayer> layers, KindCatalog kinds, HostTerms? host = null)
     {
-        (this.layers, this.host) = (layers, host);
+        this.layers = layers;
+this.host = host;
         Settings = new() { Kinds = kinds };
         var problems = layers.SelectMany(layer => layer.Problems).ToList();
         Values = LayeredValues.Of(layers, kinds, problems);

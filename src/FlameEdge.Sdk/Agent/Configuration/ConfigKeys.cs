@@ -112,7 +112,11 @@ internal static class ConfigKeys
             return $"is {given}, but must be {BrokerList.Form}; the password belongs in a file (broker.passwordFile)";
         }
 
-        to.Broker.Url = url.Fault is null ? url : to.Broker.Url;
+        if (url.Fault is null)
+{
+to.Broker.Url = url;
+}
+
         return url.Fault;
     }
 
@@ -135,7 +139,8 @@ internal static class ConfigKeys
             return Wrong(node, "a port from 1 to 65535, or a range such as 47000-47009");
         }
 
-        (to.Peer.FirstPort, to.Peer.LastPort) = (first, last);
+        to.Peer.FirstPort = first;
+to.Peer.LastPort = last;
         return null;
     }
 

@@ -26,7 +26,8 @@ internal static class ItemFaults
             return null;
         }
 
-        var (node, place) = (list.Node, list.Place);
+        var node = list.Node;
+var place = list.Place;
         foreach (var step in steps.Skip(1))
         {
             if (Below(node, step) is not { } below)
@@ -35,7 +36,10 @@ internal static class ItemFaults
             }
 
             node = below;
-            place = below.Position.Line > 0 ? below.Position.ToString() : place;
+            if (below.Position.Line > 0)
+{
+place = below.Position.ToString();
+}
         }
 
         return place;

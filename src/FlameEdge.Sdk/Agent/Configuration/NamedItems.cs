@@ -33,7 +33,11 @@ internal sealed class NamedItems
     {
         var nameKey = ItemKey.NameKeyOf(_list);
         var at = _items.FindIndex(item => NameOf(item) == key.Name);
-        value = value is SpecScalar { IsNull: true } ? null : value;
+        if (value is SpecScalar { IsNull: true })
+{
+value = null;
+}
+
         if (key.Inner.Count == 0 && value is not null)
         {
             return Replace(at, key.Name, value);

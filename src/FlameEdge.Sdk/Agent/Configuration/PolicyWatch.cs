@@ -23,7 +23,8 @@ internal sealed partial class PolicyWatch
     public PolicyWatch(string? path, AgentPolicy policy, TimeProvider time, ILogger logger)
     {
         (this.path, this.time, this.logger, present) = (path, time, logger, policy.Senders);
-        (looked, changed) = (time.GetTimestamp(), path is null ? default : File.GetLastWriteTimeUtc(path));
+        looked = time.GetTimestamp();
+changed = path is null ? default : File.GetLastWriteTimeUtc(path);
     }
 
     /// <summary>The rules, at most five seconds old.</summary>

@@ -80,7 +80,9 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     /// <summary>How the broker is reached.</summary>
     public MqttOptions MqttOf(AgentSettings settings)
     {
-        var (broker, limits, transfer) = (settings.Broker, LimitsOf(settings), new TransferOptions { AssemblyFolder = Path.Combine(settings.State, "incoming") });
+        var broker = settings.Broker;
+var limits = LimitsOf(settings);
+var transfer = new TransferOptions { AssemblyFolder = Path.Combine(settings.State, "incoming") };
         transfer.WindowBytes = Math.Min(settings.Transfer.WindowBytes ?? transfer.WindowBytes, limits.WindowBytes ?? int.MaxValue);
         transfer.ChunkBytes = Math.Min(settings.Transfer.ChunkBytes ?? transfer.ChunkBytes, Math.Min(transfer.WindowBytes, (limits.LargestPacketBytes ?? int.MaxValue) / 2));
         var keepAlive = broker.IsCluster && limits.IsMetered is not true

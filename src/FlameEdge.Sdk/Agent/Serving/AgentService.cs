@@ -135,10 +135,12 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         while (true)
         {
             await Task.Delay(BetweenSigns, time, cancellationToken);
-            var (fault, reports) = (parts.StateFault(), parts.Webhooks());
+            var fault = parts.StateFault();
+var reports = parts.Webhooks();
             if (recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
             {
-                (reported, webhooks) = (fault, reports);
+                reported = fault;
+webhooks = reports;
                 changed();
             }
         }

@@ -16,10 +16,12 @@ internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
 
     private double? Processor()
     {
-        var (now, total) = (time.GetTimestamp(), Environment.CpuUsage.TotalTime);
+        var now = time.GetTimestamp();
+var total = Environment.CpuUsage.TotalTime;
         var passed = time.GetElapsedTime(asked, now);
         var share = passed > TimeSpan.Zero ? Math.Clamp((total - used) / passed / Environment.ProcessorCount, 0, 1) : (double?)null;
-        (asked, used) = (now, total);
+        asked = now;
+used = total;
         return share;
     }
 

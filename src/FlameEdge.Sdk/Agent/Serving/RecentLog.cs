@@ -38,7 +38,8 @@ internal sealed class RecentLog(TimeProvider time)
                 return false;
             }
 
-            (Lines, _renewed) = (_newest, time.GetTimestamp());
+            Lines = _newest;
+_renewed = time.GetTimestamp();
             return true;
         }
     }

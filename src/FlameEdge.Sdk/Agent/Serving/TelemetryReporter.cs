@@ -59,7 +59,8 @@ internal sealed class TelemetryReporter(TimeProvider time)
                 return false;
             }
 
-            (announced, announcedAt) = (figures, time.GetTimestamp());
+            announced = figures;
+announcedAt = time.GetTimestamp();
             return true;
         }
     }

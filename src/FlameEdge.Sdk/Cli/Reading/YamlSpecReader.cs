@@ -46,7 +46,8 @@ public static class YamlSpecReader
     /// <summary>The first line, from 1, that a tab indents, or in which a no-break space separates: the scanner names the place where the mapping began, or one behind. 0 for none.</summary>
     private static int LineWithOddBlank(string text, YamlException exception)
     {
-        var (number, isTab) = (0, exception.Message.Contains("tab", StringComparison.Ordinal));
+        var number = 0;
+var isTab = exception.Message.Contains("tab", StringComparison.Ordinal);
         foreach (var line in text.AsSpan().EnumerateLines())
         {
             number++;

@@ -125,7 +125,11 @@ internal sealed class Incoming : IDisposable
         here.Add(index);
         awaited.Remove(index);
         askedIn.Remove(index, out var request);
-        newest = (request, index).CompareTo(newest) > 0 ? (request, index) : newest;
+        if ((request, index).CompareTo(newest) > 0)
+{
+newest = (request, index);
+}
+
         furthest = Math.Max(furthest, index);
         HashOn(index, bytes);
         ProgressAt = time.GetTimestamp();
@@ -160,7 +164,8 @@ internal sealed class Incoming : IDisposable
     /// <summary>Takes what was asked for as lost: asks again, for less, and waits longer.</summary>
     public void Stall()
     {
-        (IsRepair, isAllLost) = (true, true);
+        IsRepair = true;
+isAllLost = true;
         window = Math.Max(1, window / 2);
         stallAfter = stallAfter * 2 < options.StallAfter * MaximumStallFactor ? stallAfter * 2 : options.StallAfter * MaximumStallFactor;
         Refill();
@@ -195,7 +200,10 @@ internal sealed class Incoming : IDisposable
         here.Clear();
         awaited.Clear();
         askedIn.Clear();
-        (nextToAsk, furthest, hashedCount, IsRepair) = (0, -1, 0, true);
+        nextToAsk = 0;
+furthest = -1;
+hashedCount = 0;
+IsRepair = true;
         hash = new XxHash128();
         hash.Append(Head);
         buffer.StartOver();

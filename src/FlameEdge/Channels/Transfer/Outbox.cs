@@ -217,7 +217,8 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         var taken = time.GetElapsedTime(target.BeganAt);
         if (taken >= answerTime || time.GetElapsedTime(answeredAt) > SlowFor)
         {
-            (answerTime, answeredAt) = (taken, time.GetTimestamp());
+            answerTime = taken;
+answeredAt = time.GetTimestamp();
         }
     }
 

@@ -104,7 +104,10 @@ internal sealed class Outgoing
             if (index < cursor && !onTheWay.Has(index, target.Worker))
             {
                 (target.Lost ??= new ChunkMap(ChunkCount)).Add(index);
-                lossReportedAt = lossReportedAt == 0 ? time.GetTimestamp() : lossReportedAt;
+                if (lossReportedAt == 0)
+{
+lossReportedAt = time.GetTimestamp();
+}
             }
         }
     }
@@ -142,7 +145,8 @@ internal sealed class Outgoing
 
     private bool TryTakeLost(out int index, out Target? to)
     {
-        (index, to) = (-1, null);
+        index = -1;
+to = null;
         if (lossReportedAt == 0 || (IsBroadcast && time.GetElapsedTime(lossReportedAt) < GatherFor))
         {
             return false;
@@ -163,7 +167,11 @@ internal sealed class Outgoing
             }
         }
 
-        lossReportedAt = IsReleased ? 0 : lossReportedAt;
+        if (IsReleased)
+{
+lossReportedAt = 0;
+}
+
         return false;
     }
 

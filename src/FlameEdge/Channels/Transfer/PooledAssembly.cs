@@ -14,7 +14,8 @@ internal sealed class PooledAssembly(long bodyBytes) : AssemblyBuffer
     {
         while (!bytes.IsEmpty)
         {
-            var (page, within) = ((int)(offset / PageBytes), (int)(offset % PageBytes));
+            var page = (int)(offset / PageBytes);
+var within = (int)(offset % PageBytes);
             var length = Math.Min(bytes.Length, PageBytes - within);
             bytes[..length].CopyTo((pages[page] ??= RentFor(page)).AsSpan(within));
             bytes = bytes[length..];
@@ -26,7 +27,8 @@ internal sealed class PooledAssembly(long bodyBytes) : AssemblyBuffer
     {
         while (!bytes.IsEmpty)
         {
-            var (page, within) = ((int)(offset / PageBytes), (int)(offset % PageBytes));
+            var page = (int)(offset / PageBytes);
+var within = (int)(offset % PageBytes);
             var length = Math.Min(bytes.Length, PageBytes - within);
             pages[page].AsSpan(within, length).CopyTo(bytes);
             bytes = bytes[length..];

@@ -28,7 +28,8 @@ internal static class CentralBaseline
         }
 
         var model = run.Networks[0];
-        var (rows, models) = (CountedBatches * data.Base.Batch, CountedBatches / ModelEvery);
+        var rows = CountedBatches * data.Base.Batch;
+var models = CountedBatches / ModelEvery;
         result.PayloadBytes = 4L * data.Base.Sites.Count * ((rows * model.FeatureCount) + (models * model.Parameters.Length));
         return result;
     }

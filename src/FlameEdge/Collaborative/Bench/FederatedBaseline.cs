@@ -27,7 +27,9 @@ internal sealed class FederatedBaseline
     private FederatedBaseline(StreamData data, int every, float learningRate, UpdateCodec? codec)
     {
         run = new StreamRun(data, new RunOptions(new CanoeSettings { LearningRate = learningRate, Collaborates = false }));
-        (networks, this.every, this.codec) = (run.Networks, every, codec);
+        networks = run.Networks;
+this.every = every;
+this.codec = codec;
         layout = ParameterLayout.Of([("parameters", [networks[0].Parameters.Length], ParameterKind.Trainable)]);
         common = networks[0].Parameters.ToArray();
         residuals = [.. networks.Select(_ => new float[common.Length])];
@@ -53,7 +55,8 @@ internal sealed class FederatedBaseline
             Average(batch);
         }
 
-        (this.bytes, this.rounds) = (0, 0);
+        this.bytes = 0;
+this.rounds = 0;
         var result = new RunResult([[]]);
         for (var batch = 0; batch < workload.Batches; batch++)
         {

@@ -24,7 +24,10 @@ public sealed class RegressionBench(string streams, string data)
 
     private static (List<double> Errors, long Bytes, int Accepted) Run(SeedStream seed, CanoeSettings settings)
     {
-        var (files, target, bytes, accepted) = (seed.Data.Base, seed.Workload.Streams[0], 0L, 0);
+        var files = seed.Data.Base;
+var target = seed.Workload.Streams[0];
+var bytes = 0L;
+var accepted = 0;
         RegionSite[] sites = [.. files.Sites.Select(site => NewSite(files, site.Site, settings))];
         var directory = new HelperDirectory("directory", new DirectorySettings(), TimeProvider.System);
         List<(int Batch, byte[] Packet, string Helper)> underway = [];

@@ -60,7 +60,9 @@ public sealed record StreamFigures
     internal static StreamFigures Of(string dataset, string workload, string method, IReadOnlyList<SeedStream> seeds, IReadOnlyList<RunResult> isolated, IReadOnlyList<RunResult> runs)
     {
         (List<double> Isolated, List<double> Method)[] pairs = [.. isolated.Zip(runs, (other, mine) => (Joined(other), Joined(mine)))];
-        var (strict, smooth95, smooth90) = (BatchesTo(pairs, 0.95, Strict), BatchesTo(pairs, 0.95, Measures.SmoothBatchesTo), BatchesTo(pairs, 0.90, Measures.SmoothBatchesTo));
+        var strict = BatchesTo(pairs, 0.95, Strict);
+var smooth95 = BatchesTo(pairs, 0.95, Measures.SmoothBatchesTo);
+var smooth90 = BatchesTo(pairs, 0.90, Measures.SmoothBatchesTo);
         return new StreamFigures
         {
             Dataset = dataset,

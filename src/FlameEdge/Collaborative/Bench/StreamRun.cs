@@ -29,7 +29,8 @@ internal sealed class StreamRun
     /// <summary>Sites with one common start, or starts of their own.</summary>
     public StreamRun(StreamData data, RunOptions options)
     {
-        (this.data, this.options) = (data, options);
+        this.data = data;
+this.options = options;
         this.directory = new HelperDirectory("directory", options.Directory, TimeProvider.System);
         this.names = data.Base.ClassNames.ToDictionary(SiteSetup.LabelId);
         this.sites = [.. data.Base.Sites.Select(site => NewSite(site.Site))];
@@ -132,7 +133,8 @@ internal sealed class StreamRun
         }
 
         BringUp(1, batch);
-        var (model, helper) = (this.sites[site].Ensemble.Model, this.sites[1].Ensemble.Model);
+        var model = this.sites[site].Ensemble.Model;
+var helper = this.sites[1].Ensemble.Model;
         var parameters = model.Parameters.ToArray();
         this.bytes += RequestBytes;
         switch (this.options.Transfer)
@@ -204,7 +206,11 @@ internal sealed class StreamRun
             Seed = (ulong)((this.data.Base.Seed * 100) + site),
         };
         var model = DenseNetwork.Drawn(start, widths, weightDecay: this.data.Base.WeightDecay);
-        this.start = isTarget ? model.Parameters.ToArray() : this.start;
+        if (isTarget)
+{
+this.start = model.Parameters.ToArray();
+}
+
         var engine = isTarget ? this.options.TargetEngine : this.options.HelperEngine;
         return new Site(setup, engine?.Invoke(model) ?? model, this.options.Settings with { ReplayPerClass = this.data.Base.ReplayPerClass, ReplayedRows = this.data.Base.ReplayedPerStep }, TimeProvider.System) { IsAsking = false };
     }

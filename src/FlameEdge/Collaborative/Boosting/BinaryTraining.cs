@@ -57,7 +57,8 @@ public static class BinaryTraining
 
     private static int LowerBound(float[] sorted, float value)
     {
-        var (low, high) = (0, sorted.Length);
+        var low = 0;
+var high = sorted.Length;
         while (low < high)
         {
             var middle = (low + high) / 2;

@@ -109,8 +109,10 @@ public sealed class Ensemble
     /// <param name="frozen">Classes that are not learned now: their logits get no gradient, their rows none at all.</param>
     public void Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, IReadOnlySet<int> frozen)
     {
-        var (rows, classes) = (labels.Length, Model.ClassCount);
-        var (own, gradient) = (new float[rows * classes], new float[rows * classes]);
+        var rows = labels.Length;
+var classes = Model.ClassCount;
+        var own = new float[rows * classes];
+var gradient = new float[rows * classes];
         Model.Forward(samples, own);
         ScoreStages(samples);
         var slopes = this.stages.ConvertAll(_ => new float[rows]);

@@ -44,7 +44,8 @@ public static class LineSearch
                 var lower = Loss(tried, prior, positives, negatives);
                 if (lower <= loss)
                 {
-                    (fitted, loss) = (tried, lower);
+                    fitted = tried;
+loss = lower;
                     break;
                 }
             }
@@ -55,7 +56,8 @@ public static class LineSearch
 
     private static double[] Move(double[] fitted, double[] prior, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
-        var (gradient, curvature) = (new double[fitted.Length], new double[fitted.Length, fitted.Length]);
+        var gradient = new double[fitted.Length];
+var curvature = new double[fitted.Length, fitted.Length];
         for (var i = 0; i < fitted.Length; i++)
         {
             gradient[i] = Strength(i, fitted) * (fitted[i] - prior[i]);

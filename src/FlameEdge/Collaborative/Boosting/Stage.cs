@@ -101,8 +101,10 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     internal (double OfClass, double OfOthers) Weigh(ReadOnlySpan<int> labels, int classCount)
     {
         var here = labels.Count(label);
-        (rowsOfClass, rowsOfOthers) = ((0.9 * rowsOfClass) + here, (0.9 * rowsOfOthers) + labels.Length - here);
-        var (rows, share) = (rowsOfClass + rowsOfOthers, 1.0 / Math.Max(1, classCount));
+        rowsOfClass = (0.9 * rowsOfClass) + here;
+rowsOfOthers = (0.9 * rowsOfOthers) + labels.Length - here;
+        var rows = rowsOfClass + rowsOfOthers;
+var share = 1.0 / Math.Max(1, classCount);
         return (Math.Clamp(share * rows / Math.Max(1, rowsOfClass), 1, MostWeight), Math.Min(1, (1 - share) * rows / Math.Max(1, rowsOfOthers)));
     }
 
@@ -145,11 +147,16 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
         Arrived.Load(arrived);
         var numbers = reader.Floats();
         SnapshotReader.Require(numbers.Length == 4, "a specialist has other figures");
-        (Slope, Offset, OffsetVelocity, Fade) = (numbers[0], numbers[1], numbers[2], numbers[3]);
+        Slope = numbers[0];
+Offset = numbers[1];
+OffsetVelocity = numbers[2];
+Fade = numbers[3];
         (Gain, rowsOfClass, rowsOfOthers) = (reader.Number(), reader.Number(), reader.Number());
         var counts = reader.Wholes();
         SnapshotReader.Require(counts.Length == 3, "a specialist has other counts");
-        (Batches, RedundantBatches, testsMade) = (counts[0], counts[1], counts[2]);
+        Batches = counts[0];
+RedundantBatches = counts[1];
+testsMade = counts[2];
     }
 
     private static DenseNetwork Copy(DenseNetwork network, SparseValues? change = null)

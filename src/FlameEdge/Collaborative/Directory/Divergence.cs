@@ -7,7 +7,8 @@ public static class Divergence
     /// <seealso href="https://doi.org/10.1109/18.61115">Lin 1991</seealso>
     public static double JensenShannon(ReadOnlySpan<double> first, ReadOnlySpan<double> second)
     {
-        var (firstTotal, secondTotal) = (Total(first), Total(second));
+        var firstTotal = Total(first);
+var secondTotal = Total(second);
         if (firstTotal <= 0 || secondTotal <= 0)
         {
             return firstTotal <= 0 && secondTotal <= 0 ? 0 : Math.Log(2);
@@ -16,7 +17,8 @@ public static class Divergence
         var sum = 0.0;
         for (var i = 0; i < first.Length; i++)
         {
-            var (p, q) = (first[i] / firstTotal, second[i] / secondTotal);
+            var p = first[i] / firstTotal;
+var q = second[i] / secondTotal;
             var middle = (p + q) / 2;
             sum += (p > 0 ? p * Math.Log(p / middle) / 2 : 0) + (q > 0 ? q * Math.Log(q / middle) / 2 : 0);
         }

@@ -29,7 +29,8 @@ public sealed class RecordPublisher(TimeProvider clock)
             return false;
         }
 
-        (this.last, at) = (record, now);
+        this.last = record;
+at = now;
         return true;
     }
 

@@ -54,7 +54,8 @@ public sealed class Adwin(double confidence = 0.002, int minimumSubwindow = 5, i
                 rows.Add([]);
             }
 
-            var (first, second) = (rows[row][0], rows[row][1]);
+            var first = rows[row][0];
+var second = rows[row][1];
             rows[row].RemoveRange(0, 2);
             rows[row + 1].Add(new Bucket(first.Sum + second.Sum, first.Squares + second.Squares));
         }
@@ -62,7 +63,8 @@ public sealed class Adwin(double confidence = 0.002, int minimumSubwindow = 5, i
 
     private bool HasCut()
     {
-        var (count, sum) = (0L, 0.0);
+        var count = 0L;
+var sum = 0.0;
         for (var row = rows.Count - 1; row >= 0; row--)
         {
             foreach (var bucket in rows[row])

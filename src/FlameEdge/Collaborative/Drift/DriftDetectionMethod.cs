@@ -26,7 +26,8 @@ public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLe
         var deviation = Math.Sqrt(this.rate * (1 - this.rate) / count);
         if (this.rate + deviation < leastRate + leastDeviation)
         {
-            (leastRate, leastDeviation) = (this.rate, deviation);
+            leastRate = this.rate;
+leastDeviation = deviation;
         }
 
         if (leastDeviation == 0)
@@ -36,7 +37,10 @@ public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLe
 
         if (this.rate + deviation >= leastRate + (driftLevel * leastDeviation))
         {
-            (count, this.rate, leastRate, leastDeviation) = (0, 0, double.PositiveInfinity, double.PositiveInfinity);
+            count = 0;
+this.rate = 0;
+leastRate = double.PositiveInfinity;
+leastDeviation = double.PositiveInfinity;
             return true;
         }
 

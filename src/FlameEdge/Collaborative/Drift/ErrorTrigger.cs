@@ -33,7 +33,8 @@ public sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
         }
 
         var error = this.errors / values;
-        (this.errors, values) = (0, 0);
+        this.errors = 0;
+values = 0;
         return Judge(error);
     }
 

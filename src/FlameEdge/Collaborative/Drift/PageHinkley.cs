@@ -24,7 +24,10 @@ public sealed class PageHinkley(double tolerance = 0.005, double threshold = 20,
             return false;
         }
 
-        (count, this.mean, sum, least) = (0, 0, 0, 0);
+        count = 0;
+this.mean = 0;
+sum = 0;
+least = 0;
         return true;
     }
 

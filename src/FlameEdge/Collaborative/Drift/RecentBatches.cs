@@ -13,7 +13,8 @@ public sealed class RecentBatches(int classCount, int capacity = 6) : IRemembere
     /// <summary>Takes the next batch: features [rows, …], labels and predicted classes [rows].</summary>
     public void Add(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, ReadOnlySpan<int> predicted)
     {
-        var (seen, right) = (new int[classCount], new int[classCount]);
+        var seen = new int[classCount];
+var right = new int[classCount];
         for (var row = 0; row < labels.Length; row++)
         {
             seen[labels[row]]++;

@@ -36,8 +36,10 @@ internal sealed class Lender : IRemembered
             return false;
         }
 
-        (judgedFrom, bannedUntil) = (now + 1, now + ban);
-        (right, total) = (0, 0);
+        judgedFrom = now + 1;
+bannedUntil = now + ban;
+        right = 0;
+total = 0;
         ban *= 2;
         return true;
     }

@@ -31,7 +31,10 @@ internal sealed class ModelSearch : IRemembered
     }
 
     /// <summary>A model has come.</summary>
-    public void Found() => (refusals, pause) = (0, Every);
+    public void Found() {
+refusals = 0;
+pause = Every;
+}
 
     /// <summary>A neighbour has none from like conditions. After all of them the site waits longer each time.</summary>
     public void Refused(long row, int helpers)

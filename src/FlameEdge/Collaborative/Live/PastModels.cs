@@ -77,14 +77,16 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     // The newest always stays.
     private int OlderOfTheMostAlike()
     {
-        var (older, least) = (0, double.PositiveInfinity);
+        var older = 0;
+var least = double.PositiveInfinity;
         for (var one = 0; one < models.Count - 2; one++)
         {
             for (var other = one + 1; other < models.Count - 1; other++)
             {
                 if (models[one].Conditions.DistanceTo(models[other].Conditions) is var distance && distance < least)
                 {
-                    (older, least) = (one, distance);
+                    older = one;
+least = distance;
                 }
             }
         }

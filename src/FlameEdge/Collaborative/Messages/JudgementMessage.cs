@@ -31,7 +31,10 @@ internal static class JudgementMessage
             throw reader.Fault($"{refusal} is no refusal");
         }
 
-        var (label, content, gain, helper) = (reader.Long(), reader.Long(), reader.Number(-MostGain, MostGain), reader.Worker());
+        var label = reader.Long();
+var content = reader.Long();
+var gain = reader.Number(-MostGain, MostGain);
+var helper = reader.Worker();
         reader.End();
         return new Verdict(target, helper, label, content, refusal == Accepted ? null : (Refusal)refusal, gain);
     }

@@ -29,7 +29,8 @@ internal static class RankingMessage
         var helpers = new RankedHelper[reader.Count(MostHelpers, 7)];
         foreach (ref var helper in helpers.AsSpan())
         {
-            var (site, score) = (reader.Worker(), reader.Number(0, 1));
+            var site = reader.Worker();
+var score = reader.Number(0, 1);
             var labels = new ulong[reader.Count(MostLabels, 8)];
             foreach (ref var label in labels.AsSpan())
             {

@@ -34,7 +34,11 @@ internal static class RecordMessage
         }
 
         var flags = reader.Byte();
-        var (model, lineage, contract, batches, link) = (reader.Long(), reader.Int(), reader.Long(), reader.Int(), reader.Byte());
+        var model = reader.Long();
+var lineage = reader.Int();
+var contract = reader.Long();
+var batches = reader.Int();
+var link = reader.Byte();
         var classes = new ClassRecord[reader.Count(MostClasses, 10)];
         foreach (ref var known in classes.AsSpan())
         {

@@ -42,7 +42,12 @@ internal static class RequestMessage
             throw reader.Fault($"version {version} is unknown");
         }
 
-        var (number, flags, contract, lineage, factor, budget) = (reader.Int(), reader.Byte(), reader.Long(), reader.Int(), reader.Byte(), reader.Int());
+        var number = reader.Int();
+var flags = reader.Byte();
+var contract = reader.Long();
+var lineage = reader.Int();
+var factor = reader.Byte();
+var budget = reader.Int();
         if (factor is 0 or > 64 || budget is < LeastBudget or > MostBudget)
         {
             throw reader.Fault($"averaging over {factor} or a budget of {budget} bytes cannot be");

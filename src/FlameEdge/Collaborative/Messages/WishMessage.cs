@@ -37,7 +37,9 @@ internal static class WishMessage
             throw reader.Fault($"version {version} is unknown");
         }
 
-        var (number, distance, count) = (reader.Int(), reader.Number(0, Furthest), reader.Short());
+        var number = reader.Int();
+var distance = reader.Number(0, Furthest);
+var count = reader.Short();
         if (count != 0 && (count != features || count > MostFeatures))
         {
             throw reader.Fault($"it has conditions of {count} features, the rows here have {features}");

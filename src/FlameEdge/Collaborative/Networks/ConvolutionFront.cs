@@ -17,7 +17,8 @@ public sealed class ConvolutionFront
             throw new ArgumentException("a front needs convolutions, and their parameters one after the other", nameof(layers));
         }
 
-        (Layers, this.parameters) = (layers, parameters);
+        Layers = layers;
+this.parameters = parameters;
     }
 
     /// <summary>The convolutions.</summary>
@@ -76,8 +77,10 @@ public sealed class ConvolutionFront
         for (var i = 0; i < weights.Length; i++)
         {
             var channel = i / (shape.Window * shape.Window);
-            var (down, right) = (((i / shape.Window) % shape.Window) - shape.Padding, (i % shape.Window) - shape.Padding);
-            var (left, end) = (Math.Max(0, -right), Math.Min(shape.Wide, shape.Width - right));
+            var down = ((i / shape.Window) % shape.Window) - shape.Padding;
+var right = (i % shape.Window) - shape.Padding;
+            var left = Math.Max(0, -right);
+var end = Math.Min(shape.Wide, shape.Width - right);
             for (var y = Math.Max(0, -down); y < Math.Min(shape.High, shape.Height - down) && left < end; y++)
             {
                 var from = image.AsSpan((((channel * shape.Height) + y + down) * shape.Width) + left + right, end - left);

@@ -22,7 +22,8 @@ internal static class DenseKernels
     public static void Forward(ReadOnlySpan<float> inputs, ReadOnlySpan<float> weights, ReadOnlySpan<float> biases, Span<float> outputs, int rows, int width)
     {
         var units = biases.Length;
-        var (row, pair) = (0, units & ~1);
+        var row = 0;
+var pair = units & ~1;
         for (; row + 4 <= rows; row += 4)
         {
             var four = inputs.Slice(row * width, 4 * width);
@@ -51,7 +52,8 @@ internal static class DenseKernels
     /// <summary>sums[i] = Σ_k factors[i · stride + k · step] · rows[k]; rows [terms, width], sums [count, width], overwritten.</summary>
     public static void WeightedSums(ReadOnlySpan<float> factors, int stride, int step, ReadOnlySpan<float> rows, int terms, Span<float> sums, int count, int width)
     {
-        var (i, blocked) = (0, width - (width % (2 * PartialSums)));
+        var i = 0;
+var blocked = width - (width % (2 * PartialSums));
         for (; i + 4 <= count; i += 4)
         {
             for (var column = 0; column < blocked; column += 2 * Lanes)
@@ -84,15 +86,20 @@ internal static class DenseKernels
         var done = width - (width % PartialSums);
         for (var i = lane; i < done; i += PartialSums)
         {
-            var (first, second) = (At(ref w, i), At(ref w, width + i));
+            var first = At(ref w, i);
+var second = At(ref w, width + i);
             var input = At(ref x, i);
-            (a0, b0) = (Vector.FusedMultiplyAdd(input, first, a0), Vector.FusedMultiplyAdd(input, second, b0));
+            a0 = Vector.FusedMultiplyAdd(input, first, a0);
+b0 = Vector.FusedMultiplyAdd(input, second, b0);
             input = At(ref x, width + i);
-            (a1, b1) = (Vector.FusedMultiplyAdd(input, first, a1), Vector.FusedMultiplyAdd(input, second, b1));
+            a1 = Vector.FusedMultiplyAdd(input, first, a1);
+b1 = Vector.FusedMultiplyAdd(input, second, b1);
             input = At(ref x, (2 * width) + i);
-            (a2, b2) = (Vector.FusedMultiplyAdd(input, first, a2), Vector.FusedMultiplyAdd(input, second, b2));
+            a2 = Vector.FusedMultiplyAdd(input, first, a2);
+b2 = Vector.FusedMultiplyAdd(input, second, b2);
             input = At(ref x, (3 * width) + i);
-            (a3, b3) = (Vector.FusedMultiplyAdd(input, first, a3), Vector.FusedMultiplyAdd(input, second, b3));
+            a3 = Vector.FusedMultiplyAdd(input, first, a3);
+b3 = Vector.FusedMultiplyAdd(input, second, b3);
         }
 
         Finish(inputs, weights, outputs, lane, width, a0, b0);
@@ -105,7 +112,8 @@ internal static class DenseKernels
         ReadOnlySpan<float> input, ReadOnlySpan<float> weights, Span<float> output, int lane, int width,
         Vector<float> first, Vector<float> second)
     {
-        var (a, b) = (Vector.Sum(first), Vector.Sum(second));
+        var a = Vector.Sum(first);
+var b = Vector.Sum(second);
         if (lane > 0)
         {
             a += output[0];
@@ -129,15 +137,20 @@ internal static class DenseKernels
         Vector<float> a0 = default, a1 = default, a2 = default, a3 = default, b0 = default, b1 = default, b2 = default, b3 = default;
         for (var k = 0; k < terms; k++)
         {
-            var (first, second) = (At(ref source, k * width), At(ref source, (k * width) + Lanes));
+            var first = At(ref source, k * width);
+var second = At(ref source, (k * width) + Lanes);
             var factor = new Vector<float>(factors[k * step]);
-            (a0, b0) = (Vector.FusedMultiplyAdd(factor, first, a0), Vector.FusedMultiplyAdd(factor, second, b0));
+            a0 = Vector.FusedMultiplyAdd(factor, first, a0);
+b0 = Vector.FusedMultiplyAdd(factor, second, b0);
             factor = new Vector<float>(factors[(k * step) + stride]);
-            (a1, b1) = (Vector.FusedMultiplyAdd(factor, first, a1), Vector.FusedMultiplyAdd(factor, second, b1));
+            a1 = Vector.FusedMultiplyAdd(factor, first, a1);
+b1 = Vector.FusedMultiplyAdd(factor, second, b1);
             factor = new Vector<float>(factors[(k * step) + (2 * stride)]);
-            (a2, b2) = (Vector.FusedMultiplyAdd(factor, first, a2), Vector.FusedMultiplyAdd(factor, second, b2));
+            a2 = Vector.FusedMultiplyAdd(factor, first, a2);
+b2 = Vector.FusedMultiplyAdd(factor, second, b2);
             factor = new Vector<float>(factors[(k * step) + (3 * stride)]);
-            (a3, b3) = (Vector.FusedMultiplyAdd(factor, first, a3), Vector.FusedMultiplyAdd(factor, second, b3));
+            a3 = Vector.FusedMultiplyAdd(factor, first, a3);
+b3 = Vector.FusedMultiplyAdd(factor, second, b3);
         }
 
         Store(a0, b0, sums);

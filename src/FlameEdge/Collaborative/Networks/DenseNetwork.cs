@@ -222,7 +222,11 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     // A unit that is silent hands nothing back: the slope of ReLU there is 0.
     private ReadOnlySpan<float> Live(ReadOnlySpan<float> outputs, ReadOnlySpan<float> slopes)
     {
-        live = live.Length < slopes.Length ? new float[slopes.Length] : live;
+        if (live.Length < slopes.Length)
+{
+live = new float[slopes.Length];
+}
+
         for (var i = 0; i < slopes.Length; i++)
         {
             live[i] = outputs[i] > 0 ? slopes[i] : 0;

@@ -18,7 +18,9 @@ public sealed class TrainerBackbone : IBackbone
     {
         var point = (trainer as IGradientSource)?.TapPoints.FirstOrDefault(point => point.Name == tap)
             ?? throw new ArgumentException($"the model has no tap point '{tap}'", nameof(tap));
-        (this.trainer, this.classCount, SampleSize) = (trainer, classCount, sampleSize);
+        this.trainer = trainer;
+this.classCount = classCount;
+SampleSize = sampleSize;
         FeatureCount = point.Shape.Aggregate(1, (product, size) => product * size);
         pass = ((IGradientSource)trainer).OpenPass([tap]);
         ContentHash = Hash(trainer, point);

@@ -30,7 +30,10 @@ public sealed class TrainerModel : ISiteModel
             throw new ModelMismatchException("a site's network needs a trainer whose passes can be called apart (IGradientSource)");
         }
 
-        (this.trainer, this.trainerRate, FeatureCount, ClassCount) = (trainer, trainerRate, featureCount, classCount);
+        this.trainer = trainer;
+this.trainerRate = trainerRate;
+FeatureCount = featureCount;
+ClassCount = classCount;
         LearningRate = trainerRate;
         parameters = new float[trainer.Layout.Length];
         Layers = [.. layers.Select(place => Find(trainer.Layout, place))];
@@ -148,7 +151,8 @@ public sealed class TrainerModel : ISiteModel
 
     private static UnitLayer Find(ParameterLayout layout, LayerPlace place)
     {
-        var (weight, bias) = (Entry(layout, place.Weight), Entry(layout, place.Bias));
+        var weight = Entry(layout, place.Weight);
+var bias = Entry(layout, place.Bias);
         var units = weight.Shape.Count > 1 ? weight.Shape[0] : 0;
         if (units == 0 || bias.Length != units || bias.Offset != weight.Offset + weight.Length)
         {

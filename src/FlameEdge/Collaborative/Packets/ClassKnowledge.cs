@@ -91,7 +91,8 @@ public sealed record ClassKnowledge
         var value = Value ?? throw new InvalidOperationException("knowledge of a class has no value");
         var score = Restore();
         var network = new DenseNetwork([.. score.Layers.Select(layer => layer.Inputs), 2]);
-        var (from, to) = (score.Layers[^1], network.Layers[^1]);
+        var from = score.Layers[^1];
+var to = network.Layers[^1];
         var parameters = new float[network.Parameters.Length];
         score.Parameters[..from.BiasOffset].CopyTo(parameters);
         for (var i = 0; i < value.Weights.Length; i++)

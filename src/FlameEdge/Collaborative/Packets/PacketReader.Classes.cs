@@ -48,7 +48,8 @@ public ref partial struct PacketReader
             layers[i] = Layer(i > 0 ? layers[i - 1].Units : inputs, units[i].Kept.Count);
         }
 
-        var (scale, output) = (Scale(), Signed(layers[^1].Units));
+        var scale = Scale();
+var output = Signed(layers[^1].Units);
         return Knowledge(units, layers) with { OutputScale = scale, Output = output, OutputBias = Finite(BitConverter.UInt32BitsToSingle(Int())) };
     }
 
@@ -85,7 +86,10 @@ public ref partial struct PacketReader
 
     private KnowledgeClaims Claims()
     {
-        var (auc, balanced, positives, negatives) = (Byte() / 255.0, Byte() / 255.0, Short(), Short());
+        var auc = Byte() / 255.0;
+var balanced = Byte() / 255.0;
+var positives = Short();
+var negatives = Short();
         var bits = Take(Byte());
         List<int> rest = [];
         for (var i = 0; i < 8 * bits.Length; i++)
@@ -102,7 +106,8 @@ public ref partial struct PacketReader
     private QuantizedConvolution[] Channels(int inputs)
     {
         int channels = Short();
-        var (height, width) = (Count(Byte(), 1, MostImageEdge, "rows of an image"), Count(Byte(), 1, MostImageEdge, "columns of an image"));
+        var height = Count(Byte(), 1, MostImageEdge, "rows of an image");
+var width = Count(Byte(), 1, MostImageEdge, "columns of an image");
         if ((long)channels * height * width != inputs)
         {
             throw Fault($"an image of {channels} x {height} x {width} is not the {inputs} values it takes");
@@ -127,7 +132,9 @@ public ref partial struct PacketReader
             }
 
             layers[i] = new QuantizedConvolution(units, shape, Layer((int)fanIn, units.Kept.Count));
-            (channels, height, width) = (units.Kept.Count, shape.PooledHigh, shape.PooledWide);
+            channels = units.Kept.Count;
+height = shape.PooledHigh;
+width = shape.PooledWide;
         }
 
         return layers;
@@ -185,7 +192,9 @@ public ref partial struct PacketReader
             throw Fault($"a layer of {units} units with {inputs} inputs does not fit into the {this.rest.Length} bytes that are left");
         }
 
-        var (scales, biases, weights) = (new Half[units], new sbyte[units], new sbyte[units * inputs]);
+        var scales = new Half[units];
+var biases = new sbyte[units];
+var weights = new sbyte[units * inputs];
         for (var unit = 0; unit < units; unit++)
         {
             scales[unit] = Scale();
@@ -205,7 +214,8 @@ public ref partial struct PacketReader
             indices[i] = last = Next(last, int.MaxValue);
         }
 
-        var (scale, deltas) = (Scale(), Signed(indices.Length));
+        var scale = Scale();
+var deltas = Signed(indices.Length);
         int width = Short();
         var rowScale = Scale();
         return new AlignedDelta(indices, scale, deltas, rowScale, Signed(width), Finite(BitConverter.UInt32BitsToSingle(Int())));

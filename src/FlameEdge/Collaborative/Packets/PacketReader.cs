@@ -64,7 +64,10 @@ public ref partial struct PacketReader
 
     private KnowledgePacket Knowledge()
     {
-        var (model, lineage, cut, contract) = (Long(), Int(), Short(), Long());
+        var model = Long();
+var lineage = Int();
+var cut = Short();
+var contract = Long();
         var inputs = Count(Int(), 1, int.MaxValue, "inputs");
         var factor = Count(Byte(), 1, byte.MaxValue, "as an averaging factor");
         var (created, lifetime) = Times();
@@ -91,7 +94,8 @@ public ref partial struct PacketReader
 
     private RefreshPacket Refresh()
     {
-        var (model, contract) = (Long(), Long());
+        var model = Long();
+var contract = Long();
         var (created, lifetime) = Times();
         var classes = new ClassRefresh[Count(Byte(), 1, byte.MaxValue, "classes")];
         for (var i = 0; i < classes.Length; i++)
@@ -104,7 +108,8 @@ public ref partial struct PacketReader
 
     private (long CreatedMilliseconds, int LifetimeSeconds) Times()
     {
-        var (created, lifetime) = (Long(), Int());
+        var created = Long();
+var lifetime = Int();
         return created <= (ulong)DateTimeOffset.MaxValue.ToUnixTimeMilliseconds() / 2 && lifetime <= int.MaxValue
             ? ((long)created, (int)lifetime)
             : throw Fault($"made at {created} ms and lasting {lifetime} s cannot be");
@@ -112,7 +117,8 @@ public ref partial struct PacketReader
 
     private ModelPacket Model()
     {
-        var (model, contract) = (Long(), Long());
+        var model = Long();
+var contract = Long();
         var labels = new ulong[Count(Byte(), 1, byte.MaxValue, "classes")];
         for (var i = 0; i < labels.Length; i++)
         {

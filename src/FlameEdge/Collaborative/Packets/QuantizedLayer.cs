@@ -16,7 +16,9 @@ public sealed record QuantizedLayer(int Inputs, Half[] Scales, sbyte[] Biases, s
     /// <summary>Quantizes weights [units, inputs] and biases [units], halves to even.</summary>
     public static QuantizedLayer Of(int inputs, ReadOnlySpan<float> weights, ReadOnlySpan<float> biases)
     {
-        var (scales, small, tiny) = (new Half[biases.Length], new sbyte[biases.Length], new sbyte[weights.Length]);
+        var scales = new Half[biases.Length];
+var small = new sbyte[biases.Length];
+var tiny = new sbyte[weights.Length];
         for (var unit = 0; unit < biases.Length; unit++)
         {
             var row = weights.Slice(unit * inputs, inputs);

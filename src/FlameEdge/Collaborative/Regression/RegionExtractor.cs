@@ -31,7 +31,8 @@ public sealed class RegionExtractor(ExtractionSettings settings)
         var specialist = Cut(model, kept);
         Repair(specialist, rows, random);
         var stage = new RegionStage(region, specialist, new PacketOrigin("", 0, 0, DateTimeOffset.MaxValue));
-        var (positives, negatives) = (Scores(stage, rows.HeldPositives), Scores(stage, rows.HeldNegatives));
+        var positives = Scores(stage, rows.HeldPositives);
+var negatives = Scores(stage, rows.HeldNegatives);
         var balanced = (BinaryTraining.PositiveRate(positives) + 1 - BinaryTraining.PositiveRate(negatives)) / 2;
         return ClassKnowledge.OfRegion(regionId, specialist, kept) with
         {
@@ -57,7 +58,8 @@ public sealed class RegionExtractor(ExtractionSettings settings)
         var parameters = new float[specialist.Parameters.Length];
         for (var i = 0; i < specialist.Layers.Count; i++)
         {
-            var (from, to) = (model.Layers[i], specialist.Layers[i]);
+            var from = model.Layers[i];
+var to = specialist.Layers[i];
             for (var unit = i < kept.Length ? 0 : 1; unit < to.Outputs; unit++)
             {
                 var source = i < kept.Length ? kept[i].Kept[unit] : 0;
@@ -77,7 +79,8 @@ public sealed class RegionExtractor(ExtractionSettings settings)
     private void Repair(DenseNetwork specialist, HeldOutRows rows, PortableRandom random)
     {
         float[][] pool = [.. rows.Positives, .. rows.Negatives];
-        var (positive, negative) = ((float)pool.Length / (2 * rows.Positives.Count), -(float)pool.Length / (2 * rows.Negatives.Count));
+        var positive = (float)pool.Length / (2 * rows.Positives.Count);
+var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
         var order = new BatchOrder(pool.Length, BatchRows);
         order.Start(random.NextBits());
         specialist.LearningRate = RepairRate;

@@ -28,9 +28,11 @@ internal static class RegionGate
             return Refusal.FiresOnOthers;
         }
 
-        var (before, outsideBefore) = (Error(ensemble, inside), Error(ensemble, outside));
+        var before = Error(ensemble, inside);
+var outsideBefore = Error(ensemble, outside);
         ensemble.Add(stage);
-        var (after, outsideAfter) = (Error(ensemble, inside), Error(ensemble, outside));
+        var after = Error(ensemble, inside);
+var outsideAfter = Error(ensemble, outside);
         ensemble.Remove(stage);
         if (after < before && after + outsideAfter <= before + outsideBefore)
         {

@@ -105,7 +105,9 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
 
     private Refusal? Admit(Arrival arrival)
     {
-        var (knowledge, packet, origin) = (arrival.Knowledge, arrival.Packet, arrival.Origin);
+        var knowledge = arrival.Knowledge;
+var packet = arrival.Packet;
+var origin = arrival.Origin;
         var region = Array.IndexOf(regionIds, knowledge.LabelId);
         if (Revoked.Contains(origin.ModelHash))
         {
@@ -199,7 +201,9 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
 
     private static Arrival ReadArrival(SnapshotReader reader)
     {
-        var (bytes, helper, label) = (reader.Blob(), reader.Text(), reader.Hash());
+        var bytes = reader.Blob();
+var helper = reader.Text();
+var label = reader.Hash();
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge?.Value is not null, "a packet lacks its region");

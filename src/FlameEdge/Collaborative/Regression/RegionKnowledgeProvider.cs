@@ -20,7 +20,11 @@ internal sealed class RegionKnowledgeProvider : IRemembered
 
     public RegionKnowledgeProvider(SiteSetup setup, CanoeSettings settings, ISiteModel model, PortableRandom random, TimeProvider clock)
     {
-        (this.setup, this.settings, this.model, this.random, this.clock) = (setup, settings, model, random, clock);
+        this.setup = setup;
+this.settings = settings;
+this.model = model;
+this.random = random;
+this.clock = clock;
         examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
         regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
         Lineage = (uint)ModelHash;

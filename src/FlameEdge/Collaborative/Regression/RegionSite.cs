@@ -34,7 +34,9 @@ public sealed class RegionSite : ISite
             throw new ModelMismatchException($"{setup.Name}: a network from {setup.RowSize} features to one value is needed, not {model.FeatureCount} to {model.ClassCount}, and classes named as the regions");
         }
 
-        (this.setup, this.regions, this.settings) = (setup, regions, settings);
+        this.setup = setup;
+this.regions = regions;
+this.settings = settings;
         Ensemble = new RegionEnsemble(model) { SpecialistRate = settings.SpecialistRate };
         replay = new ExampleStore(regions.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0));
         random = new PortableRandom(setup.Seed, 1);
@@ -223,7 +225,8 @@ public sealed class RegionSite : ISite
     {
         var isAlone = settings.Collaborates && IsAsking && demand.IsHurried && Ensemble.Stages.Count == 0 && !demand.IsHopeful;
         Ensemble.Model.LearningRate = isAlone ? settings.AloneRate : settings.LearningRate;
-        var (width, frozen) = (setup.RowSize, demand.Frozen);
+        var width = setup.RowSize;
+var frozen = demand.Frozen;
         List<float[]> rows = [];
         for (var row = 0; row < labels.Length; row++)
         {

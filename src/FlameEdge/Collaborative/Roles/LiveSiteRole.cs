@@ -198,7 +198,8 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         site.Forget((int)(context.Time.GetUtcNow().ToUnixTimeSeconds() / (24 * 60 * 60)));
         await memory.KeepAsync(site, mail!.Own, cancellationToken);
         await relativeMemory.KeepAsync(site, cancellationToken);
-        (saved, savedAt) = (site.Batches, context.Time.GetTimestamp());
+        saved = site.Batches;
+savedAt = context.Time.GetTimestamp();
     }
 
     private string NameOf(string worker) => (context.LatestPlan?.Invoke() ?? context.Plan).Find(new WorkerId(worker))?.Dataset?.Value ?? worker;

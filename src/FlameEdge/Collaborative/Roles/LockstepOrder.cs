@@ -14,8 +14,13 @@ internal sealed class LockstepOrder
     private readonly bool isLast;
     private long turn;
 
-    private LockstepOrder(Outbox outbox, IChannel packets, WorkerId next, bool isFirst, bool isLast) =>
-        (this.outbox, this.packets, this.next, this.isLast, turn) = (outbox, packets, next, isLast, isFirst ? 0 : -1);
+    private LockstepOrder(Outbox outbox, IChannel packets, WorkerId next, bool isFirst, bool isLast) {
+this.outbox = outbox;
+this.packets = packets;
+this.next = next;
+this.isLast = isLast;
+turn = isFirst ? 0 : -1;
+}
 
     /// <summary>A site's place in the order; null for one that learns only as others need it, and where there is one target.</summary>
     public static LockstepOrder? Of(RoleContext context, IChannel packets, Outbox outbox)

@@ -76,7 +76,8 @@ internal sealed class PendingRequests(TimeProvider time)
             return false;
         }
 
-        (part.Packet, part.IsAnswered) = (packet, true);
+        part.Packet = packet;
+part.IsAnswered = true;
         return true;
     }
 

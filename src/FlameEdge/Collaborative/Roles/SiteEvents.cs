@@ -86,7 +86,11 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     public void Judged(long batch, Verdict verdict, ulong source)
     {
-        publicScore = verdict.IsAccepted ? batch + BatchesWithHelp : publicScore;
+        if (verdict.IsAccepted)
+{
+publicScore = batch + BatchesWithHelp;
+}
+
         Tell(
             Event("verdict", batch, verdict.IsRelative) with
             {
@@ -133,7 +137,11 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     public void Score(long batch, SiteScore score)
     {
         var isForAll = batch >= publicScore;
-        publicScore = isForAll ? null : publicScore;
+        if (isForAll)
+{
+publicScore = null;
+}
+
         Tell(Event("score", batch) with { Accuracy = score.Accuracy, Error = score.Error }, null, isForAll);
     }
 

@@ -38,7 +38,10 @@ internal sealed class SiteMessages : IAsyncDisposable
 
     public SiteMessages(RoleContext context, ISite site, SiteSetup setup, SiteEvents story, StoredOffers? offers, Func<long, CancellationToken, Task> comeTo, Func<CancellationToken, Task> keep)
     {
-        (this.context, this.site, this.story, this.comeTo) = (context, site, story, comeTo);
+        this.context = context;
+this.site = site;
+this.story = story;
+this.comeTo = comeTo;
         metadata = context.ChannelOf(FunctionTags.Announce);
         packets = context.ChannelOf(FunctionTags.Exchange);
         requests = metadata.Endpoint.OtherRole == context.Worker.Role ? null : context.ChannelOf(FunctionTags.Ask);
@@ -220,7 +223,8 @@ internal sealed class SiteMessages : IAsyncDisposable
     // Goes on taking what comes, as long as lockstep waits.
     private async Task AwaitAsync(Func<bool> isSo, long batch, string complaint, CancellationToken cancellationToken)
     {
-        var (start, wait) = (context.Time.GetTimestamp(), context.Job.Canoe.Lockstep!.Wait); // Only in lockstep does anybody wait.
+        var start = context.Time.GetTimestamp();
+var wait = context.Job.Canoe.Lockstep!.Wait; // Only in lockstep does anybody wait.
         await TakeUntilAsync(() => isSo() ? TimeSpan.Zero : wait - context.Time.GetElapsedTime(start), cancellationToken);
         if (!isSo())
         {
@@ -258,7 +262,8 @@ internal sealed class SiteMessages : IAsyncDisposable
 
     private async Task TakeAsync(IChannel from, MessageArrived arrived, CancellationToken cancellationToken)
     {
-        var (sender, message) = (arrived.Worker, arrived.Message);
+        var sender = arrived.Worker;
+var message = arrived.Message;
         try
         {
             switch (message.Kind)

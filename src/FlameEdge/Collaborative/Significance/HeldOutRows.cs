@@ -21,7 +21,8 @@ internal sealed record HeldOutRows(IReadOnlyList<float[]> Positives, IReadOnlyLi
             return null;
         }
 
-        var (keepPositives, keepNegatives) = (positives.Count / 5, negatives.Count / 5);
+        var keepPositives = positives.Count / 5;
+var keepNegatives = negatives.Count / 5;
         return new HeldOutRows(positives[keepPositives..], negatives[keepNegatives..], positives[..keepPositives], negatives[..keepNegatives], rest);
     }
 

@@ -29,7 +29,8 @@ internal sealed record SpecialistCut(DenseNetwork Network, IReadOnlyList<UnitCho
         var parameters = new float[network.Parameters.Length];
         for (var i = 0; i < units.Length; i++)
         {
-            var (from, to) = (model.Layers[convolutions + i], network.Layers[i]);
+            var from = model.Layers[convolutions + i];
+var to = network.Layers[i];
             var below = convolutions + i > 0 ? kept[convolutions + i - 1] : null;
             for (var unit = 0; unit < to.Outputs; unit++)
             {
@@ -86,7 +87,8 @@ internal sealed record SpecialistCut(DenseNetwork Network, IReadOnlyList<UnitCho
     // v = w_c − Σ_{j≠c} q̄_j w_j with q̄ the mean share of j among the others, on rows that are not c (§4.3).
     private static void WriteOutput(ISiteModel model, ClassSample sample, IReadOnlyList<int> kept, UnitLayer to, float[] parameters)
     {
-        var (classes, last) = (model.ClassCount, model.Layers[^1]);
+        var classes = model.ClassCount;
+var last = model.Layers[^1];
         var logits = new float[sample.Negatives.Length / model.FeatureCount * classes];
         model.Forward(sample.Negatives, logits);
         ClassMargin.Gradients(logits, classes, sample.Label);

@@ -62,7 +62,8 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
     /// <summary>Bytes of the weights of such a dense specialist: Σ k (fan-in + 3), and k + 6 for the output.</summary>
     public static int SizeBytes(int inputs, IReadOnlyList<int> units)
     {
-        var (bytes, below) = (6 + units[^1], inputs);
+        var bytes = 6 + units[^1];
+var below = inputs;
         foreach (var count in units)
         {
             bytes += count * (below + 3);
@@ -76,7 +77,9 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
 
     private static int SizeBytes(ISiteModel model, int inputs, int[] counts)
     {
-        var (bytes, below, convolutions) = (0, inputs, 0);
+        var bytes = 0;
+var below = inputs;
+var convolutions = 0;
         foreach (var (layer, count) in model.Layers.TakeWhile(layer => layer.Convolution is not null).Zip(counts))
         {
             var shape = layer.Convolution!; // All taken are convolutions.
@@ -112,7 +115,8 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
 
         float[][] pool = [.. rows.Positives, .. rows.Negatives];
         float[][] inputs = [.. pool.Select(row => stage.Inputs(row).ToArray())];
-        var (positive, negative) = ((float)pool.Length / (2 * rows.Positives.Count), -(float)pool.Length / (2 * rows.Negatives.Count));
+        var positive = (float)pool.Length / (2 * rows.Positives.Count);
+var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
         var order = new BatchOrder(pool.Length, BatchRows);
         order.Start(random.NextBits());
         var width = stage.Network.FeatureCount;

@@ -15,7 +15,9 @@ internal static class ActivityRows
         string[] names = [.. "XYZ".SelectMany(axis => Enumerable.Range(0, 10).Select(i => $"{axis}{i}")), .. kinds.SelectMany(kind => "XYZ".Select(axis => $"{axis}{kind}")), "RESULTANT"];
         var table = CsvTable.Read(folder, path, new CsvColumns([.. names, "user"], ["activity", "split"], [], FindNumbers: false));
         var columns = names.Select(table.Numbers).ToArray();
-        var (split, activity, user) = (table.Texts("split"), table.Texts("activity"), table.Numbers("user"));
+        var split = table.Texts("split");
+var activity = table.Texts("activity");
+var user = table.Numbers("user");
         int[] train = [.. Enumerable.Range(0, table.Count).Where(row => split.Distinct[split.Code(row)] == "train")];
         double[][] rows = [.. Enumerable.Range(0, table.Count).Select(row => columns.Select(column => column[row]).ToArray())];
         var normalisation = Normalisation.Of(rows, train, bound: 4);

@@ -24,7 +24,10 @@ internal static class AirRows
         {
             var table = CsvTable.Read(folder, path, new CsvColumns([.. s_values, "year", "month", "hour", "PM2.5", "PM10"], ["wd"], [], FindNumbers: false));
             var columns = features.Select(feature => FeatureColumn.Of(feature, table)).ToArray();
-            var (years, month, coarse, fine) = (table.Numbers("year"), table.Numbers("month"), table.Numbers("PM10"), table.Numbers("PM2.5"));
+            var years = table.Numbers("year");
+var month = table.Numbers("month");
+var coarse = table.Numbers("PM10");
+var fine = table.Numbers("PM2.5");
             for (var row = 0; row < table.Count; row++)
             {
                 var read = Read(columns, row);

@@ -9,12 +9,14 @@ internal sealed class Normalisation(double[] means, double[] deviations, double 
     public static Normalisation Of(double[][] rows, int[] pool, double bound)
     {
         var width = rows[0].Length;
-        var (means, deviations) = (new double[width], new double[width]);
+        var means = new double[width];
+var deviations = new double[width];
         for (var feature = 0; feature < width; feature++)
         {
             var known = pool.Select(row => rows[row][feature]).Where(value => !double.IsNaN(value)).ToArray();
             var mean = known.Average();
-            (means[feature], deviations[feature]) = (mean, FeatureStatistics.Positive(Math.Sqrt(known.Sum(value => (value - mean) * (value - mean)) / known.Length)));
+            means[feature] = mean;
+deviations[feature] = FeatureStatistics.Positive(Math.Sqrt(known.Sum(value => (value - mean) * (value - mean)) / known.Length));
         }
 
         return new Normalisation(means, deviations, bound);

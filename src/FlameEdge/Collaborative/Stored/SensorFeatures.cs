@@ -18,7 +18,12 @@ internal static class SensorFeatures
     public static double[] Of(ReadOnlySpan<double> window)
     {
         var mean = PortableSums.Sum(window) / window.Length;
-        var (absolute, square, cube, fourth, peak, slope) = (0.0, 0.0, 0.0, 0.0, 0.0, 0.0);
+        var absolute = 0.0;
+var square = 0.0;
+var cube = 0.0;
+var fourth = 0.0;
+var peak = 0.0;
+var slope = 0.0;
         for (var i = 0; i < window.Length; i++)
         {
             var x = window[i] - mean;

@@ -72,7 +72,8 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
 
     private void AddTone(double order, double amplitude, double modulation = 0)
     {
-        var (phase, beat) = (random.NextDouble(), random.NextDouble());
+        var phase = random.NextDouble();
+var beat = random.NextDouble();
         for (var i = 0; i < Length; i++)
         {
             samples[i] += amplitude * (1 + (modulation * PortableMath.CosTurns(beat + (i * turnsPerSample)))) * PortableMath.SinTurns(phase + (i * order * turnsPerSample));

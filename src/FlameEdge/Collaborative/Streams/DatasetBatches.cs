@@ -18,7 +18,8 @@ public sealed class DatasetBatches : IBatchSource
     /// <exception cref="DatasetException">There are fewer rows than a batch, or other classes than the job names.</exception>
     public DatasetBatches(Dataset data, Dataset? test, JobSpec job)
     {
-        (this.data, this.test) = (data, test);
+        this.data = data;
+this.test = test;
         size = job.Training.BatchSize ?? data.Count;
         if (data.Count < Math.Max(size, 1))
         {

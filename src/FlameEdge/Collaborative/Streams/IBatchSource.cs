@@ -49,7 +49,8 @@ public sealed record TestRows(ReadOnlyMemory<float> Samples, IReadOnlyList<int> 
     /// <summary>Mean recall over the classes that count, by <paramref name="logits"/> [rows, classes]; classes without a row are left out.</summary>
     public double Accuracy(float[] logits, int classes)
     {
-        var (seen, right) = (new int[classes], new int[classes]);
+        var seen = new int[classes];
+var right = new int[classes];
         for (var row = 0; row < Labels.Count; row++)
         {
             seen[Labels[row]]++;

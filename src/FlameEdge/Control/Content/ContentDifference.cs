@@ -33,7 +33,8 @@ internal static class ContentDifference
         foreach (var mark in marks)
         {
             var (_, lastTo, lastLength) = stretches[^1];
-            var (from, to) = (stretches[^1].From + lastLength, lastTo + lastLength);
+            var from = stretches[^1].From + lastLength;
+var to = lastTo + lastLength;
             if (known[from..].IndexOf(mark) is var inKnown and >= 0 && content[to..].IndexOf(mark) is var inContent and >= 0)
             {
                 stretches.Add((from + inKnown, to + inContent, known[(from + inKnown)..].CommonPrefixLength(content[(to + inContent)..])));

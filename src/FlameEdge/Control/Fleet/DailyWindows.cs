@@ -45,7 +45,8 @@ public sealed class DailyWindows
             return one is { Count: > 0 } ? one : other is { Count: > 0 } ? other : null;
         }
 
-        var (first, second) = (new DailyWindows(one), new DailyWindows(other));
+        var first = new DailyWindows(one);
+var second = new DailyWindows(other);
         for (var minute = 0; minute < DayMinutes; minute++)
         {
             first.isOpen[minute] &= second.isOpen[minute];

@@ -87,7 +87,8 @@ public sealed class ByteBudget
 
     private void Count()
     {
-        var (total, today) = (counter(), Today(time));
+        var total = counter();
+var today = Today(time);
         var more = Math.Max(0, total - counted);
         counted = total;
         spent = string.CompareOrdinal(today, day) > 0 ? more : spent + more;

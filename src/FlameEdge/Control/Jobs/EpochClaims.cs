@@ -40,7 +40,8 @@ internal sealed class EpochClaims
     /// <summary>A controller claims an epoch, or has given work with it.</summary>
     public void See(long epoch, string by)
     {
-        (Highest, Proven) = (Math.Max(Highest, epoch), Math.Max(Proven, epoch));
+        Highest = Math.Max(Highest, epoch);
+Proven = Math.Max(Proven, epoch);
         if (Epoch > 0 && epoch > Epoch)
         {
             Superseded ??= $"{by} has taken over with epoch {epoch}, this controller has {Epoch}; it stops without changing anything";
@@ -69,7 +70,8 @@ internal sealed class EpochClaims
             return null;
         }
 
-        (rumour, checkedAt) = (null, now);
+        rumour = null;
+checkedAt = now;
         return source;
     }
 }

@@ -18,7 +18,10 @@ public static class Fitness
     /// <summary>The same, where only so many bytes of memory are left for the job's models.</summary>
     internal static List<string> Shortfalls(RoleNeeds wanted, AgentBirth agent, long forModels)
     {
-        var (role, needs, limits, training) = (wanted.Role, wanted.Role.Needs, agent.Limits, wanted.Training);
+        var role = wanted.Role;
+var needs = wanted.Role.Needs;
+var limits = agent.Limits;
+var training = wanted.Training;
         string?[] found =
         [
             AtLeast("memory", needs.MemoryBytes, MemoryOf(agent), Megabytes) ?? OfModel(wanted.LeastMemory, forModels),

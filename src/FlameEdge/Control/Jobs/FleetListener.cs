@@ -166,7 +166,8 @@ internal sealed class FleetListener
     private void TakeFrequent(AgentId name, Bulletin notice, Moment now)
     {
         var agent = Core.Fleet.Find(name.Value);
-        var (state, foreign) = (agent?.State, agent?.Foreign);
+        var state = agent?.State;
+var foreign = agent?.Foreign;
         Core.Intake.Take(notice, now);
         if (agent is null || agent.HasNewsSince(state) || !ReferenceEquals(agent.Foreign, foreign) || Core.Claims.Superseded is not null)
         {

@@ -76,7 +76,9 @@ internal sealed class FleetView(TimeSpan grace)
         agent.Alive = note;
         if (note.State == AliveNote.Online)
         {
-            (agent.LostSince, agent.HeardAt, agent.IsSilent) = (null, now, false);
+            agent.LostSince = null;
+agent.HeardAt = now;
+agent.IsSilent = false;
         }
         else if (agent is { Birth: null, State: null, Foreign.Count: 0 })
         {
@@ -101,7 +103,8 @@ internal sealed class FleetView(TimeSpan grace)
         agent.HeardAt = now;
         if (agent.IsSilent || agent.Alive is { State: AliveNote.Online })
         {
-            (agent.LostSince, agent.IsSilent) = (null, false);
+            agent.LostSince = null;
+agent.IsSilent = false;
         }
     }
 
@@ -135,7 +138,8 @@ internal sealed class FleetView(TimeSpan grace)
         }
         else
         {
-            (agent.LostSince, agent.IsSilent) = (now, true);
+            agent.LostSince = now;
+agent.IsSilent = true;
         }
 
         return agent.IsSilent;
@@ -165,7 +169,9 @@ internal sealed class FleetView(TimeSpan grace)
         firstSeen = now;
         foreach (var agent in agents.Values)
         {
-            (agent.LostSince, agent.HeardAt, agent.IsSilent) = (agent.Alive is { State: not AliveNote.Online } ? now : now + grace, null, false);
+            agent.LostSince = agent.Alive is { State: not AliveNote.Online } ? now : now + grace;
+agent.HeardAt = null;
+agent.IsSilent = false;
         }
     }
 

@@ -29,7 +29,8 @@ internal sealed class IgnoredNotices
     {
         foreach (var ((sender, why), entry) in entries.Where(pair => pair.Value.Count > pair.Value.Reported && (pair.Value.At is not { } at || now - at >= Pause)))
         {
-            (entry.Reported, entry.At) = (entry.Count, now);
+            entry.Reported = entry.Count;
+entry.At = now;
             yield return (sender, why, entry.Count);
         }
     }

@@ -187,7 +187,11 @@ internal sealed class JobLife
             var agent = worker.Agent!; // not null: just asked
             if (fleet.Find(agent)?.ReportOf(Record.Job, Record.Generation, worker) is not { } report)
             {
-                worker.Why = fleet.Find(agent)?.Refusal is { } refusal ? $"{agent}: {refusal}" : worker.Why;
+                if (fleet.Find(agent)?.Refusal is { } refusal)
+{
+worker.Why = $"{agent}: {refusal}";
+}
+
                 continue;
             }
 

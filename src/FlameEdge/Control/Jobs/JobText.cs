@@ -127,7 +127,8 @@ internal static class JobText
     /// <summary>The top-level keys in which two texts differ, other than what may change while a job runs: its datasets, its rounds, its section <c>fleet</c>.</summary>
     public static IReadOnlyList<string> Differences(JsonElement running, JsonElement wanted)
     {
-        var (one, other) = (Fixed(running), Fixed(wanted));
+        var one = Fixed(running);
+var other = Fixed(wanted);
         return [.. one.Select(pair => pair.Key).Union(other.Select(pair => pair.Key), StringComparer.Ordinal)
             .Where(key => !JsonNode.DeepEquals(one[key], other[key]))
             .Order(StringComparer.Ordinal)];

@@ -80,7 +80,12 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
     }
 
     /// <summary>Never offers a model again.</summary>
-    public void Leave(JobRecord record, string? model) => record.LeftModels = model is null ? record.LeftModels : [model, .. record.LeftModels.Take(MostLeft - 1)];
+    public void Leave(JobRecord record, string? model) {
+if (model is not null)
+{
+record.LeftModels = [model, .. record.LeftModels.Take(MostLeft - 1)];
+}
+}
 
     /// <summary>Goes back to the model before the present one, or ends the trial of a new one. The one that is left is not offered again.</summary>
     /// <returns>False where there is none to go back to.</returns>

@@ -55,7 +55,11 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     public void Hear(AgentState state)
     {
         State = state;
-        Refusal = Told is { } task && state.Epoch == task.Epoch && state.Revision == task.Revision ? null : Refusal;
+        if (Told is { } task && state.Epoch == task.Epoch && state.Revision == task.Revision)
+{
+Refusal = null;
+}
+
         phaseOfRest = RestOf(state);
         reports.Clear();
         foreach (var report in state.Work)

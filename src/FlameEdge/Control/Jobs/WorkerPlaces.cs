@@ -124,7 +124,10 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     {
         worker.Agent = agent;
         worker.Attempt++;
-        (worker.BeganAt, worker.BeganAfterRound, worker.DoneSince, worker.WasShort) = (now.World, record.Round, null, false);
+        worker.BeganAt = now.World;
+worker.BeganAfterRound = record.Round;
+worker.DoneSince = null;
+worker.WasShort = false;
         worker.IsLeaseSure = IsMovable(worker, fleet); // No task has ever listed this placement without its lease.
         worker.LeaseSeconds = worker.IsLeaseSure ? 0 : null;
         worker.Phase = null;

@@ -30,7 +30,9 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
             worker.WasShort |= ExcusesOf(worker, reading) > 0;
             if (worker is { Tries: > 0, Phase: WorkPhase.Running } && record.Round > worker.BeganAfterRound && (reading.IsTop(worker) || now.World - worker.BeganAt >= LongestPause))
             {
-                (worker.Tries, worker.Failures, worker.Failure) = (0, 0, null);
+                worker.Tries = 0;
+worker.Failures = 0;
+worker.Failure = null;
             }
         }
 
@@ -63,7 +65,9 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     {
         foreach (var worker in record.Workers.Where(worker => worker is { Agent: { } agent, RetryAt: not null } && agents.Contains(agent)))
         {
-            (worker.Tries, worker.Failures, worker.RetryAt) = (0, 0, DateTimeOffset.MinValue);
+            worker.Tries = 0;
+worker.Failures = 0;
+worker.RetryAt = DateTimeOffset.MinValue;
         }
     }
 

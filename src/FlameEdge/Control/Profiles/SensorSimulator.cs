@@ -34,7 +34,10 @@ public sealed class SensorSimulator
     /// <param name="dwellSeconds">How long a state lasts, in the sensor's time.</param>
     public SensorSimulator(SensorProfile profile, string device, ulong seed, IReadOnlyList<string> states, double dwellSeconds)
     {
-        (this.profile, this.device, this.states, this.dwellSeconds) = (profile, device, states, dwellSeconds);
+        this.profile = profile;
+this.device = device;
+this.states = states;
+this.dwellSeconds = dwellSeconds;
         random = new(seed, 0x73656E73);
         gain = random.Uniform(0.85, 1.15);
         speedHz = random.Uniform(22, 28);

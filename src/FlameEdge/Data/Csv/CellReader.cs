@@ -15,7 +15,8 @@ internal sealed class CellReader : IDisposable
     /// <exception cref="Diagnostics.DatasetException">The file cannot be opened.</exception>
     public CellReader(DataFolder folder, string path, CsvForm form)
     {
-        (_path, _form) = (path, form);
+        _path = path;
+_form = form;
         _file = SourceFile.Guarded(path, () => folder.Open(path));
         _unpacked = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new CheckedGzipStream(_file) : _file;
         _records = new CsvRecords(new CsvText(_unpacked, path), form.Separator, path);

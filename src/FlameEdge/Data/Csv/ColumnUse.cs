@@ -101,14 +101,21 @@ internal static class ColumnUse
         }
 
         var isWhole = true;
-        var (rows, others, last, step) = (0, 0, double.NaN, double.NaN);
+        var rows = 0;
+var others = 0;
+var last = double.NaN;
+var step = double.NaN;
         foreach (var value in Values(column))
         {
             isWhole &= value == Math.Floor(value);
             if (rows > 0)
             {
                 var difference = value - last;
-                step = rows == 1 ? difference : step;
+                if (rows == 1)
+{
+step = difference;
+}
+
                 if (difference == 0 || (difference < 0) != (step < 0))
                 {
                     return false;
@@ -117,7 +124,8 @@ internal static class ColumnUse
                 others += Math.Abs(difference - step) <= Math.Abs(step) * 1e-6 ? 0 : 1;
             }
 
-            (last, rows) = (value, rows + 1);
+            last = value;
+rows = rows + 1;
         }
 
         return others * 10L <= rows || (isWhole && Array.Exists(s_rowNames, name => name.Equals(column.Name, StringComparison.OrdinalIgnoreCase)));

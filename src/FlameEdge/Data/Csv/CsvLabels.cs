@@ -22,7 +22,11 @@ internal sealed class CsvLabels
 
     private CsvLabels(string column, IReadOnlyList<CsvTable> tables, string[] names, int[][] classes, LabelKind kind)
     {
-        (_column, _tables, Names, _classes, Kind) = (column, tables, names, classes, kind);
+        _column = column;
+_tables = tables;
+Names = names;
+_classes = classes;
+Kind = kind;
         _texts = [.. tables.Select(table => table.Texts(column)!)]; // Of has looked for the column.
     }
 
@@ -32,7 +36,12 @@ internal sealed class CsvLabels
         _numbers = [.. tables.Select(table => CsvFaults.RequireNumbers(table, column).Values)];
     }
 
-    private CsvLabels(IReadOnlyList<LabelSpec> numbers) => (_column, _tables, Names, Kind) = (numbers[0].Column, [], [.. numbers.Select(static label => label.Column)], LabelKind.Measured);
+    private CsvLabels(IReadOnlyList<LabelSpec> numbers) {
+_column = numbers[0].Column;
+_tables = [];
+Names = [.. numbers.Select(static label => label.Column)];
+Kind = LabelKind.Measured;
+}
 
     /// <summary>What the labels are.</summary>
     public LabelKind Kind { get; }
@@ -83,7 +92,8 @@ internal sealed class CsvLabels
     /// <exception cref="Diagnostics.DatasetException">A field is empty.</exception>
     public (int[] Classes, MeasuredLabels? Measured) Of(SelectedRows rows)
     {
-        var (classes, measured) = (new int[rows.Count], new double[Kind == LabelKind.Bands ? rows.Count : 0]);
+        var classes = new int[rows.Count];
+var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
         for (var i = 0; i < classes.Length; i++)
         {
             var (table, row) = rows[i];

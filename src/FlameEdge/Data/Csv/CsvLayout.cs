@@ -15,7 +15,8 @@ internal sealed class CsvLayout
 
     private CsvLayout(char separator, List<(int Line, string[] Cells)> records)
     {
-        (Separator, _records) = (separator, records);
+        Separator = separator;
+_records = records;
         Width = records.Count == 0 ? 0 : records.GroupBy(record => record.Cells.Length).OrderByDescending(width => width.Count()).ThenByDescending(width => width.Key).First().Key;
         Header = FindHeader();
     }
@@ -83,7 +84,10 @@ internal sealed class CsvLayout
 
         for (var next = at + 1; next + 1 < _records.Count && IsAboveHeader(_records[next - 1].Cells); next++)
         {
-            at = IsHeader(next) ? next : at;
+            if (IsHeader(next))
+{
+at = next;
+}
         }
 
         return at;

@@ -69,14 +69,16 @@ internal sealed class CsvRecords : IDisposable
     /// <summary>The same without a look at quotes, for a text that may end in the middle of a record.</summary>
     public bool ReadUnchecked()
     {
-        (Line, Count) = (Lines is null ? _nextLine : Lines.ElementAtOrDefault(_record++), 0);
+        Line = Lines is null ? _nextLine : Lines.ElementAtOrDefault(_record++);
+Count = 0;
         if (!MoveNext())
         {
             return false;
         }
 
         var row = _reader.Current;
-        (Count, _nextLine) = (row.ColCount, row.LineNumberToExcl);
+        Count = row.ColCount;
+_nextLine = row.LineNumberToExcl;
         Chars += row.Span.Length + 1;
         return row.Span.Length <= MaxRecordChars ? true : throw TooLong();
     }

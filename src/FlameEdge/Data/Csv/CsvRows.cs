@@ -23,7 +23,15 @@ internal sealed class CsvRows : RowTable
 
     private CsvRows(SourceSpec source, CsvTable[] tables, SelectedRows rows, CsvLabels labels, CsvFeatures found, CsvNumbers? numbers, TimeLine[] times, IReadOnlyList<DescribedFeature> features, double scale)
     {
-        (_source, _tables, _rows, _labels, _found, _numbers, _times, _features, _scale) = (source, tables, rows, labels, found, numbers, times, features, scale);
+        _source = source;
+_tables = tables;
+_rows = rows;
+_labels = labels;
+_found = found;
+_numbers = numbers;
+_times = times;
+_features = features;
+_scale = scale;
         _columns = [.. tables.Select((table, at) => features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at))).ToArray())];
     }
 
@@ -111,7 +119,8 @@ internal sealed class CsvRows : RowTable
         for (var i = 0; i < rows.Length;)
         {
             var (table, first) = _rows[rows[i]];
-            (places[0], var count) = (first, 1);
+            places[0] = first;
+var count = 1;
             while (count < places.Length && i + count < rows.Length && _rows[rows[i + count]] is var next && next.Table == table)
             {
                 places[count++] = next.Row;

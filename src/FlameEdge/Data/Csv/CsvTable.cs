@@ -38,7 +38,10 @@ internal sealed class CsvTable
 
     private CsvTable(string path, CsvColumns columns, CsvForm form, CsvSpec spec)
     {
-        (Path, HasFormerRules, _notes, _missing) = (path, columns.HasFormerRules, [.. form.Notes], new MissingMarks(spec.Missing));
+        Path = path;
+HasFormerRules = columns.HasFormerRules;
+_notes = [.. form.Notes];
+_missing = new MissingMarks(spec.Missing);
         Columns = HasFormerRules ? form.Names : Composed(form.Names);
         _names = new(Columns, composes: !HasFormerRules);
         _hasOtherForms = !Columns.SequenceEqual(form.Names, StringComparer.Ordinal);
@@ -52,8 +55,13 @@ internal sealed class CsvTable
 
     private CsvTable(CsvTable table, int[] rows)
     {
-        (Path, Columns, HasFormerRules) = (table.Path, table.Columns, table.HasFormerRules);
-        (_notes, _missing, _names, _hasOtherForms) = (table._notes, table._missing, table._names, table._hasOtherForms);
+        Path = table.Path;
+Columns = table.Columns;
+HasFormerRules = table.HasFormerRules;
+        _notes = table._notes;
+_missing = table._missing;
+_names = table._names;
+_hasOtherForms = table._hasOtherForms;
         _required = table._required.Reordered(rows);
         _numbers = table._numbers.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
         _texts = table._texts.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
@@ -257,7 +265,8 @@ internal sealed class CsvTable
         NumberColumn[] numbers = [.. _numbers.Values];
         TextColumn[] texts = [.. _texts.Values];
         var repeated = new OddCells();
-        var (budget, nextCheck) = (ReadingBudget.Current, 0L);
+        var budget = ReadingBudget.Current;
+var nextCheck = 0L;
         var seen = 0L;
         while (Count < most && records.Read())
         {

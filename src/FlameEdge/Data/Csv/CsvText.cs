@@ -27,7 +27,8 @@ internal sealed class CsvText : TextReader
     /// <exception cref="Diagnostics.DatasetException">It holds no text.</exception>
     public CsvText(Stream stream, string path)
     {
-        (_stream, _path) = (stream, path);
+        _stream = stream;
+_path = path;
         while (_length < _bytes.Length && !_isEnded)
         {
             Fill();

@@ -18,7 +18,8 @@ internal struct DecimalMarks
     /// <summary>Counts a cell that is a number in one of both readings.</summary>
     public void Add(ReadOnlySpan<char> number)
     {
-        var (comma, point) = (number.LastIndexOf(','), number.LastIndexOf('.'));
+        var comma = number.LastIndexOf(',');
+var point = number.LastIndexOf('.');
         if (comma >= 0 && point >= 0)
         {
             Count(isComma: comma > point);

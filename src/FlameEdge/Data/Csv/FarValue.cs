@@ -22,7 +22,10 @@ internal sealed record FarValue(double Value, int Row, double Least, double Most
         }
 
         // The two least and the two largest values. Few rows change them, and NaN none.
-        var (least, nextLeast, nextMost, most) = (double.PositiveInfinity, double.PositiveInfinity, double.NegativeInfinity, double.NegativeInfinity);
+        var least = double.PositiveInfinity;
+var nextLeast = double.PositiveInfinity;
+var nextMost = double.NegativeInfinity;
+var most = double.NegativeInfinity;
         for (var row = 0; row < values.Count; row++)
         {
             var value = values[row];

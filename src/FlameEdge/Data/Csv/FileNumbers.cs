@@ -23,10 +23,12 @@ internal static class FileNumbers
         }
 
         var later = ahead is { } offset ? times!.Shifted(offset) : null; // Just looked at.
-        var (values, last) = (new double[table.Count * labels.Length], new double[later is null ? 0 : table.Count * labels.Length]);
+        var values = new double[table.Count * labels.Length];
+var last = new double[later is null ? 0 : table.Count * labels.Length];
         for (var at = 0; at < values.Length; at++)
         {
-            var (row, column) = (at / labels.Length, columns[at % labels.Length]);
+            var row = at / labels.Length;
+var column = columns[at % labels.Length];
             var place = times?.Twins.ContainsKey(row) == true ? -1 : later is null ? row : later[row]; // A repeated row is scored once.
             values[at] = place < 0 || others.Contains(row) ? double.NaN : column[place];
             if (last.Length > 0)

@@ -90,7 +90,8 @@ internal sealed class JsonRows
         }
 
         var cursor = new JsonCursor(utf8, _path, hasManyValues: true);
-        var (budget, checkedCells) = (ReadingBudget.Current, 0L);
+        var budget = ReadingBudget.Current;
+var checkedCells = 0L;
         try
         {
             while (cursor.MoveNext())
@@ -121,7 +122,8 @@ internal sealed class JsonRows
 
     private void ReadRow(ref JsonCursor cursor)
     {
-        var (line, cells) = (cursor.Position.Line, new List<string>(_names.Count));
+        var line = cursor.Position.Line;
+var cells = new List<string>(_names.Count);
         while (cursor.MoveNext() && cursor.TokenType != JsonTokenType.EndObject)
         {
             var name = TextOf(ref cursor).Trim();

@@ -96,7 +96,9 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
         {
             if (words.Among(_values, Numbers, isAsked) is { } values)
             {
-                (_values, Odd, IsYesNo) = (values, words.Others, true);
+                _values = values;
+Odd = words.Others;
+IsYesNo = true;
                 Numbers += words.Count;
                 return;
             }

@@ -19,7 +19,8 @@ internal sealed class OddCells
     {
         if (Count++ == 0)
         {
-            (First, Line) = (FaultText.Short(cell.Trim()), line);
+            First = FaultText.Short(cell.Trim());
+Line = line;
         }
     }
 }

@@ -34,7 +34,11 @@ internal sealed class RequiredCells(int[] columns, bool isAny, MissingMarks miss
             var cell = records[column];
             if (cell.IsEmpty || (!isAny && missing.IsTextMissing(cell)))
             {
-                _lacking.Length = row < _lacking.Length ? _lacking.Length : 2 * (row + 1);
+                if (!(row < _lacking.Length))
+{
+_lacking.Length = 2 * (row + 1);
+}
+
                 _lacking[row] = true;
                 return;
             }

@@ -11,7 +11,8 @@ internal sealed class SelectedRows
 
     private SelectedRows(int[]?[] rows, IReadOnlyList<CsvTable> tables)
     {
-        (_rows, _starts) = (rows, new int[rows.Length]);
+        _rows = rows;
+_starts = new int[rows.Length];
         for (var table = 0; table < rows.Length; table++)
         {
             _starts[table] = Count;

@@ -77,7 +77,9 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     public TextColumn Reordered(int[] rows)
     {
         var column = (TextColumn)MemberwiseClone();
-        (column._small, column._large, column._count) = (new byte[64], null, 0);
+        column._small = new byte[64];
+column._large = null;
+column._count = 0;
         foreach (var row in rows)
         {
             column.Append(Code(row));

@@ -38,7 +38,8 @@ internal sealed class YesNoCells(string? letters = null)
             _yes.Length = _words.Length = 2 * (row + 1);
         }
 
-        (_words[row], _yes[row]) = (true, isYes);
+        _words[row] = true;
+_yes[row] = isYes;
         _yesCount += isYes ? 1 : 0;
         Count++;
     }

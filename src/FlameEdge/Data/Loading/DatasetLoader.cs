@@ -184,7 +184,8 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
-        var (table, rows) = (chosen.Table.By(description), chosen.Rows);
+        var table = chosen.Table.By(description);
+var rows = chosen.Rows;
         var classCount = description.Count;
         if (Array.Exists(rows, row => (uint)table.Labels[row] >= (uint)classCount))
         {
@@ -363,7 +364,8 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private static FeatureStatistics Given(DatasetSpec dataset, int featureCount)
     {
-        var (mean, deviation) = (dataset.Standardize.Mean, dataset.Standardize.Deviation);
+        var mean = dataset.Standardize.Mean;
+var deviation = dataset.Standardize.Deviation;
         if (mean.Count != featureCount || deviation.Count != featureCount)
         {
             throw Fault(dataset, $"it has {featureCount} features, but {mean.Count} means and {deviation.Count} deviations are given");

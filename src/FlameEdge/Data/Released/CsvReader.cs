@@ -219,7 +219,8 @@ internal sealed class CsvReader : IDisposable
         {
             try
             {
-                (_blockAt, _blockLength) = (0, _reader.Read(_block));
+                _blockAt = 0;
+_blockLength = _reader.Read(_block);
             }
             catch (DecoderFallbackException error)
             {

@@ -184,7 +184,10 @@ internal sealed class CsvTable
 
         public double[] Values { get; private set; } = [];
 
-        public void Seal() => (Values, _values) = ([.. _values], []);
+        public void Seal() {
+Values = [.. _values];
+_values = [];
+}
 
         public bool TryAdd(CsvReader reader, string path, string name)
         {

@@ -46,7 +46,11 @@ internal static class VibrationFeatures
     private static void AddShape(List<double> features, ReadOnlySpan<double> samples)
     {
         var mean = Mean(samples);
-        var (absolute, square, cube, fourth, peak) = (0.0, 0.0, 0.0, 0.0, 0.0);
+        var absolute = 0.0;
+var square = 0.0;
+var cube = 0.0;
+var fourth = 0.0;
+var peak = 0.0;
         foreach (var sample in samples)
         {
             var x = sample - mean;
@@ -119,9 +123,12 @@ internal static class VibrationFeatures
     private static double Amplitude(ReadOnlySpan<double> samples, double frequencyHz)
     {
         var step = frequencyHz / VibrationSignal.RateHz;
-        var (stepCosine, stepSine) = (PortableMath.CosTurns(step), PortableMath.SinTurns(step));
-        var (cosine, sine) = (1.0, 0.0);
-        var (real, imaginary) = (0.0, 0.0);
+        var stepCosine = PortableMath.CosTurns(step);
+var stepSine = PortableMath.SinTurns(step);
+        var cosine = 1.0;
+var sine = 0.0;
+        var real = 0.0;
+var imaginary = 0.0;
         foreach (var sample in samples)
         {
             real += sample * cosine;

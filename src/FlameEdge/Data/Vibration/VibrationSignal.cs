@@ -86,11 +86,13 @@ internal sealed class VibrationSignal
         var angle = 1 / (RingSeconds * RateHz);
         var decay = PortableMath.Exp(-angle);
         var turns = _machine.ResonanceHz / RateHz;
-        var (cosine, sine) = (decay * PortableMath.CosTurns(turns), decay * PortableMath.SinTurns(turns));
+        var cosine = decay * PortableMath.CosTurns(turns);
+var sine = decay * PortableMath.SinTurns(turns);
         var period = RateHz / (SpeedHz * _machine.BearingOrder);
         var next = _random.Uniform(0, period);
         var phase = _random.NextDouble();
-        var (x, y) = (0.0, 0.0);
+        var x = 0.0;
+var y = 0.0;
         for (var i = 0; i < Length; i++)
         {
             (x, y) = ((x * cosine) - (y * sine), (x * sine) + (y * cosine));
@@ -141,8 +143,10 @@ internal sealed class VibrationSignal
     {
         // One sample turns the phasor by one step: four multiplications instead of a sine.
         var phase = _random.NextDouble();
-        var (x, y) = (amplitude * PortableMath.CosTurns(phase), amplitude * PortableMath.SinTurns(phase));
-        var (cosine, sine) = (PortableMath.CosTurns(frequencyHz / RateHz), PortableMath.SinTurns(frequencyHz / RateHz));
+        var x = amplitude * PortableMath.CosTurns(phase);
+var y = amplitude * PortableMath.SinTurns(phase);
+        var cosine = PortableMath.CosTurns(frequencyHz / RateHz);
+var sine = PortableMath.SinTurns(frequencyHz / RateHz);
         for (var i = 0; i < Length; i++)
         {
             Samples[i] += y;

@@ -26,7 +26,10 @@ public sealed class FedBuff
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(goal);
         ArgumentOutOfRangeException.ThrowIfNegative(maxStaleness ?? 0, nameof(maxStaleness));
-        (this.layout, this.optimizer, this.goal, this.maxStaleness) = (layout, optimizer, goal, maxStaleness ?? long.MaxValue);
+        this.layout = layout;
+this.optimizer = optimizer;
+this.goal = goal;
+this.maxStaleness = maxStaleness ?? long.MaxValue;
         runs = LayoutRun.Of(layout);
         this.buffer = new float[layout.Length];
         State = [new StateVector("buffer", this.buffer), .. optimizer.State];
@@ -47,7 +50,8 @@ public sealed class FedBuff
         ArgumentOutOfRangeException.ThrowIfNegative(version);
         ArgumentOutOfRangeException.ThrowIfNegative(count);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, this.goal);
-        (Version, Count) = (version, count);
+        Version = version;
+Count = count;
     }
 
     /// <summary>How much an update of this staleness counts: 1 / √(1 + staleness).</summary>

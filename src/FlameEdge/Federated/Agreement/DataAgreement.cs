@@ -69,7 +69,8 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
 
     private async Task AgreeAsync(CancellationToken cancellationToken)
     {
-        var (upper, lower) = (ChannelOf(FunctionTags.Fetch), ChannelOf(FunctionTags.Distribute));
+        var upper = ChannelOf(FunctionTags.Fetch);
+var lower = ChannelOf(FunctionTags.Distribute);
         var equals = ChannelOf(FunctionTags.RingAllReduce) ?? ChannelOf(FunctionTags.Exchange);
         if (!DataOpenness.MayBeOpen(plan) || (upper ?? lower ?? equals) is null)
         {
@@ -125,7 +126,11 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     private async Task<SourceReport?> SurveyAsync(DatasetId? id, CancellationToken cancellationToken)
     {
         var found = id is { } known ? await SurveyAsync(Job.Datasets[known], cancellationToken) : null;
-        own = id == worker.Dataset ? found : own;
+        if (id == worker.Dataset)
+{
+own = found;
+}
+
         return found;
     }
 

@@ -23,7 +23,8 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
     {
         await channel.JoinAsync(card, cancellationToken);
         var message = DataMessage.Of(reports, rules);
-        var (start, asked) = (time.GetTimestamp(), long.MinValue);
+        var start = time.GetTimestamp();
+var asked = long.MinValue;
         while (true)
         {
             if (channel.Peers.Count > 0 && !channel.Peers.Any(peer => peer.Card.Data == PeerCard.Agrees))

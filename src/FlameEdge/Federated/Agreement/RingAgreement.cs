@@ -21,7 +21,8 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
         group.Add(own);
         var message = DataMessage.Of([own]);
         var start = time.GetTimestamp();
-        (WorkerId? asked, var askedAt) = (null, start);
+        WorkerId? asked = null;
+var askedAt = start;
         while (true)
         {
             var first = channel.Peers.Where(peer => peer.Card.Data == PeerCard.Open).Select(peer => peer.Worker).Append(Self).MinBy(worker => worker.Value, StringComparer.Ordinal);
@@ -36,7 +37,8 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
             }
             else if (first != asked || time.GetElapsedTime(askedAt) >= RepeatAfter)
             {
-                (asked, askedAt) = (first, time.GetTimestamp());
+                asked = first;
+askedAt = time.GetTimestamp();
                 group.Send(first, message);
                 CrashPoint.Reach("data-asked");
             }
@@ -52,7 +54,11 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
                 }
             }
 
-            asked = item is PeerJoined joined && joined.Worker == asked ? null : asked; // Back from the dead, it knows of no report.
+            if (item is PeerJoined joined && joined.Worker == asked)
+{
+asked = null;
+}
+ // Back from the dead, it knows of no report.
             group.Take(item);
         }
     }

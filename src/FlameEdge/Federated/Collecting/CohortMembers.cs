@@ -53,7 +53,8 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
         var start = context.Time.GetTimestamp();
         for (var cohort = All; ; cohort = All)
         {
-            var (present, expected) = (Groups.Count(inbox.Present.Keys), Groups.Count(cohort));
+            var present = Groups.Count(inbox.Present.Keys);
+var expected = Groups.Count(cohort);
             var dispensable = ReplicaSets.Of(context, inbox.Source)?.Dispensable(inbox.Present.ContainsKey) ?? 0;
             var quorum = participation.NeededOf(expected) ?? context.Job.Rounds.QuorumOf(expected - dispensable);
             if (present >= expected || (present >= quorum && present >= Groups.Count(cohort.Where(worker => !context.Absences.ContainsKey(worker) && !context.Missed.Contains(worker)))))

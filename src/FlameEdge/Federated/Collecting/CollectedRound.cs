@@ -158,7 +158,8 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     public double Participation(Tasklets.RoleContext context)
     {
         var clients = (context.LatestPlan?.Invoke() ?? context.Plan).Workers.Where(worker => worker.Dataset is not null).Select(worker => worker.Id.Value).ToHashSet(StringComparer.Ordinal);
-        var (all, taken) = (0, 0);
+        var all = 0;
+var taken = 0;
         foreach (var verdict in Verdicts(new HashSet<WorkerId>(), TimeSpan.Zero).Where(verdict => clients.Contains(verdict.Worker)))
         {
             all++;

@@ -24,7 +24,12 @@ internal sealed class OpenRound
     /// <param name="minimum">The least quorum.</param>
     public OpenRound(RoleContext context, ChannelInbox inbox, CohortMembers members, Participation participation, RoundClock clock, CollectedRound updates, int minimum)
     {
-        (this.context, this.inbox, this.members, this.participation, this.clock, this.minimum) = (context, inbox, members, participation, clock, minimum);
+        this.context = context;
+this.inbox = inbox;
+this.members = members;
+this.participation = participation;
+this.clock = clock;
+this.minimum = minimum;
         Updates = updates;
         var chosen = updates.Choice?.Chosen ?? updates.Cohort;
         Required = context.Replay is { } script ? [.. chosen.Where(script.Counted(Terms.Round).Contains)] : [.. chosen];
@@ -91,7 +96,8 @@ internal sealed class OpenRound
     /// <summary>Computes quorum and goal again: both change with who is there, where replicas stand for each other.</summary>
     public void Recount()
     {
-        var (rounds, choice) = (context.Job.Rounds, Updates.Choice);
+        var rounds = context.Job.Rounds;
+var choice = Updates.Choice;
         Updates.Dispensable = Updates.Replicas?.Dispensable(worker => Updates.IsCounted(worker) || (inbox.Present.ContainsKey(worker) && !Updates.HasAbstained(worker))) ?? 0;
         quorum = choice is { IsFinal: true } ? 0 : Math.Max(minimum, rounds.QuorumOf(Updates.Expected));
         Updates.Goal = context.Replay is not null || choice is { IsFinal: true } ? null : rounds.Eager ? quorum : choice?.Goal;

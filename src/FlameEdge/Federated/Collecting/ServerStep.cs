@@ -144,7 +144,8 @@ internal sealed class ServerStep
     {
         travel.Values.CopyTo(next.Values);
         var changeLength = Update == Travel ? model.Length : Update.Length;
-        var (change, beside) = (mean[..changeLength], mean[changeLength..]);
+        var change = mean[..changeLength];
+var beside = mean[changeLength..];
         optimizer.Step(
             new RoundChange(change.Span)
             {

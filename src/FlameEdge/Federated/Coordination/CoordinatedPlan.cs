@@ -31,7 +31,8 @@ internal sealed class CoordinatedPlan : Participation
 
     private CoordinatedPlan(RoleContext context, IChannel channel)
     {
-        (this.context, this.channel) = (context, channel);
+        this.context = context;
+this.channel = channel;
         inbox = new ChannelInbox(channel, context.Time);
         sends = new BackgroundSends(channel, context.Time, context.Logger, CancellationToken.None);
         isTop = !context.Job.Graph.Channels.Any(spec => spec.Has(context.Worker.Role, FunctionTags.Fetch));
@@ -232,7 +233,10 @@ internal sealed class CoordinatedPlan : Participation
             plan = FederatedJson.Read(json, PlanJson.Default.FollowedPlan);
         }
 
-        plan = plan?.Run == run ? plan : null;
+        if (plan?.Run != run)
+{
+plan = null;
+}
     }
 
     private async Task KeepAsync(FollowedPlan next, CancellationToken cancellationToken)

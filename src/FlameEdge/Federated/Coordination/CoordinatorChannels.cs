@@ -78,7 +78,8 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     /// <summary>Who can be with whom, by the groups of the channel between them.</summary>
     public IReadOnlyList<PlannedGroup> Groups()
     {
-        var (middle, trainer) = (Middle.Endpoint.OtherRole, Trainers.Endpoint.OtherRole);
+        var middle = Middle.Endpoint.OtherRole;
+var trainer = Trainers.Endpoint.OtherRole;
         var between = context.Job.Graph.Channels.First(channel => channel.Has(middle, FunctionTags.Distribute) && channel.Has(trainer, FunctionTags.Fetch)).Name;
         var trainers = context.CohortOf(Trainers).ToLookup(worker => worker.Groups[between], worker => worker.Id);
         return [.. context.CohortOf(Middle).GroupBy(worker => worker.Groups[between]).Select(group => new PlannedGroup([.. group.Select(worker => worker.Id)], [.. trainers[group.Key]]))];

@@ -133,7 +133,8 @@ internal sealed class Planner(CoordinationSettings settings)
     // A group may also be slow by its trainers, who would take that along wherever they go: the aggregator's own share must be large too.
     private KnownAggregator After(KnownAggregator known, (double Seconds, double Pace) own, List<(double Seconds, double Pace)> others, int round)
     {
-        var (usual, pace) = (Median([.. others.Select(other => other.Seconds)]), Median([.. others.Select(other => other.Pace)]));
+        var usual = Median([.. others.Select(other => other.Seconds)]);
+var pace = Median([.. others.Select(other => other.Pace)]);
         var measured = known with { Seconds = own.Seconds, Pace = known.Strikes > 0 ? own.Pace : Mean(known.Pace, own.Pace) };
         return others.Count > 0 && own.Seconds > settings.StragglerFactor * usual && own.Seconds - usual > LeastGap && own.Pace > settings.StragglerFactor * pace
             ? LeftOut(measured, round, string.Create(CultureInfo.InvariantCulture, $"its group took {own.Seconds:0.0##} s, the others' median is {usual:0.0##} s"))

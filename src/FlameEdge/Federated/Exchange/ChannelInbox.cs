@@ -28,7 +28,8 @@ internal sealed class ChannelInbox : IAsyncDisposable
     public ChannelInbox(IChannel channel, TimeProvider time, HeldScores? scores = null)
     {
         Source = channel;
-        (this.time, this.scores) = (time, scores);
+        this.time = time;
+this.scores = scores;
         pump = new TaskGroup(Close);
         pump.AddOnPool(PumpAsync);
     }
@@ -123,7 +124,8 @@ internal sealed class ChannelInbox : IAsyncDisposable
             switch (item)
             {
                 case PeerJoined joined:
-                    (present[joined.Worker], copy) = (joined.Peer, null);
+                    present[joined.Worker] = joined.Peer;
+copy = null;
                     break;
                 case PeerLeft left:
                     present.Remove(left.Worker);

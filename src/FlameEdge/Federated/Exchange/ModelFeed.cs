@@ -49,7 +49,8 @@ internal sealed class ModelFeed : IAsyncDisposable
     /// <param name="onPeers">Hears that an upper side came or left; quick. Null where that does not matter.</param>
     public ModelFeed(IChannel channel, TimeProvider time, Action<WorkerId, int, VerdictHead> onVerdict, Action<MessageArrived>? onMessage = null, Action? onPeers = null)
     {
-        (this.onMessage, this.onPeers) = (onMessage, onPeers);
+        this.onMessage = onMessage;
+this.onPeers = onPeers;
         this.channel = channel;
         this.time = time;
         this.onVerdict = onVerdict;

@@ -45,7 +45,8 @@ internal sealed class ModelReader(UpdateCodec codec)
         }
 
         // What is half added is no version of anything: it is held again only when its hash is right.
-        (var changed, held) = (held, null);
+        var changed = held;
+held = null;
         codec.DecodeAndAdd(body, layout, changed.Values);
         return Hold(head, changed);
     }
@@ -70,7 +71,8 @@ internal sealed class ModelReader(UpdateCodec codec)
             throw new PayloadException($"the model has the hash {hash[..12]}, but its head names {head.Base[..Math.Min(12, head.Base.Length)]}");
         }
 
-        (held, heldHash) = (read, hash);
+        held = read;
+heldHash = hash;
         return read;
     }
 }

@@ -62,7 +62,8 @@ internal sealed class ModelWriter(UpdateCodec codec)
     // What is held, not the model: the aggregator may go on with the model at once. Who has not all of it when the next version goes out asks for that one.
     private OutgoingModel First(ParameterSet model, string hash)
     {
-        (Held, heldHash) = (model.Clone(), hash);
+        Held = model.Clone();
+heldHash = hash;
         return OutgoingModel.Complete(heldHash, Encode(UpdateCodec.Plain, Held));
     }
 

@@ -39,14 +39,17 @@ internal sealed class FairTraining : IDisposable
             throw new TopologyException($"optimizer: fedgft: positive is {spec.Positive}, and dataset '{data.Name}' has the classes 0 to {data.ClassCount - 1}; name one of them");
         }
 
-        (this.spec, this.training, this.data) = (spec, training, data);
+        this.spec = spec;
+this.training = training;
+this.data = data;
         pass = (trainer as IGradientSource)?.OpenPass([]) ?? throw new TopologyException("optimizer: fedgft adds to the loss of single rows, which the engine cannot; set training.runtime to onnx or torch");
         order = new BatchOrder(data.Count, training.BatchSize);
         isPositive = [.. data.Labels.ToArray().Select(label => label == spec.Positive)];
         isInGroup = [.. Enumerable.Range(0, data.Count).Select(row => data.Features.Span[(row * data.FeatureCount) + column] > spec.Above)];
         features = new float[order.Size * data.FeatureCount];
         var rows = Math.Max(order.Size, Math.Min(RowsAtOnce, data.Count));
-        (logits, slopes) = (new float[rows * data.ClassCount], new float[order.Size * data.ClassCount]);
+        logits = new float[rows * data.ClassCount];
+slopes = new float[order.Size * data.ClassCount];
     }
 
     /// <summary>Of this client's rows under the model the last training began with: what it sends beside its change.</summary>
@@ -57,7 +60,11 @@ internal sealed class FairTraining : IDisposable
     public static int ColumnOf(FairnessSpec spec, DatasetSpec dataset)
     {
         List<string> names = dataset.Source is { Format: "vibration" } ? [.. VibrationFeatures.Names] : [.. (dataset.Source?.Features ?? []).SelectMany(FeatureColumn.Names)];
-        names = dataset.Source?.Window is { } window ? [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, []))] : names;
+        if (dataset.Source?.Window is { } window)
+{
+names = [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, []))];
+}
+
         return names.IndexOf(spec.Feature) is var column and >= 0 ? column
             : throw new TopologyException($"optimizer: fedgft: dataset '{dataset.Id}' names no feature '{spec.Feature}'; {(names.Count == 0 ? "list its features" : $"it has {string.Join(", ", names)}")}");
     }
@@ -97,7 +104,9 @@ internal sealed class FairTraining : IDisposable
     /// <summary>Writes the gradient of the batch's mean loss and penalty, and returns the mean cross-entropy.</summary>
     internal double Slopes(FairnessTerms known, ReadOnlySpan<int> rows, ReadOnlySpan<float> outputs, Span<float> gradient)
     {
-        var (loss, penalty, classes) = (0.0, known.PenaltySlope(spec), data.ClassCount);
+        var loss = 0.0;
+var penalty = known.PenaltySlope(spec);
+var classes = data.ClassCount;
         Span<double> shares = classes <= 64 ? stackalloc double[classes] : new double[classes];
         for (var i = 0; i < rows.Length; i++)
         {
@@ -120,7 +129,8 @@ internal sealed class FairTraining : IDisposable
 
     private static void Softmax(ReadOnlySpan<float> outputs, Span<double> shares)
     {
-        var (largest, sum) = ((double)outputs[Scoring.ArgMax(outputs)], 0.0);
+        var largest = (double)outputs[Scoring.ArgMax(outputs)];
+var sum = 0.0;
         for (var k = 0; k < outputs.Length; k++)
         {
             shares[k] = Math.Exp(outputs[k] - largest);
@@ -135,7 +145,8 @@ internal sealed class FairTraining : IDisposable
 
     private void Measure(CancellationToken cancellationToken)
     {
-        var (scores, shares) = (new double[data.Count], new double[data.ClassCount]);
+        var scores = new double[data.Count];
+var shares = new double[data.ClassCount];
         for (var start = 0; start < data.Count; start += RowsAtOnce)
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -11,7 +11,8 @@ internal sealed class FairnessPart(FairTraining training) : TrainerPart
     /// <exception cref="TopologyException">The engine cannot, or the data has no such class or feature.</exception>
     public static FairnessPart? For(LocalModel local)
     {
-        var (job, worker) = (local.Context.Job, local.Context.Worker);
+        var job = local.Context.Job;
+var worker = local.Context.Worker;
         return job.Optimizer.Fairness is { } spec
             ? new(new FairTraining(spec, local.Trainer, local.Rows, FairTraining.ColumnOf(spec, job.Datasets[worker.Dataset!.Value]), local.Context.Training)) // A trainer has one.
             : null;

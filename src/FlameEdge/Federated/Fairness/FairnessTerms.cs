@@ -29,7 +29,10 @@ public readonly record struct FairnessTerms(double A, double B, double C, double
     /// <param name="isInGroup">Whether it belongs to the group.</param>
     public static FairnessTerms Of(string fair, ReadOnlySpan<double> scores, ReadOnlySpan<bool> isPositive, ReadOnlySpan<bool> isInGroup)
     {
-        var (a, b, c, d) = (0.0, 0.0, 0.0, 0.0);
+        var a = 0.0;
+var b = 0.0;
+var c = 0.0;
+var d = 0.0;
         for (var row = 0; row < scores.Length; row++)
         {
             var (above, below) = fair switch
@@ -38,8 +41,15 @@ public readonly record struct FairnessTerms(double A, double B, double C, double
                 FairnessSpec.Opportunity when !isPositive[row] => (0, 0),
                 _ => (scores[row], 1),
             };
-            (a, b) = isInGroup[row] ? (a + above, b + below) : (a, b);
-            (c, d) = isInGroup[row] ? (c, d) : (c + above, d + below);
+            if (isInGroup[row])
+{
+(a, b) = (a + above, b + below);
+}
+
+            if (!isInGroup[row])
+{
+(c, d) = (c + above, d + below);
+}
         }
 
         return new(a / scores.Length, b / scores.Length, c / scores.Length, d / scores.Length);

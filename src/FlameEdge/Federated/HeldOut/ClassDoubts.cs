@@ -47,7 +47,8 @@ internal static class ClassDoubts
             return null;
         }
 
-        var (recall, chance) = (recalls.Average(), 1.0 / recalls.Length);
+        var recall = recalls.Average();
+var chance = 1.0 / recalls.Length;
         if (recall > chance + Margin + Rounding)
         {
             return null;

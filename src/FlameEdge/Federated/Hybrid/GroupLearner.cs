@@ -25,7 +25,9 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 
     private GroupLearner(RoleContext context, LocalTraining training, GroupUplink uplink)
     {
-        (this.context, this.training, this.uplink) = (context, training, uplink);
+        this.context = context;
+this.training = training;
+this.uplink = uplink;
         values = new ParameterSet(training.Layout);
     }
 
@@ -172,7 +174,8 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             await BlobSweep.RunAsync(context.State, context.Worker.Id, cancellationToken);
         }
 
-        (holding, values) = (next, of);
+        holding = next;
+values = of;
     }
 
     private async Task ResumeAsync(CancellationToken cancellationToken)

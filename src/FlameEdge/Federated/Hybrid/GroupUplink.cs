@@ -26,7 +26,8 @@ internal sealed partial class GroupUplink : IAsyncDisposable
 
     public GroupUplink(RoleContext context, IChannel channel)
     {
-        (this.context, this.channel) = (context, channel);
+        this.context = context;
+this.channel = channel;
         feed = new ModelFeed(channel, context.Time, (_, round, verdict) => LogVerdict(context.Logger, context.Worker.Id.Value, round, verdict.Answer, verdict.Reason ?? string.Empty));
         reader = new ModelReader(context.DownCodecOf(channel));
         writer = new UpdateWriter(context.UpCodecOf(channel), context.State, context.Worker.Id);

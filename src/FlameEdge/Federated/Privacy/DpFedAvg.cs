@@ -20,7 +20,8 @@ public sealed class DpFedAvg
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(clip);
         ArgumentOutOfRangeException.ThrowIfNegative(noiseMultiplier);
-        (ClipNorm, NoiseMultiplier) = (clip, noiseMultiplier);
+        ClipNorm = clip;
+NoiseMultiplier = noiseMultiplier;
     }
 
     /// <summary>S.</summary>

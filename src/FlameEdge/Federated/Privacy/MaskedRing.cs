@@ -18,7 +18,8 @@ public sealed class MaskedRing
             throw new ArgumentOutOfRangeException(nameof(fractionBits), fractionBits, $"must be in 0..{modulusBits - 2}");
         }
 
-        (ModulusBits, FractionBits) = (modulusBits, fractionBits);
+        ModulusBits = modulusBits;
+FractionBits = fractionBits;
     }
 
     /// <summary>32 or 64.</summary>

@@ -72,11 +72,15 @@ public sealed class RdpAccountant
         var best = (Epsilon: double.PositiveInfinity, Order: this.orders[0]);
         for (var i = 0; i < this.orders.Length; i++)
         {
-            var (order, divergence) = (this.orders[i], steps * perStep[i]);
+            var order = this.orders[i];
+var divergence = steps * perStep[i];
             var epsilon = conversion == RdpConversion.Classic
                 ? divergence - (Math.Log(delta) / (order - 1))
                 : divergence + Math.Log((order - 1) / order) - ((Math.Log(delta) + Math.Log(order)) / (order - 1));
-            best = epsilon < best.Epsilon ? (epsilon, order) : best;
+            if (epsilon < best.Epsilon)
+{
+best = (epsilon, order);
+}
         }
 
         // Nothing was released: nothing is spent, whatever the conversion's slack.
@@ -90,7 +94,8 @@ public sealed class RdpAccountant
     public long LargestSteps(double epsilon, double delta, RdpConversion conversion = RdpConversion.Improved)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(epsilon);
-        var (fits, fails) = (0L, 1L);
+        var fits = 0L;
+var fails = 1L;
         while (Epsilon(fails, delta, conversion).Epsilon <= epsilon)
         {
             if (fails >= long.MaxValue / 4)
@@ -98,7 +103,8 @@ public sealed class RdpAccountant
                 return long.MaxValue; // no noise is ever spent, as with q = 0
             }
 
-            (fits, fails) = (fails, fails * 2);
+            fits = fails;
+fails = fails * 2;
         }
 
         while (fails - fits > 1)

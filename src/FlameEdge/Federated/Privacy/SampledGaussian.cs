@@ -16,16 +16,19 @@ internal static class SampledGaussian
     {
         // The integrand's nearest singularities lie πσ² off the real line, and its Gaussians are σ wide: with this step the rule's error is below 1e-16.
         var step = Math.Min(sigma / 6, sigma * sigma / 2.2);
-        var (from, to) = (-Tails * sigma, order + (Tails * sigma));
+        var from = -Tails * sigma;
+var to = order + (Tails * sigma);
         var count = (int)Math.Ceiling((to - from) / step);
-        var (largest, sum) = (double.NegativeInfinity, 0.0);
+        var largest = double.NegativeInfinity;
+var sum = 0.0;
         for (var i = 0; i <= count; i++)
         {
             var z = from + (i * step);
             var log = LogTerm(q, ((2 * z) - 1) / (2 * sigma * sigma), order) - (z * z / (2 * sigma * sigma));
             if (log > largest)
             {
-                (sum, largest) = ((sum * Math.Exp(largest - log)) + 1, log);
+                sum = (sum * Math.Exp(largest - log)) + 1;
+largest = log;
             }
             else if (log > double.NegativeInfinity)
             {
@@ -61,7 +64,8 @@ internal static class SampledGaussian
     // Σ C(α, k) x^k from k = 2, until terms no longer count.
     private static double Series(double x, double order)
     {
-        var (term, sum) = (order * x, 0.0);
+        var term = order * x;
+var sum = 0.0;
         for (var k = 2; k < 60; k++)
         {
             term *= (order - k + 1) / k * x;

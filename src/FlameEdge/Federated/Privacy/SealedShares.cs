@@ -18,7 +18,8 @@ internal static class SealedShares
 
     public static byte[] Seal(MemberShares shares, byte[] key)
     {
-        var (seed, secret) = (shares.Seed.Values, shares.Key.Values);
+        var seed = shares.Seed.Values;
+var secret = shares.Key.Values;
         var plain = new byte[LengthBytes + seed.Length + secret.Length];
         BinaryPrimitives.WriteInt32LittleEndian(plain, seed.Length);
         seed.CopyTo(plain.AsSpan(LengthBytes));

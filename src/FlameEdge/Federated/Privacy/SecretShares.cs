@@ -108,7 +108,10 @@ public static class SecretShares
         for (var bit = 0; bit < 8; bit++)
         {
             result = Multiply(result, result);
-            result = ((254 >> (7 - bit)) & 1) == 1 ? Multiply(result, a) : result;
+            if (((254 >> (7 - bit)) & 1) == 1)
+{
+result = Multiply(result, a);
+}
         }
 
         return result;

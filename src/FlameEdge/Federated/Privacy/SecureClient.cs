@@ -33,7 +33,10 @@ public sealed class SecureClient : IDisposable
     {
         ArgumentOutOfRangeException.ThrowIfZero(index);
         ArgumentOutOfRangeException.ThrowIfLessThan(threshold, 2);
-        (this.index, this.ring, this.threshold, this.context) = (index, ring, threshold, context);
+        this.index = index;
+this.ring = ring;
+this.threshold = threshold;
+this.context = context;
         Member = new SecureMember(index, maskKey.Public(), shareKey.Public());
     }
 
@@ -95,7 +98,8 @@ public sealed class SecureClient : IDisposable
             throw new PayloadException($"member {this.index} cannot mask: fewer than {this.threshold} partners, or without shares of one of them");
         }
 
-        var (masked, mask) = (new ulong[values.Length], new ulong[values.Length]);
+        var masked = new ulong[values.Length];
+var mask = new ulong[values.Length];
         this.ring.Encode(values, partners.Count, masked);
         MaskStream.Fill(this.seed, mask);
         this.ring.Add(mask, masked);

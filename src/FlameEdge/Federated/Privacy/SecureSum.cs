@@ -24,7 +24,10 @@ public sealed class SecureSum
     /// <param name="context">That of the members.</param>
     public SecureSum(MaskedRing ring, int length, IEnumerable<SecureMember> partners, int threshold, string context)
     {
-        (this.ring, this.sum, this.threshold, this.context) = (ring, new ulong[length], threshold, context);
+        this.ring = ring;
+this.sum = new ulong[length];
+this.threshold = threshold;
+this.context = context;
         this.partners = partners.ToDictionary(member => member.Index);
     }
 
@@ -51,7 +54,8 @@ public sealed class SecureSum
     /// <exception cref="PayloadException">Too few reveals, a share missing or of another's index, or shares that do not give a member's secret.</exception>
     public double[] Finish(IReadOnlyDictionary<byte, SecureReveal> reveals)
     {
-        var (sum, mask) = (this.sum.ToArray(), new ulong[this.sum.Length]);
+        var sum = this.sum.ToArray();
+var mask = new ulong[this.sum.Length];
         foreach (var index in this.counted)
         {
             MaskStream.Fill(Secret(reveals, reveal => reveal.Seeds, index, MaskStream.KeyBytes), mask);

@@ -42,7 +42,11 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
             return codec.Fold(body, layout, weight, sum);
         }
 
-        taken = taken?.Length == layout.Length ? taken : new float[layout.Length];
+        if (taken?.Length != layout.Length)
+{
+taken = new float[layout.Length];
+}
+
         codec.Decode(body, layout, taken);
         if (float.IsFinite(ParameterMath.LargestMagnitude(taken)))
         {
@@ -64,7 +68,11 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
     // Drawn anew for every release, by nobody to be repeated.
     private double[] Normals(int count)
     {
-        normals = normals?.Length == count ? normals : new double[count];
+        if (normals?.Length != count)
+{
+normals = new double[count];
+}
+
         SecretNormals.Fill(normals);
         return normals;
     }

@@ -22,7 +22,8 @@ internal static class Rendezvous
             var weight = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes($"{worker} {replica}"));
             if (best is not { } leader || weight > most || (weight == most && string.CompareOrdinal(replica.Value, leader.Value) < 0))
             {
-                (best, most) = (replica, weight);
+                best = replica;
+most = weight;
             }
         }
 

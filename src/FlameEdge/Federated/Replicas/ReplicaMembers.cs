@@ -21,7 +21,10 @@ internal sealed class ReplicaMembers : Participation
     private HashSet<(WorkerId Worker, long Incarnation)> awaitedInVain = [];
     private (string Run, int Round, int Ticket, int Times) behind;
 
-    private ReplicaMembers(RoleContext context, ChannelInbox inbox) => (this.context, this.inbox) = (context, inbox);
+    private ReplicaMembers(RoleContext context, ChannelInbox inbox) {
+this.context = context;
+this.inbox = inbox;
+}
 
     /// <inheritdoc/>
     public override bool SharesWorkers => true;

@@ -101,7 +101,10 @@ internal sealed class RingCircle : IAsyncDisposable
             {
                 own = reportEnd();
                 await WaitForOthersAsync(cancellationToken);
-                own = IsCoordinator ? own : null;
+                if (!IsCoordinator)
+{
+own = null;
+}
             }
             else if (_round.Age > LongestSilence)
             {

@@ -34,7 +34,10 @@ internal sealed class RingLearner : IRingWork, IDisposable
 
     private RingLearner(RoleContext context, IChannel channel, LocalTraining training, Dataset? evaluation)
     {
-        (this.context, this.channel, this.training, this.evaluation) = (context, channel, training, evaluation);
+        this.context = context;
+this.channel = channel;
+this.training = training;
+this.evaluation = evaluation;
         checkpoints = new Checkpoints(context.State, context.Worker.Id);
         step = new ServerStep(context.Job, training.Layout);
         model = new ParameterSet(training.Layout);
@@ -64,7 +67,8 @@ internal sealed class RingLearner : IRingWork, IDisposable
         var learner = new RingLearner(context, channel, await LocalTraining.OpenAsync(context, cancellationToken), await EvaluationData.LoadAsync(context, cancellationToken));
         if (await learner.checkpoints.LoadAsync(learner.step.Kept, learner.step.Travel, cancellationToken) is { } stored)
         {
-            (learner.run, learner.rounds) = (stored.Checkpoint.Run, stored.Rounds);
+            learner.run = stored.Checkpoint.Run;
+learner.rounds = stored.Rounds;
             learner.Standing = new(learner.run, stored.Checkpoint.Round, stored.Model.ContentHash());
             learner.model = learner.step.Resume(stored.Model);
             context.Observer.Say(context.Worker.Id, $"resuming after round {learner.rounds.Count} of {context.Job.Rounds.Count}");
@@ -107,7 +111,8 @@ internal sealed class RingLearner : IRingWork, IDisposable
         }
 
         var former = Standing.Round;
-        (run, rounds) = (standing.Run, history);
+        run = standing.Run;
+rounds = history;
         model = step.Resume(kept);
         await SaveAsync(kept, checkpoints.Replace(former, history), cancellationToken);
         Standing = standing;
@@ -200,7 +205,8 @@ internal sealed class RingLearner : IRingWork, IDisposable
 
     private async Task CommitAsync(string run, ParameterSet next, ParameterSet kept, string hash, RoundResult result, CancellationToken cancellationToken)
     {
-        (this.run, model) = (run, next);
+        this.run = run;
+model = next;
         rounds = [.. rounds.Select(round => round.AsFormer()), result];
         await SaveAsync(kept, [], cancellationToken);
         Standing = new(run, result.Round, hash);

@@ -30,7 +30,9 @@ public sealed class RingMember
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(total);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(weight, total);
         RequireFinite(values);
-        (this.schedule, this.position, this.values) = (schedule, position, values.ToArray());
+        this.schedule = schedule;
+this.position = position;
+this.values = values.ToArray();
         if (weight != total)
         {
             TensorPrimitives.Multiply(this.values, (float)((double)weight / total), this.values);

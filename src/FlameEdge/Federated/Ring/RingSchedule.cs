@@ -13,7 +13,8 @@ public sealed class RingSchedule
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(members);
         ArgumentOutOfRangeException.ThrowIfNegative(length);
-        (Members, Length) = (members, length);
+        Members = members;
+Length = length;
     }
 
     /// <summary>n.</summary>

@@ -30,7 +30,9 @@ internal sealed class BalancedSamples : IDisposable
     /// <param name="training">This worker's.</param>
     public BalancedSamples(SamplerSpec spec, ITrainer trainer, Dataset data, TrainingSpec training)
     {
-        (this.spec, this.data, this.training) = (spec, data, training);
+        this.spec = spec;
+this.data = data;
+this.training = training;
         measure = new SampleLosses(trainer, training);
         losses = new float[data.Count];
         State = [new StateVector("sample-losses", losses), new StateVector("sample-speed", story)];

@@ -40,7 +40,8 @@ public static class FedBalancerSampler
             return [.. Enumerable.Range(0, losses.Length)];
         }
 
-        var (hard, easy) = (new List<int>(), new List<int>());
+        var hard = new List<int>();
+var easy = new List<int>();
         for (var i = 0; i < losses.Length; i++)
         {
             (losses[i] >= threshold ? hard : easy).Add(i);

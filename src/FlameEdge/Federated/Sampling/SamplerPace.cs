@@ -22,7 +22,8 @@ internal sealed class SamplerPace : IRoundPace
 
     private SamplerPace(RoleContext context, FedBalancerSettings settings)
     {
-        (this.context, this.settings) = (context, settings);
+        this.context = context;
+this.settings = settings;
         control = new FedBalancerControl(settings);
     }
 

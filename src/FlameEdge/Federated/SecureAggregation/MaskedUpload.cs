@@ -36,7 +36,10 @@ internal sealed partial class MaskedUpload : TrainerPart
 
     private MaskedUpload(RoleContext context, IChannel channel, SecureAggregationSpec spec, ParameterLayout layout)
     {
-        (this.context, this.channel, this.spec, this.layout) = (context, channel, spec, layout);
+        this.context = context;
+this.channel = channel;
+this.spec = spec;
+this.layout = layout;
         retry = ChannelRetry.On(context.Time);
         pump = new TaskGroup(BackgroundLog.Of(context, "a step of secure aggregation"));
         pump.StartAndRestart(ChannelRetry.Pause, context.Time, PumpAsync);

@@ -32,7 +32,9 @@ internal sealed class SecureSession : IDisposable
             throw new PayloadException($"a secure sum of {places.Count} with a threshold of {begin.Threshold}, where the job asks for {spec.ThresholdOf(places.Count)}");
         }
 
-        (Run, Round, Attempt) = (begin.Run, round, begin.Attempt);
+        Run = begin.Run;
+Round = round;
+Attempt = begin.Attempt;
         client = new SecureClient(index, new MaskedRing(64, spec.FractionBits), begin.Threshold, ContextOf(Run, round, Attempt));
     }
 

@@ -16,7 +16,8 @@ public sealed class BudgetSelector : ISelector
     /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
-        var (chosen, left) = (new List<Candidate>(), this.budget);
+        var chosen = new List<Candidate>();
+var left = this.budget;
         foreach (var candidate in Draw.ByName(candidates).OrderBy(candidate => candidate.LastRound ?? 0).ThenByDescending(candidate => candidate.Samples / candidate.Cost))
         {
             if (candidate.Cost <= left)

@@ -16,7 +16,8 @@ public sealed class ConcurrencySelector : ISelector
     public ConcurrencySelector(int limit, ulong seed)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        (this.limit, this.seed) = (limit, seed);
+        this.limit = limit;
+this.seed = seed;
     }
 
     /// <summary>Who is at work.</summary>

@@ -16,7 +16,9 @@ public sealed class DeadlineSelector : ISelector
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(deadline, TimeSpan.Zero);
-        (this.count, this.deadline, this.seed) = (count, deadline, seed);
+        this.count = count;
+this.deadline = deadline;
+this.seed = seed;
     }
 
     /// <inheritdoc/>

@@ -16,7 +16,9 @@ public sealed class OortSelector : ISelector
     public OortSelector(OortSettings settings, ulong seed)
     {
         OortSettings.Require(settings);
-        (this.settings, this.seed, PreferredDuration) = (settings, seed, settings.PreferredDuration);
+        this.settings = settings;
+this.seed = seed;
+PreferredDuration = settings.PreferredDuration;
     }
 
     /// <summary>T, as the pacer left it.</summary>
@@ -53,7 +55,8 @@ public sealed class OortSelector : ISelector
     /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
-        var (plan, random) = (Plan(round, candidates), Draw.Generator(this.seed, round));
+        var plan = Plan(round, candidates);
+var random = Draw.Generator(this.seed, round);
         var exploited = Draw.Weighted(plan.Exploited, plan.ExploitCount, candidate => plan.Utilities[candidate], random);
         return [.. exploited, .. Draw.Weighted(plan.Unexplored, plan.ExploreCount, Speed, random)];
     }

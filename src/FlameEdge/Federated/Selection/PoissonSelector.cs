@@ -16,7 +16,8 @@ public sealed class PoissonSelector : ISelector
             throw new ArgumentOutOfRangeException(nameof(rate), rate, "must be above 0, at most 1");
         }
 
-        (this.rate, this.seed) = (rate, seed);
+        this.rate = rate;
+this.seed = seed;
     }
 
     /// <inheritdoc/>

@@ -19,7 +19,9 @@ public sealed class PowerOfChoiceSelector : ISelector
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
         ArgumentOutOfRangeException.ThrowIfLessThan(drawn, count);
-        (this.drawn, this.count, this.seed) = (drawn, count, seed);
+        this.drawn = drawn;
+this.count = count;
+this.seed = seed;
     }
 
     /// <summary>The d that are asked for their loss.</summary>

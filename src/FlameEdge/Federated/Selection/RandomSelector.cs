@@ -12,7 +12,8 @@ public sealed class RandomSelector : ISelector
     public RandomSelector(int count, ulong seed)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
-        (this.count, this.seed) = (count, seed);
+        this.count = count;
+this.seed = seed;
     }
 
     /// <inheritdoc/>

@@ -22,7 +22,8 @@ internal sealed class SelectedClients : Participation
 
     private SelectedClients(RoleContext context, SelectorSpec spec)
     {
-        (this.context, this.spec) = (context, spec);
+        this.context = context;
+this.spec = spec;
 
         // The job's seed is known to all, and privacy by sampling rests on nobody knowing who was drawn.
         var seed = IsPoisson ? BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) : Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0);

@@ -13,7 +13,9 @@ internal sealed class LocalModel : IDisposable
 
     private LocalModel(RoleContext context, ModelSpec model, Dataset rows)
     {
-        (Context, this.model, Rows) = (context, model, rows);
+        Context = context;
+this.model = model;
+Rows = rows;
         var training = ClientStep.With(context.Job.Optimizer, context.Training);
 
         // Only of this engine is it known that a model remembers nothing but its parameters.

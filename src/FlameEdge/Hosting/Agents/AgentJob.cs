@@ -176,7 +176,8 @@ internal sealed partial class AgentJob : IAsyncDisposable
         }
         catch (TopologyException exception)
         {
-            (read, known) = (task.Document, known with { Plan = null, Data = null, Trouble = exception.Message, IsRefused = true });
+            read = task.Document;
+known = known with { Plan = null, Data = null, Trouble = exception.Message, IsRefused = true };
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
@@ -192,7 +193,10 @@ internal sealed partial class AgentJob : IAsyncDisposable
                 await core.ClearNoticesOfAsync(Key.Job);
             }
 
-            hasTop = read is null ? hasTop : !isTopElsewhere;
+            if (read is not null)
+{
+hasTop = !isTopElsewhere;
+}
         }
 
         return state is not null && read == task.Document;

@@ -127,11 +127,16 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     // It counts as running until its memory is back: who is judged next sees what is really in use. While a run's own method is on its way out, it still refers to the model.
     private async Task<bool> RunAndGiveBackAsync()
     {
-        var (before, start) = (overruns, core.Setup.Time.GetTimestamp());
+        var before = overruns;
+var start = core.Setup.Time.GetTimestamp();
         try
         {
             var isOver = await RunOnceAsync();
-            overruns = overruns == before || core.Setup.Time.GetElapsedTime(start) > Soon ? 0 : overruns;
+            if (overruns == before || core.Setup.Time.GetElapsedTime(start) > Soon)
+{
+overruns = 0;
+}
+
             if (isOver || overruns < MostOverruns)
             {
                 return isOver;
@@ -208,7 +213,11 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     {
         var time = core.Setup.Time;
         var pause = brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < Soon ? last * 2 : Look;
-        pause = pause < LongestBrokerPause ? pause : LongestBrokerPause;
+        if (!(pause < LongestBrokerPause))
+{
+pause = LongestBrokerPause;
+}
+
         if (pause == Look)
         {
             LogWaits(Id.Value, refusal);
@@ -356,8 +365,16 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private static JobPlan Readable(JobPlan plan, DataAccess data)
     {
         var job = plan.Job;
-        job = job.Model is { Path: { } path } model ? job with { Model = model with { Path = data.Resolve(path), Folder = data.Folder } } : job;
-        job = job.Canoe is { Stream: { } stream } canoe ? job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData = canoe.StreamData is { } folder ? data.Resolve(folder) : null, Folder = data.Folder } } : job;
+        if (job.Model is { Path: { } path } model)
+{
+job = job with { Model = model with { Path = data.Resolve(path), Folder = data.Folder } };
+}
+
+        if (job.Canoe is { Stream: { } stream } canoe)
+{
+job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData = canoe.StreamData is { } folder ? data.Resolve(folder) : null, Folder = data.Folder } };
+}
+
         return job == plan.Job ? plan : new JobPlan(job, plan.Workers);
     }
 

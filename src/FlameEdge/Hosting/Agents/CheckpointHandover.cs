@@ -180,7 +180,8 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
         {
             if (newest?.Hash != taken.Hash)
             {
-                (former, newest) = (newest, taken);
+                former = newest;
+newest = taken;
             }
         }
 

@@ -228,7 +228,8 @@ public sealed partial class FleetAgent : IDisposable
 
             if (isBirthOverwritten && time.GetElapsedTime(repeated) >= LookingBack)
             {
-                (isBirthOverwritten, repeated) = (false, time.GetTimestamp());
+                isBirthOverwritten = false;
+repeated = time.GetTimestamp();
                 board.RepeatBirth();
             }
 

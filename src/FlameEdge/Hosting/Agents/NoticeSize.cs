@@ -78,14 +78,16 @@ internal static class NoticeSize
     // The longest beginning of a list whose text fits, found by halving; null where even none of it does.
     private static (byte[] Json, int Kept)? Cut<T>(IReadOnlyList<T> items, Func<IReadOnlyList<T>, byte[]> write)
     {
-        var (fits, tooMany) = (-1, items.Count + 1);
+        var fits = -1;
+var tooMany = items.Count + 1;
         byte[] best = [];
         for (var tried = items.Count; tooMany - fits > 1; tried = (fits + tooMany) / 2)
         {
             var json = write([.. items.Take(tried)]);
             if (json.Length <= Limit)
             {
-                (fits, best) = (tried, json);
+                fits = tried;
+best = json;
             }
             else
             {

@@ -56,8 +56,13 @@ internal sealed record AnswerText
     /// <summary>The time that it names, up to now; null where it cannot be.</summary>
     public (DateTimeOffset From, DateTimeOffset To)? Period(DateTimeOffset now)
     {
-        var (from, to) = (TimeOf(From), To is null ? now : TimeOf(To));
-        to = to > now ? now : to;
+        var from = TimeOf(From);
+var to = To is null ? now : TimeOf(To);
+        if (to > now)
+{
+to = now;
+}
+
         return from <= to ? (from.Value, to.Value) : null;
     }
 

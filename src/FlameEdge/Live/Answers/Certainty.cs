@@ -20,7 +20,10 @@ internal static class Certainty
         }
 
         // Walking up, each right answer that falls below the limit is lost, and each wrong one is won.
-        var (best, limit, balance, last) = (0, 0.0, 0, 0.0);
+        var best = 0;
+var limit = 0.0;
+var balance = 0;
+var last = 0.0;
         foreach (var group in answers.GroupBy(static answer => answer.Confidence).OrderBy(static group => group.Key))
         {
             Compare(last, group.Key);
@@ -37,7 +40,8 @@ internal static class Certainty
             var here = from <= Unjudged && Unjudged < to ? Unjudged : (from + to) / 2;
             if (balance > best || (balance == best && Math.Abs(here - Unjudged) < Math.Abs(limit - Unjudged)))
             {
-                (best, limit) = (balance, here);
+                best = balance;
+limit = here;
             }
         }
     }

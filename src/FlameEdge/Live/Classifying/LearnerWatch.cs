@@ -30,7 +30,8 @@ internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IM
             stored.Again();
         }
 
-        (current, told) = (present, default);
+        current = present;
+told = default;
         return present is null ? await stored.LookAsync(cancellationToken) : new LearnerClassifier(present);
     }
 

@@ -18,7 +18,8 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         }
 
         var answers = judged.Select(row => (row.Class, Old: Named(current, row.Values), New: Named(tried, row.Values))).ToList();
-        var (former, mistakes) = (answers.Count(answer => answer.Old != answer.Class), answers.Count(answer => answer.New != answer.Class));
+        var former = answers.Count(answer => answer.Old != answer.Class);
+var mistakes = answers.Count(answer => answer.New != answer.Class);
         if (mistakes > former)
         {
             return $"of {answers.Count} windows that people have judged it is wrong on {mistakes}, the one in use on {former}";

@@ -42,7 +42,10 @@ internal sealed class CheckAlarms
             TimeSpan? earliest = null;
             foreach (var state in _states)
             {
-                earliest = earliest is null || state.ChangingSince < earliest ? state.ChangingSince : earliest;
+                if (earliest is null || state.ChangingSince < earliest)
+{
+earliest = state.ChangingSince;
+}
             }
 
             return earliest;

@@ -55,7 +55,11 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     {
         if (DayOf(age) is var day && day != _day)
         {
-            _highest = keepsLimit && IsSettled ? 0 : _highest;
+            if (keepsLimit && IsSettled)
+{
+_highest = 0;
+}
+
             Close();
             _day = day;
         }

@@ -67,7 +67,11 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     public void Take(ReadOnlySpan<float> window, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, bool isLearned)
     {
         var passed = pace.Note(age);
-        _calmFrom = alarms.IsOn || !isLearned ? age + settings.Hour : _calmFrom;
+        if (alarms.IsOn || !isLearned)
+{
+_calmFrom = age + settings.Hour;
+}
+
         Daily?.Take(window, peers, new(age, utc, pace.Step, passed, isLearned && !_isLasting, age >= _calmFrom && !alarms.IsInDoubt));
         for (var check = Check.Stuck; check < Check.Range; check++)
         {

@@ -32,7 +32,10 @@ internal static class ModeFinder
         {
             groups.Remove(widest);
             groups.AddRange(widest.Halves(rows.Count));
-            apart = AreApart(groups) ? [.. groups] : apart;
+            if (AreApart(groups))
+{
+apart = [.. groups];
+}
         }
 
         return [.. apart.Select(group => OperatingMode.Of(group.Numbers, group.Count, usualPart, isKept: false))];
@@ -57,14 +60,16 @@ internal static class ModeFinder
 
         // Distances from a number among them: the squares of large numbers would swallow a small deviation.
         double middle = column[column.Length / 2];
-        var (sum, squares) = (0.0, 0.0);
+        var sum = 0.0;
+var squares = 0.0;
         foreach (var number in column)
         {
             sum += number - middle;
             squares += (number - middle) * (number - middle);
         }
 
-        var (lowSum, lowSquares) = (0.0, 0.0);
+        var lowSum = 0.0;
+var lowSquares = 0.0;
         for (var low = 1; low <= column.Length - least; low++)
         {
             var step = column[low - 1] - middle;
@@ -76,7 +81,10 @@ internal static class ModeFinder
                 var below = Spread(low, lowSum, lowSquares);
                 var above = Spread(column.Length - low, sum - lowSum, squares - lowSquares);
                 var distance = (above.Mean - below.Mean) / (below.Deviation + above.Deviation + (Resolution * Math.Abs(middle)));
-                best = distance > best.Distance ? new(value, column[low - 1], distance) : best;
+                if (distance > best.Distance)
+{
+best = new(value, column[low - 1], distance);
+}
             }
         }
 
@@ -97,7 +105,8 @@ internal static class ModeFinder
 
     private static (double Mean, double Deviation) SpreadOf(float[] column)
     {
-        var (sum, squares) = (0.0, 0.0);
+        var sum = 0.0;
+var squares = 0.0;
         foreach (var number in column)
         {
             sum += number;
@@ -144,7 +153,8 @@ internal static class ModeFinder
 
         private Group Part(ReadOnlySpan<int> rows, int rowCount)
         {
-            var (isKept, kept) = (new byte[rowCount], rows.Length);
+            var isKept = new byte[rowCount];
+var kept = rows.Length;
             foreach (var row in rows)
             {
                 isKept[row] = 1;

@@ -73,7 +73,10 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         {
             double low = lows[value], high = highs[value];
             var distance = Math.Abs((2 * window[value]) - low - high) / (high - low);
-            score = distance > score ? distance : score;
+            if (distance > score)
+{
+score = distance;
+}
         }
 
         return score < 0 ? null : Math.Min(score, MostScore);
@@ -86,7 +89,8 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
             return (float.NaN, float.NaN);
         }
 
-        var (low, high) = (Quantiles.At<float>(column, outside), Quantiles.At<float>(column, 1 - outside));
+        var low = Quantiles.At<float>(column, outside);
+var high = Quantiles.At<float>(column, 1 - outside);
         var middle = (low + high) / 2;
 
         // What is rare but comes every day, such as a door that opens, lies outside the range. A part of the deviation widens the range, or the scores of such events would hide all other values.

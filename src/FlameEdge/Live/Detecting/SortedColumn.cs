@@ -14,7 +14,8 @@ internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
     public static SortedColumn[] Of(IReadOnlyList<float[]> windows, int valueCount)
     {
         float[][] rows = [.. windows];
-        var (entries, spare) = (new ulong[rows.Length], new ulong[rows.Length]);
+        var entries = new ulong[rows.Length];
+var spare = new ulong[rows.Length];
         var columns = new SortedColumn[valueCount];
         for (var value = 0; value < valueCount; value++)
         {
@@ -44,8 +45,11 @@ internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
     public SortedColumn Part(byte[] isKept, int most)
     {
         // Each entry is written, and the next overwrites one that is not kept: a branch here could not be predicted.
-        var (numbers, rows, count) = (new float[most], new int[most], 0);
-        var (allNumbers, allRows) = (Numbers, Rows);
+        var numbers = new float[most];
+var rows = new int[most];
+var count = 0;
+        var allNumbers = Numbers;
+var allRows = Rows;
         for (var at = 0; at < allRows.Length && count < most; at++)
         {
             var row = allRows[at];

@@ -29,8 +29,13 @@ internal sealed class UsualBehaviour
     /// <param name="memory">What an earlier run saved; ignored if its windows had another number of values.</param>
     public UsualBehaviour(DetectorSettings settings, int valueCount, UsualMemory? memory = null)
     {
-        (_settings, _valueCount) = (settings, valueCount);
-        memory = memory?.Modes.All(mode => mode.Lows.Length == valueCount && mode.Highs.Length == valueCount) == true ? memory : new();
+        _settings = settings;
+_valueCount = valueCount;
+        if (memory?.Modes.All(mode => mode.Lows.Length == valueCount && mode.Highs.Length == valueCount) != true)
+{
+memory = new();
+}
+
         _limit = new(settings, memory);
         _modes = Array.ConvertAll(memory.Modes, mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept) { LastSeen = ++_judged });
     }
@@ -67,7 +72,10 @@ internal sealed class UsualBehaviour
     {
         _valueCount = valueCount;
         _modes = Array.ConvertAll(_modes, mode => mode.With(kept, valueCount));
-        _limit = age is { } begun ? new(_settings, new() { Begun = begun.TotalSeconds }) : _limit;
+        if (age is { } begun)
+{
+_limit = new(_settings, new() { Begun = begun.TotalSeconds });
+}
     }
 
     private OperatingMode? MostCommon => _modes.MaxBy(mode => mode.Windows);
@@ -147,7 +155,11 @@ internal sealed class UsualBehaviour
         var kept = _modes.Where(mode => mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MostModes - 2).ToArray();
         var found = _modes.Where(mode => !mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MostModes - 1 - kept.Length);
         var accepted = OperatingMode.Of(ModeFinder.Columns(windows, _valueCount), windows.Count, _settings.UsualPart, isKept: true);
-        accepted = MostCommon is { } common ? accepted.AtLeastAsWideAs(common) : accepted;
+        if (MostCommon is { } common)
+{
+accepted = accepted.AtLeastAsWideAs(common);
+}
+
         accepted.LastSeen = ++_judged;
         _modes = [accepted, .. kept, .. found];
     }
@@ -168,7 +180,8 @@ internal sealed class UsualBehaviour
             double low = mode.Lows[value], high = mode.Highs[value];
             if (!double.IsNaN(low))
             {
-                var (middle, half) = ((low + high) / 2, (high - low) / 2);
+                var middle = (low + high) / 2;
+var half = (high - low) / 2;
                 ranges.Add(new(value, value < window.Length ? window[value] : double.NaN, low, high, middle + (Limit * half), middle - (Limit * half)));
             }
         }

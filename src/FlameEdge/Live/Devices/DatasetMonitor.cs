@@ -31,7 +31,9 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <param name="announcement">Makes the message that announces a device, of its level, its name and what a model gives; null where none is wanted.</param>
     public DatasetMonitor(MonitorTerms terms, TimeProvider time, Func<string, string, ModelOutputs, byte[]>? announcement = null)
     {
-        (this.terms, this.time, start) = (terms, time, time.GetTimestamp());
+        this.terms = terms;
+this.time = time;
+start = time.GetTimestamp();
         posts = new(terms, time.GetUtcNow()) { Announcement = announcement };
         Recent = new(terms.Values.Count);
         devices = new(terms, posts, Recent);

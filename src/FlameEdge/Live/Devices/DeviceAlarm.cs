@@ -107,7 +107,11 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     {
         var named = classes.Alarmed;
         var kind = silence.IsOn ? "silent" : named is not null ? "class" : usual.IsOn ? "unusual" : _testUntil > now ? "test" : null;
-        _interrupted = kind == "class" || !(usual.IsOn || usual.IsSuspended) ? null : _interrupted;
+        if (kind == "class" || !(usual.IsOn || usual.IsSuspended))
+{
+_interrupted = null;
+}
+
         if (kind == Present?.Kind && (kind != "class" || named == Class))
         {
             Confirm(seen);
@@ -121,7 +125,11 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         }
         else
         {
-            _interrupted = usual.IsSuspended && Present?.Kind == "unusual" ? Present : _interrupted;
+            if (usual.IsSuspended && Present?.Kind == "unusual")
+{
+_interrupted = Present;
+}
+
             Raise(kind, now, seen, utc);
         }
     }

@@ -157,7 +157,11 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         addedClasses = count;
         if (hasNewClasses)
         {
-            outputs = outputs.IsAssumed ? outputs with { Classes = terms.AllClasses } : outputs;
+            if (outputs.IsAssumed)
+{
+outputs = outputs with { Classes = terms.AllClasses };
+}
+
             AnnounceAgain(devices);
         }
     }

@@ -79,7 +79,11 @@ internal sealed class DeviceTurns(
     /// <summary>Takes a turn. The last one stores all devices.</summary>
     public LiveOutput Take(TimeSpan now, DateTimeOffset utc, bool isLast)
     {
-        _counted = _isExcused ? _counted : (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
+        if (!_isExcused)
+{
+_counted = (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
+}
+
         _isExcused = false;
         _turnedAt = now;
         TakenAt = now;
@@ -96,7 +100,11 @@ internal sealed class DeviceTurns(
         }
 
         var isAll = isLast || (!IsReplayed && now - _savedAt >= SavedEvery);
-        _savedAt = isAll ? now : _savedAt;
+        if (isAll)
+{
+_savedAt = now;
+}
+
         return new(devices.TakeMemories(isAll, isLast, now, utc), rows, posts.TakeDue())
         {
             Questions = questions.TakeMemory(),

@@ -19,7 +19,11 @@ internal sealed class ImpairmentAlarm(string dataset)
     /// <summary>Takes the present cause; null for none. Another text does not begin another alarm.</summary>
     public void Update(string? why, DateTimeOffset utc)
     {
-        _since = IsOn ? _since : utc;
+        if (!IsOn)
+{
+_since = utc;
+}
+
         _why = why?[..Math.Min(why.Length, LongestText)];
     }
 

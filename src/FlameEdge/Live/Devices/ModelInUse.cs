@@ -31,7 +31,9 @@ internal sealed class ModelInUse
     public void Use(IWindowClassifier? model)
     {
         classifier?.Dispose();
-        (classifier, SureAbove, IsUnjudged) = (model, Certainty.Unjudged, model is not null);
+        classifier = model;
+SureAbove = Certainty.Unjudged;
+IsUnjudged = model is not null;
         Numbers = model is null ? null : new(model as INumberModel);
     }
 
@@ -49,7 +51,8 @@ internal sealed class ModelInUse
             }
         }
 
-        (SureAbove, IsUnjudged) = (Certainty.Of(answers), false);
+        SureAbove = Certainty.Of(answers);
+IsUnjudged = false;
     }
 
     /// <summary>The class of a window. One that the model fails on, or has no number for, has none; the next one may have.</summary>

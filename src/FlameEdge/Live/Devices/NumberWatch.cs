@@ -19,7 +19,8 @@ internal sealed class NumberWatch
             return false;
         }
 
-        (used, last) = (numbers, null);
+        used = numbers;
+last = null;
         comparison = numbers?.Model is { } model ? new(model) : null;
         return true;
     }

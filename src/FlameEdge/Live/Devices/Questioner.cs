@@ -29,7 +29,8 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
     {
         if (memory is { Unanswered: > 0 })
         {
-            (memory, isChanged) = (memory with { Unanswered = 0 }, true);
+            memory = memory with { Unanswered = 0 };
+isChanged = true;
         }
     }
 

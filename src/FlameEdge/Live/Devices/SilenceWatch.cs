@@ -90,7 +90,11 @@ internal sealed class SilenceWatch
         }
 
         var pause = new SendingPause(Lasted(now), IsSilent, _isInterrupted);
-        _pause = _pause?.Length > pause.Length ? _pause : pause;
+        if (!(_pause?.Length > pause.Length))
+{
+_pause = pause;
+}
+
 
         // After a kill, stored silence would be added to the next pause.
         _isStoredOutdated |= _stored.Quiet > _rule.Limit / SavesOfLimit;

@@ -43,7 +43,9 @@ internal sealed class WatchedDevice
     /// <param name="memory">What an earlier run knew of it; null for a new device.</param>
     public WatchedDevice(string name, string level, MonitorTerms terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
     {
-        (Name, Level, this.terms) = (name, level, terms);
+        Name = name;
+Level = level;
+this.terms = terms;
         clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
         silence = new(terms, memory, now);
         usual = new(terms, memory, now);
@@ -120,7 +122,11 @@ internal sealed class WatchedDevice
     public TimeSpan UntilDue(TimeSpan now)
     {
         var due = silence.Left(now);
-        due = fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds ? TimeSpan.FromSeconds(fit) : due;
+        if (fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
+{
+due = TimeSpan.FromSeconds(fit);
+}
+
         return usual.ChangesAt - clock.Seen(now) is { } change && change < due ? change : due;
     }
 
@@ -152,7 +158,11 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="SilenceWatch.Hear"/>
     public void Hear(FieldSigns fields, TimeSpan now)
     {
-        heardAt = fields.Valued == 0 ? heardAt : now;
+        if (fields.Valued != 0)
+{
+heardAt = now;
+}
+
         silence.Hear(fields, now);
     }
 
@@ -353,7 +363,11 @@ internal sealed class WatchedDevice
 
         first.Tick(now);
         var isOther = ticked != Essence;
-        since = isOther || shownClass != classes.Class ? utc : since;
+        if (isOther || shownClass != classes.Class)
+{
+since = utc;
+}
+
         shownClass = classes.Class;
         ticked = Essence;
         return isOther || silence.IsSaveDue(now) || pending.IsSaveDue(seen) || usual.IsSaveDue || Question != savedQuestion;

@@ -42,7 +42,8 @@ internal static class HistoryParts
         var limits = new JsonArray([.. values.Select((_, value) => ranges.GetValueOrDefault(value))]);
         List<JsonObject> parts = [.. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
             .Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) })];
-        (parts[0]["values"], parts[0]["usual"]) = (names, limits);
+        parts[0]["values"] = names;
+parts[0]["usual"] = limits;
         parts.AddRange(PartsOf("states", states ?? [], LiveJson.Default.LiveEarlierState));
         parts.AddRange(PartsOf("labels", labels ?? [], LiveJson.Default.LiveLabel));
         if (classes is { Count: > 0 })

@@ -19,7 +19,8 @@ internal sealed class MinuteChoice(string device)
     {
         if (chosen is null)
         {
-            (minute, count) = (MinuteOf(row.Time), 0);
+            minute = MinuteOf(row.Time);
+count = 0;
         }
 
         count++;

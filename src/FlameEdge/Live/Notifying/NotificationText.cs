@@ -34,7 +34,8 @@ internal static class NotificationText
     /// <summary>The first line.</summary>
     public static string HeadOf(Notification message)
     {
-        var (name, alarm) = (message.Source.Name, message.Alarm);
+        var name = message.Source.Name;
+var alarm = message.Alarm;
         var bare = alarm.Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? alarm.Text[(name.Length + 2)..] : alarm.Text;
         var ending = message.Ending ?? "the alarm has ended";
         return Plain(message.State switch

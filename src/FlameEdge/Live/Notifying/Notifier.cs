@@ -142,7 +142,11 @@ internal sealed class Notifier : IAsyncDisposable
                 wait = _book.DueIn(_time.GetUtcNow());
             }
 
-            wait = _store.HasFailed && !(wait < s_afterFailure) ? s_afterFailure : wait;
+            if (_store.HasFailed && !(wait < s_afterFailure))
+{
+wait = s_afterFailure;
+}
+
             await _changed.WaitAsync(wait ?? Timeout.InfiniteTimeSpan, _time, cancellationToken);
         }
     }

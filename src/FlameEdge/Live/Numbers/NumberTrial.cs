@@ -28,12 +28,14 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
             return;
         }
 
-        var (old, other) = (Compared(current, rows), Compared(tried, rows));
+        var old = Compared(current, rows);
+var other = Compared(tried, rows);
         foreach (var (row, shown) in rows.Index().Where(row => row.Item.Time >= since && !row.Item.IsUnusual))
         {
             for (var label = 0; label < places.Length; label++)
             {
-                var (former, error) = (Math.Abs(old[row].Differences[label]), Math.Abs(other[row].Differences[places[label]]));
+                var former = Math.Abs(old[row].Differences[label]);
+var error = Math.Abs(other[row].Differences[places[label]]);
                 if (float.IsFinite(former) && float.IsFinite(error))
                 {
                     errors[label] = (errors[label].Current + former, errors[label].Tried + error, errors[label].Count + 1);
@@ -69,7 +71,8 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
         }
 
         var most = worse.IndexOf(worse.Max());
-        var (label, found) = (current.Labels[most], errors[most]);
+        var label = current.Labels[most];
+var found = errors[most];
         return string.Create(CultureInfo.InvariantCulture, $"its mean error in '{label.Column}' over {found.Count} windows is {found.Tried / found.Count:G4}{Unit(label.Unit)}, that of the one in use {found.Current / found.Count:G4}{Unit(label.Unit)}");
     }
 

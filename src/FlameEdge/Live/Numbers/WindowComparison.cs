@@ -31,7 +31,8 @@ internal sealed class WindowComparison(INumberModel model)
     {
         var inputs = windows.Select(window => InputsOf(window.At, window.Window)).ToList();
         var predicted = Predict([.. inputs.OfType<float[]>()]);
-        var (compared, next) = (new List<ComparedWindow>(windows.Count), 0);
+        var compared = new List<ComparedWindow>(windows.Count);
+var next = 0;
         foreach (var (index, (at, window)) in windows.Index())
         {
             var given = inputs[index] is null ? Missing() : predicted[next++];

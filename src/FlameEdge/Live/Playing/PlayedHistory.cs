@@ -44,7 +44,8 @@ internal sealed class PlayedHistory(int valueCount) : IWindowHistory
     /// <inheritdoc/>
     public Task<bool> MarkAsync(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual, CancellationToken cancellationToken)
     {
-        var (rows, isChanged) = (RowsOf(level), false);
+        var rows = RowsOf(level);
+var isChanged = false;
         for (var at = 0; at < rows.Count; at++)
         {
             if (rows[at].Time >= from && rows[at].Time <= to && rows[at].IsUnusual != isUnusual)

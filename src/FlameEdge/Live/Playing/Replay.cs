@@ -122,7 +122,11 @@ internal sealed class Replay
         foreach (var device in _devices)
         {
             var glance = _monitor.Glance(device.Name) ?? new(null, null, TimeSpan.MaxValue);
-            wait = glance.UntilDue < wait ? glance.UntilDue : wait;
+            if (glance.UntilDue < wait)
+{
+wait = glance.UntilDue;
+}
+
             if (device.LastRow == Now && glance.Alarm is { Kind: not PlayedAlarm.Unusual })
             {
                 _turns.Add(TurnTimes.After(Now, Terms.ClearAfter));

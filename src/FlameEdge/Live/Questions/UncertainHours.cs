@@ -37,6 +37,7 @@ internal sealed class UncertainHours(int perDay)
             Level = Math.Min(Plain, lowest.Order().ElementAt(Math.Clamp((Spare * perDay * lowest.Count / Hours) - 1, 0, lowest.Count - 1)));
         }
 
-        (hour, lowestNow) = (present, Math.Min(lowestNow ?? 1, confidence));
+        hour = present;
+lowestNow = Math.Min(lowestNow ?? 1, confidence);
     }
 }

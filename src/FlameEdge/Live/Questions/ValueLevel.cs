@@ -108,13 +108,18 @@ internal sealed class ValueLevel(TimeSpan lasting)
         Span<float> sorted = stackalloc float[_count];
         _sample.AsSpan(0, _count).CopyTo(sorted);
         sorted.Sort();
-        var (low, high, median) = (sorted[0], sorted[^1], Quantiles.At<float>(sorted, 0.5));
+        var low = sorted[0];
+var high = sorted[^1];
+var median = Quantiles.At<float>(sorted, 0.5);
 
         // A sensor that counts in whole steps seems to have no noise.
         var resolution = high - low;
         for (var at = 1; at < sorted.Length; at++)
         {
-            resolution = sorted[at] > sorted[at - 1] ? Math.Min(resolution, sorted[at] - sorted[at - 1]) : resolution;
+            if (sorted[at] > sorted[at - 1])
+{
+resolution = Math.Min(resolution, sorted[at] - sorted[at - 1]);
+}
         }
 
         foreach (ref var value in sorted)

@@ -66,7 +66,11 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         {
             // An earlier answer in the queue may have added it in other letters.
             var classes = monitor.Terms.AllClasses;
-            name = new ClassNames(classes).Find(name) is { } label ? classes[label] : name;
+            if (new ClassNames(classes).Find(name) is { } label)
+{
+name = classes[label];
+}
+
             answer = answer with { Class = name };
             if (await added.AddAsync(name, monitor.Terms.Classes, cancellationToken) is { } why)
             {

@@ -57,7 +57,8 @@ internal sealed class HistoryReplies(
     {
         var now = host.Time.GetUtcNow();
         var to = request.Until is { } until && until < now ? until : now;
-        var (level, from) = (request.Level, to - request.Length);
+        var level = request.Level;
+var from = to - request.Length;
         var rows = monitor.Recent.With(await history.ReadAsync(level, from, to, cancellationToken), level, from, to);
         var usual = monitor.Overview.UsualOf(level);
         if (request.IsBrief)

@@ -35,7 +35,10 @@ internal sealed class MonitorModel
     /// <param name="host">Where it runs.</param>
     public MonitorModel(DatasetMonitor monitor, IWindowHistory history, PeoplesRows labelled, MonitorHost host)
     {
-        (this.monitor, this.history, this.labelled, this.host) = (monitor, history, labelled, host);
+        this.monitor = monitor;
+this.history = history;
+this.labelled = labelled;
+this.host = host;
         var terms = monitor.Terms;
         told = new() { Model = terms.Model ?? string.Empty, Fields = terms.Fields, Window = terms.Window, Features = terms.Features };
         watch = terms.Model switch
@@ -166,7 +169,8 @@ internal sealed class MonitorModel
 
     private async Task<string?> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)
     {
-        var (now, count) = (host.Time.GetUtcNow(), 0);
+        var now = host.Time.GetUtcNow();
+var count = 0;
         foreach (var level in monitor.Overview.Levels())
         {
             var rows = await history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
@@ -184,7 +188,8 @@ internal sealed class MonitorModel
     // Of all devices, as many as tell enough.
     private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
     {
-        var (now, windows) = (host.Time.GetUtcNow(), new List<float[]>());
+        var now = host.Time.GetUtcNow();
+var windows = new List<float[]>();
         foreach (var level in monitor.Overview.Levels())
         {
             windows.AddRange((await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values));

@@ -44,7 +44,9 @@ internal sealed class MonitorRun
     /// <param name="played">The history of a replay; null for that in the agent's state.</param>
     public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
     {
-        (this.monitor, this.host, store) = (monitor, host, new(host.State));
+        this.monitor = monitor;
+this.host = host;
+store = new(host.State);
         history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         shown = new(host.State, monitor.Terms.Dataset);
         labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);

@@ -22,7 +22,8 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     /// <summary>Reads the list. Whatever the text, the answer is a reading: one wrong item takes nothing from the others.</summary>
     public static MonitorReading Read(ReadOnlySpan<byte> json)
     {
-        var (monitors, refused) = (new List<MonitorSettings>(), new List<MonitorRefusal>());
+        var monitors = new List<MonitorSettings>();
+var refused = new List<MonitorRefusal>();
         try
         {
             using var document = JsonDocument.Parse(JsonFile.ToStrict(json));

@@ -33,7 +33,8 @@ internal static class WorkerMemory
     public static void Require(ModelSpec model, RoleSpec role, TrainingSpec training, long? availableBytes)
     {
         var size = SizeOf(model);
-        var (count, least) = (size.Learned + size.Frozen, BytesOf(size, role, training));
+        var count = size.Learned + size.Frozen;
+var least = BytesOf(size, role, training);
         if (least > availableBytes || (least > 0 && count > DeclaredModel.MostValues))
         {
             var limit = least > availableBytes
@@ -71,7 +72,8 @@ internal static class WorkerMemory
         try
         {
             // What only the data tells is taken as small as the model allows.
-            var (input, classes) = (model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]), model.Classes ?? 1);
+            var input = model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]);
+var classes = model.Classes ?? 1;
             if (DeclaredModel.CountOf(model, input, classes) is > DeclaredModel.MostValues and var count)
             {
                 return new(count, 0);

@@ -15,7 +15,11 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
 
         // Older values of the label are the job's wish, whatever columns the files have.
         DescribedFeature[] lags = [.. reports[0].Report.Columns.Where(static column => column.Kind == "lag")];
-        reports = lags.Length == 0 ? reports : [.. reports.Select(static report => report with { Report = report.Report with { Columns = [.. report.Report.Columns.Where(static column => column.Kind != "lag")] } })];
+        if (lags.Length != 0)
+{
+reports = [.. reports.Select(static report => report with { Report = report.Report with { Columns = [.. report.Report.Columns.Where(static column => column.Kind != "lag")] } })];
+}
+
 
         var spellings = Spellings.Of("column", [.. reports.Select(report => (report.Report.Source, (IReadOnlyList<ReportedClass>)[.. report.Report.Columns.Select(column => new ReportedClass(column.Column, report.Report.Rows))]))], []);
         var having = reports

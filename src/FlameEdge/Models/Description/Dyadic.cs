@@ -9,7 +9,10 @@ internal readonly record struct Dyadic
     /// <summary>Every double is a multiple of two to this power.</summary>
     public const int LowestExponent = -1074;
 
-    private Dyadic(BigInteger mantissa, int exponent) => (Mantissa, Exponent) = (mantissa, exponent);
+    private Dyadic(BigInteger mantissa, int exponent) {
+Mantissa = mantissa;
+Exponent = exponent;
+}
 
     /// <summary>Odd, or 0: so that equal numbers are equal values.</summary>
     public BigInteger Mantissa { get; }

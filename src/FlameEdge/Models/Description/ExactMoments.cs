@@ -11,7 +11,11 @@ public sealed record ExactMoments
     // Quotients are worked out to this many bits, with one more that says whether anything was cut off; a double holds 53.
     private const int WorkingBits = 64;
 
-    internal ExactMoments(long count, Dyadic sum, Dyadic squares) => (Count, Sum, Squares) = (count, sum, squares);
+    internal ExactMoments(long count, Dyadic sum, Dyadic squares) {
+Count = count;
+Sum = sum;
+Squares = squares;
+}
 
     /// <summary>Of no values.</summary>
     public static ExactMoments None { get; } = new(0, default, default);
@@ -81,7 +85,8 @@ public sealed record ExactMoments
         var (whole, isCut, exponent) = Divide(spread.Mantissa, spread.Exponent, (BigInteger)count * count, 2 * WorkingBits);
         if ((exponent & 1) != 0)
         {
-            (whole, exponent) = (whole << 1, exponent - 1);
+            whole = whole << 1;
+exponent = exponent - 1;
         }
 
         var root = FloorRoot(whole);
@@ -114,7 +119,8 @@ public sealed record ExactMoments
         var exact = (whole << 1) | (isCut ? 1 : 0);
         exponent--;
         var cut = Math.Max((int)exact.GetBitLength() - 53, Dyadic.LowestExponent - exponent);
-        var (kept, rest) = (exact >> cut, exact & ((BigInteger.One << cut) - 1));
+        var kept = exact >> cut;
+var rest = exact & ((BigInteger.One << cut) - 1);
         var half = BigInteger.One << (cut - 1);
         kept += rest > half || (rest == half && !kept.IsEven) ? 1 : 0;
         return Math.ScaleB((double)(long)kept, exponent + cut);

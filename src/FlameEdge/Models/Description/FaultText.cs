@@ -23,7 +23,10 @@ internal static class FaultText
         var shown = text[..Math.Min(text.Length, 40)].ToArray();
         for (var i = 0; i < shown.Length; i++)
         {
-            shown[i] = char.IsControl(shown[i]) || char.IsSurrogate(shown[i]) ? '?' : shown[i];
+            if (char.IsControl(shown[i]) || char.IsSurrogate(shown[i]))
+{
+shown[i] = '?';
+}
         }
 
         return text.Length > 40 ? $"{new string(shown)}…" : new string(shown);

@@ -33,7 +33,8 @@ internal static class IgnoredColumns
             return null;
         }
 
-        var (name, hint) = (FaultText.Short(unknown), FaultText.Hint(unknown, known));
+        var name = FaultText.Short(unknown);
+var hint = FaultText.Hint(unknown, known);
         return areAll
             ? throw new DatasetException($"ignore: no file has a column '{name}'{hint}")
             : $"ignore: no file that was read has a column '{name}'{hint}";

@@ -15,7 +15,11 @@ internal static class LabelMerge
 
         // Evaluation data have no part in a scale, unless the devices keep theirs secret.
         List<DataReport> summed = [.. reports.Where(static report => !report.IsScored && report.Measured!.All(static label => label.Moments is not null))]; // All reports are of one form.
-        summed = summed.Count > 0 ? summed : [.. reports.Where(static report => report.IsScored)];
+        if (!(summed.Count > 0))
+{
+summed = [.. reports.Where(static report => report.IsScored)];
+}
+
         return [.. labels.Select((label, at) => ScaleOf(label, [.. reports.Select(report => report.Measured![at])], [.. summed.Select(report => report.Measured![at].Moments)]))];
     }
 

@@ -50,7 +50,8 @@ internal sealed class MomentsCounter
 
     private void Fold()
     {
-        var (sum, squares) = (_folded.Sum, _folded.Squares);
+        var sum = _folded.Sum;
+var squares = _folded.Squares;
         foreach (var (exponent, sums) in _byExponent)
         {
             sum += Dyadic.Of(sums.Sum, exponent);

@@ -21,7 +21,8 @@ internal static class NumberText
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool TryReadPlain(ReadOnlySpan<char> text, char mark, out long digits, out int decimals)
     {
-        (digits, decimals) = (0, 0);
+        digits = 0;
+decimals = 0;
         var isNegative = text.Length > 0 && text[0] == '-';
         var at = isNegative ? 1 : 0;
         var markAt = -1;
@@ -126,7 +127,9 @@ internal static class NumberText
 
     private static bool TryReadDigits(ReadOnlySpan<char> text, char mark, Span<char> plain, ref int length, out int end)
     {
-        var (hasDigit, hasMark, group) = (false, false, '\0');
+        var hasDigit = false;
+var hasMark = false;
+var group = '\0';
         for (end = 0; end < text.Length; end++)
         {
             var next = text[end];
@@ -147,7 +150,8 @@ internal static class NumberText
             else if (hasDigit && next is 'e' or 'E' && ExponentLength(text[end..]) is > 0 and var exponent)
             {
                 text.Slice(end, exponent).CopyTo(plain[length..]);
-                (length, end) = (length + exponent, end + exponent);
+                length = length + exponent;
+end = end + exponent;
                 break;
             }
             else

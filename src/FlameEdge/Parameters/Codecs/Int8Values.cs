@@ -113,7 +113,8 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
     {
         ref var source = ref MemoryMarshal.GetReference(codes);
         ref var target = ref MemoryMarshal.GetReference(sums);
-        var (lowest, largest) = (Vector<sbyte>.Zero, most);
+        var lowest = Vector<sbyte>.Zero;
+var largest = most;
         var lowestOfRest = 0;
         var scales = Vector.Create(scale);
         var i = 0;

@@ -92,7 +92,8 @@ public static class LargestValues
         ref var source = ref MemoryMarshal.GetReference(bits);
 
         // Without their sign bits magnitudes order like signed numbers, which every instruction set compares.
-        var (mask, below) = (Vector256.Create(Magnitude), Vector256.Create((int)least - 1));
+        var mask = Vector256.Create(Magnitude);
+var below = Vector256.Create((int)least - 1);
         var i = 0;
         for (; i <= bits.Length - 16; i += 16)
         {
@@ -152,7 +153,8 @@ public static class LargestValues
     private static uint Ranked(ReadOnlySpan<uint> values, int count)
     {
         Span<int> histogram = stackalloc int[256];
-        var (prefix, known) = (0u, 0u);
+        var prefix = 0u;
+var known = 0u;
         for (var shift = 24; shift >= 0; shift -= 8)
         {
             histogram.Clear();

@@ -87,7 +87,8 @@ public sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat
     {
         ref var target = ref MemoryMarshal.GetReference(values);
         var masks = Vector256.Create(1, 2, 4, 8, 16, 32, 64, 128);
-        var (up, down) = (Vector256.Create(scale), Vector256.Create(-scale));
+        var up = Vector256.Create(scale);
+var down = Vector256.Create(-scale);
         var i = 0;
         for (; i <= values.Length - 8; i += 8)
         {

@@ -265,7 +265,8 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
             {
                 fixed (byte* target = bytes)
                 {
-                    var (from, to) = ((nint)source, (nint)target);
+                    var from = (nint)source;
+var to = (nint)target;
                     Ranges.Run(values.Length, (_, start, count) => format.Write(new((float*)from + start, count), new((byte*)to + format.BytesOf(start), (int)format.BytesOf(count))), Ranges.Length / format.Block * format.Block);
                 }
             }
@@ -312,7 +313,8 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
 
         int[] ReadIndices()
         {
-            var (kept, size) = (ReadWord(), ReadWord());
+            var kept = ReadWord();
+var size = ReadWord();
             if (kept != KeptOf(layout.Length))
             {
                 throw new PayloadException($"the payload carries {kept} values, {Name} of {layout.Length} are {KeptOf(layout.Length)}");

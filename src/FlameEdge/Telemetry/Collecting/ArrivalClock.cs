@@ -27,7 +27,9 @@ internal sealed class ArrivalClock(TimeProvider time)
     /// <returns>The seconds since then. They are not sure after a reboot: a computer without a battery starts with an old date.</returns>
     public (double Seconds, bool IsSure) Restore(BinaryReader reader)
     {
-        var (then, byDate, byUptime) = (reader.ReadDouble(), Date - reader.ReadDouble(), Uptime - reader.ReadDouble());
+        var then = reader.ReadDouble();
+var byDate = Date - reader.ReadDouble();
+var byUptime = Uptime - reader.ReadDouble();
         var away = Math.Max(0, byDate);
         _before += then + away - Now;
         return (away, Math.Abs(away - byUptime) <= SameSeconds);

@@ -89,7 +89,9 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
 
     private void Restore(BinaryReader reader, long storedRows)
     {
-        var (isSame, unused, rows) = (reader.ReadUInt64() == _settings, reader.ReadInt64(), reader.ReadInt64());
+        var isSame = reader.ReadUInt64() == _settings;
+var unused = reader.ReadInt64();
+var rows = reader.ReadInt64();
         if (!isSame)
         {
             Drop(unused, "its settings have changed");

@@ -53,7 +53,8 @@ internal static class MeasuredTelemetry
     private static int[] LabelledBefore(IReadOnlyList<TelemetryRow> rows)
     {
         var before = new int[rows.Count];
-        var (first, place) = (long.MaxValue, rows.Count);
+        var first = long.MaxValue;
+var place = rows.Count;
         for (var row = rows.Count - 1; row >= 0; row--)
         {
             first = Math.Min(first, rows[row].Number - rows[row].Waited);

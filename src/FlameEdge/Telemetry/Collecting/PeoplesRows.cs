@@ -48,7 +48,8 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     public async Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> rows, CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
-        var (from, to) = (answer.From.ToUnixTimeMilliseconds(), answer.To.ToUnixTimeMilliseconds());
+        var from = answer.From.ToUnixTimeMilliseconds();
+var to = answer.To.ToUnixTimeMilliseconds();
         var replaced = stored.Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant))
             .Where(earlier => !answer.KeepsOtherClasses || earlier.Class == answer.Class).ToList();
         if (answer.Class is null && replaced.Count == 0)

@@ -29,10 +29,14 @@ internal sealed class RecentLosses
         if (_used + _lost >= Enough && now - _since >= LeastPeriodSeconds)
         {
             _before = (_used, _lost);
-            (_used, _lost) = (0, 0);
+            _used = 0;
+_lost = 0;
         }
 
-        _since = _used + _lost == 0 ? now : _since;
+        if (_used + _lost == 0)
+{
+_since = now;
+}
     }
 
     /// <summary>Counts readings that were taken in.</summary>
@@ -42,7 +46,10 @@ internal sealed class RecentLosses
     public void Lose(DropReason reason, long count = 1)
     {
         _lost += count;
-        Reason = count > 0 ? reason : Reason;
+        if (count > 0)
+{
+Reason = reason;
+}
     }
 
     /// <summary>Counts readings as lost that were counted as used before.</summary>

@@ -64,7 +64,8 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
         var device = create(reader.ReadString());
         device.TopicName = reader.ReadString();
         device.HeardAt = reader.ReadDouble();
-        var (own, ofTopic) = (reader.ReadInt32(), reader.ReadInt32());
+        var own = reader.ReadInt32();
+var ofTopic = reader.ReadInt32();
         device.Order?.Restore(reader);
         device.Latest.Restore(reader);
         Array.ForEach(device.Counters, counter => counter?.Restore(reader, isTimeSure));

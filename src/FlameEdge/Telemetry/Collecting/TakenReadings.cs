@@ -15,7 +15,8 @@ internal sealed class TakenReadings(int mostTopics)
     /// <summary>Notes a message; true where the broker repeats one that was taken before.</summary>
     public bool IsRepeated(TopicMessage message)
     {
-        var (topic, payload) = (XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(message.Topic)), XxHash3.HashToUInt64(message.Payload.Span));
+        var topic = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(message.Topic));
+var payload = XxHash3.HashToUInt64(message.Payload.Span);
         var isKnown = last.TryGetValue(topic, out var known);
         if (message.IsRetained && (isKnown ? known == payload : last.Count >= mostTopics))
         {

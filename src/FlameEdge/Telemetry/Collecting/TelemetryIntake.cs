@@ -243,7 +243,8 @@ internal sealed class TelemetryIntake
 
         var faults = new PayloadFaults();
         var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
-        var (isUsed, unreadable) = (samples.Count > 0, default(FieldSigns));
+        var isUsed = samples.Count > 0;
+var unreadable = default(FieldSigns);
         foreach (var field in route.Own)
         {
             if (_reader.ReadValue(field, payload, faults) is { } value)

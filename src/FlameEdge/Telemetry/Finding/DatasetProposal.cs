@@ -24,7 +24,8 @@ internal sealed class DatasetProposal
     /// <summary>Makes the proposal.</summary>
     public DatasetProposal(List<HeardTopic> topics, SurveyTerms terms)
     {
-        (_topics, _terms) = (topics, terms);
+        _topics = topics;
+_terms = terms;
         _filters = new(terms.Filters, DeviceLimit.Default);
         _list = new(terms);
         NoteRead(terms.Existing.SelectMany(settings => new DatasetTrial(settings, topics).Topics));

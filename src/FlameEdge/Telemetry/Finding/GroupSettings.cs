@@ -16,7 +16,8 @@ internal static class GroupSettings
             return null;
         }
 
-        var (first, filter) = (group.Sources[0], string.Join('/', group.Pattern()));
+        var first = group.Sources[0];
+var filter = string.Join('/', group.Pattern());
         JsonObject json = [];
         if (first.Form == SeenMessage.Plain)
         {

@@ -31,7 +31,8 @@ internal sealed class SourceGroup(List<SensorSource> sources)
     /// <summary>The levels that name the devices.</summary>
     public List<int> DeviceLevels()
     {
-        var (first, varying) = (sources[0], VaryingLevels());
+        var first = sources[0];
+var varying = VaryingLevels();
         if (first.DeviceFields.Count > 0)
         {
             var devices = sources.SelectMany(static source => source.Devices).ToList();

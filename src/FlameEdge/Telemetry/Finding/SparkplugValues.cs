@@ -33,7 +33,11 @@ internal static class SparkplugValues
                 known.Learn(message);
             }
 
-            why = message.Metrics.Exists(known.IsUnknown) ? "Sparkplug aliases without a birth; request a rebirth of the node" : why;
+            if (message.Metrics.Exists(known.IsUnknown))
+{
+why = "Sparkplug aliases without a birth; request a rebirth of the node";
+}
+
             if (ValuesOf(known, message).Take(SeenValue.Most).ToList() is [_, ..] values)
             {
                 readings.Add(values);

@@ -51,7 +51,8 @@ internal static class TopicWords
         }
 
         // In temperature/kitchen and in level/tank-1, the device comes last.
-        var (before, own) = (levels[last - 1], levels[last]);
+        var before = levels[last - 1];
+var own = levels[last];
         return FieldKinds.IsQuantity(before) && !FieldKinds.IsQuantity(own) && !before.Any(char.IsAsciiDigit) ? last - 1 : last;
     }
 

@@ -77,7 +77,8 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
 
     private void WarnOfTopics(string first, string second, PayloadFaults faults)
     {
-        var (one, other) = (first.Split('/'), second.Split('/'));
+        var one = first.Split('/');
+var other = second.Split('/');
         var differing = Enumerable.Range(0, Math.Max(one.Length, other.Length))
             .Where(level => one.ElementAtOrDefault(level) != other.ElementAtOrDefault(level))
             .ToList();

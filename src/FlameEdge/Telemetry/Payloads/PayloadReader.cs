@@ -133,7 +133,11 @@ internal sealed class PayloadReader
             return false;
         }
 
-        payload = payload[0] is (byte)'{' or (byte)'[' ? WithoutNaN(payload) : payload;
+        if (payload[0] is (byte)'{' or (byte)'[')
+{
+payload = WithoutNaN(payload);
+}
+
         return true;
     }
 
@@ -162,7 +166,11 @@ internal sealed class PayloadReader
                 "\"\" "u8.CopyTo(written.AsSpan(at));
 
                 // The C library of Linux writes a sign too.
-                written[at - 1] = written[at - 1] == (byte)'-' ? (byte)' ' : written[at - 1];
+                if (written[at - 1] == (byte)'-')
+{
+written[at - 1] = (byte)' ';
+}
+
                 at += 2;
             }
         }

@@ -29,7 +29,11 @@ internal sealed class SenmlRecords
     public void Enter(JsonElement record)
     {
         _record = record;
-        _baseName = TextIn(record, "bn") is { } name ? ReceivedText.Key(name) : _baseName;
+        if (TextIn(record, "bn") is { } name)
+{
+_baseName = ReceivedText.Key(name);
+}
+
         _baseTime = NumberIn(record, "bt") ?? _baseTime;
         _baseValue = NumberIn(record, "bv") ?? _baseValue;
         WholeName = ComposedText.Of(_baseName + TextIn(record, "n"));

@@ -74,7 +74,8 @@ internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount)
     /// <inheritdoc/>
     public void Restore(BinaryReader reader)
     {
-        (_newest, _unused) = (reader.ReadDouble(), reader.ReadInt32());
+        _newest = reader.ReadDouble();
+_unused = reader.ReadInt32();
         _buffer.Restore(reader);
     }
 

@@ -99,7 +99,8 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     /// <summary>Continues from what was written.</summary>
     public void Restore(BinaryReader reader)
     {
-        (_patience, _shift) = (reader.ReadDouble(), reader.ReadDouble());
+        _patience = reader.ReadDouble();
+_shift = reader.ReadDouble();
         _times.Restore(reader);
     }
 

@@ -122,7 +122,10 @@ internal sealed class ReadingTimes(double? rateHz)
     /// <summary>Continues from what was written.</summary>
     public void Restore(BinaryReader reader)
     {
-        (NewestArrival, Step, LongestStep, Reach) = (reader.ReadDouble(), reader.ReadDouble(), reader.ReadDouble(), reader.ReadDouble());
+        NewestArrival = reader.ReadDouble();
+Step = reader.ReadDouble();
+LongestStep = reader.ReadDouble();
+Reach = reader.ReadDouble();
         IsSteady = reader.ReadBoolean();
         for (var left = reader.ReadCount(); left > 0; left--)
         {
@@ -133,7 +136,8 @@ internal sealed class ReadingTimes(double? rateHz)
     // The place of the first reading that is newer.
     private int After(double seconds)
     {
-        var (low, high) = (0, _known.Count);
+        var low = 0;
+var high = _known.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

@@ -28,7 +28,8 @@ internal sealed class RisingField
         _lastAt = seconds;
         if (double.IsNaN(_last) || value < _last || seconds < _since)
         {
-            (_since, _rises) = (seconds, 0);
+            _since = seconds;
+_rises = 0;
         }
         else if (value > _last)
         {

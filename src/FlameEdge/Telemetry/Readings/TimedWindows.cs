@@ -45,7 +45,11 @@ internal sealed class TimedWindows : IWindowCutter
         var isGap = _readings.Count > 0 && (reading.Seconds < _readings[^1].Seconds
             || reading.Seconds - _readings[^1].Seconds > _longestPause || _samples >= WindowChecks.MaximumSamples);
         int? lost = isGap ? Clear() : null;
-        _start = _readings.Count == 0 ? reading.Seconds : _start;
+        if (_readings.Count == 0)
+{
+_start = reading.Seconds;
+}
+
         Keep(_readings.Count, reading);
         while (reading.Seconds >= _start + _length)
         {
@@ -85,7 +89,8 @@ internal sealed class TimedWindows : IWindowCutter
     {
         var lost = _unused;
         _readings.Clear();
-        (_samples, _unused) = (0, 0);
+        _samples = 0;
+_unused = 0;
         return lost;
     }
 
@@ -105,7 +110,8 @@ internal sealed class TimedWindows : IWindowCutter
     /// <inheritdoc/>
     public void Restore(BinaryReader reader)
     {
-        (_start, _unused) = (reader.ReadDouble(), reader.ReadInt32());
+        _start = reader.ReadDouble();
+_unused = reader.ReadInt32();
         for (var left = reader.ReadCount(); left > 0; left--)
         {
             _readings.Add((reader.ReadDouble(), Array.ConvertAll(_isCounter, _ => reader.ReadNumbers())));
@@ -139,7 +145,8 @@ internal sealed class TimedWindows : IWindowCutter
         var weights = new List<double>(_samples);
         for (var at = 0; at + 1 < _readings.Count; at++)
         {
-            var (reading, next) = (_readings[at], _readings[at + 1]);
+            var reading = _readings[at];
+var next = _readings[at + 1];
             var count = reading.Fields[0].Length;
             weights.AddRange(Enumerable.Repeat((Math.Min(next.Seconds, end) - Math.Max(reading.Seconds, _start)) / count, count));
             for (var field = 0; field < fields.Length; field++)

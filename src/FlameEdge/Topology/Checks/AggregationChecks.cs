@@ -8,7 +8,8 @@ internal static class AggregationChecks
     public static void Check(GraphIndex graph)
     {
         var job = graph.Job;
-        var (spec, at) = (job.OptimizerSpec, job.Optimizer?.Node ?? job.Root);
+        var spec = job.OptimizerSpec;
+var at = job.Optimizer?.Node ?? job.Root;
         var asynchronous = job.Roles.Where(role => role.Program?.Value == Programs.AsynchronousAggregator).ToList();
         foreach (var role in asynchronous)
         {

@@ -33,7 +33,8 @@ internal static class Compatibility
         {
             for (var second = first + 1; second < stands.Count; second++)
             {
-                var (one, other) = (stands[first], stands[second]);
+                var one = stands[first];
+var other = stands[second];
                 if (Overlap(one.On, other.On) && (Conflict(one, other) ?? Conflict(other, one)) is { } conflict)
                 {
                     var alternative = one.Alternative ?? other.Alternative;

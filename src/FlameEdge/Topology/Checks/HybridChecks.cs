@@ -20,7 +20,8 @@ internal static class HybridChecks
 
     private static void Check(GraphIndex graph, RoleDraft role, List<ChannelDraft> rings, List<ChannelDraft> uppers)
     {
-        var (name, at) = (role.Name.Value, role.Program?.Node ?? role.Name.Node);
+        var name = role.Name.Value;
+var at = role.Program?.Node ?? role.Name.Node;
         if (!role.IsDataConsumer)
         {
             graph.Problems.Add(at, $"{role}: a role that sums around a ring learns from data; set isDataConsumer: true");

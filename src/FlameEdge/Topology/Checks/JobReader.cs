@@ -59,7 +59,11 @@ public static class JobReader
         var (optimizer, optimizerSpec) = aggregation.Optimizer(job["optimizer"]);
         var model = SettingsReader.Model(job.Mapping("model"), folder, problems);
         var training = predictsNumbers ? TrainingReader.OfNumbers : new();
-        training = model is { IsTrees: true } ? TreeSettings.Above(training) : training;
+        if (model is { IsTrees: true })
+{
+training = TreeSettings.Above(training);
+}
+
         var draft = new JobDraft
         {
             Root = job.Node,

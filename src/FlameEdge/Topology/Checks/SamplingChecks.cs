@@ -12,7 +12,8 @@ internal static class SamplingChecks
             return;
         }
 
-        var (kind, at) = ($"sampler: {sampler.Kind}", graph.Job.SamplerNode ?? graph.Job.Root);
+        var kind = $"sampler: {sampler.Kind}";
+var at = graph.Job.SamplerNode ?? graph.Job.Root;
         foreach (var problem in graph.Roles.Where(role => role.IsDataConsumer).SelectMany(role => AgainstRole(graph, role, kind)))
         {
             graph.Problems.Add(at, problem);

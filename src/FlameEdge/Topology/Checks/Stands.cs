@@ -60,7 +60,8 @@ internal static class Stands
 
     private static IEnumerable<Stand> Optimizers(GraphIndex graph)
     {
-        var (kind, at) = (graph.Job.OptimizerSpec.Kind, graph.Job.Optimizer?.Node ?? graph.Job.Root);
+        var kind = graph.Job.OptimizerSpec.Kind;
+var at = graph.Job.Optimizer?.Node ?? graph.Job.Root;
         (Traits Needs, Traits Breaks)? traits = kind switch
         {
             OptimizerSpec.FedDyn => (Traits.CommonRounds | Traits.SharedTensors | Traits.SameRows, Traits.SilentClients),

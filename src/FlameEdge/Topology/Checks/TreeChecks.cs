@@ -104,7 +104,9 @@ internal static class TreeChecks
 
     private static void CheckRounds(GraphIndex graph, ModelSpec model, SpecNode at)
     {
-        var (count, needed, trees) = (graph.Job.Rounds.Count, TreeSettings.RoundsOf(model), model.Trees ?? TreeSettings.UsualTrees);
+        var count = graph.Job.Rounds.Count;
+var needed = TreeSettings.RoundsOf(model);
+var trees = model.Trees ?? TreeSettings.UsualTrees;
         if (count > needed)
         {
             graph.Problems.Add(

@@ -89,7 +89,11 @@ internal static class ComposedText
                 continue;
             }
 
-            starter = ClassOf(point) == 0 ? joined.Count : starter;
+            if (ClassOf(point) == 0)
+{
+starter = joined.Count;
+}
+
             joined.Add(point);
         }
 

@@ -84,7 +84,9 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             label.Wrong(label["bands"]!, "bands", "rising limits"); // Without limits none falls.
         }
 
-        var (unit, mean, deviation) = (label.Text("unit"), label.Number("mean"), label.Number("deviation", static value => value > 0, "a number above 0"));
+        var unit = label.Text("unit");
+var mean = label.Number("mean");
+var deviation = label.Number("deviation", static value => value > 0, "a number above 0");
         if (unit?.Length > LongestUnit)
         {
             label.Wrong(label["unit"]!, "unit", $"at most {LongestUnit} characters"); // It has a text.

@@ -11,7 +11,8 @@ internal static class PrivacyReader
             return null;
         }
 
-        var (fields, usual) = (new Fields(node, "secureAggregation", JobKeys.SecureAggregation, problems), new SecureAggregationSpec());
+        var fields = new Fields(node, "secureAggregation", JobKeys.SecureAggregation, problems);
+var usual = new SecureAggregationSpec();
         return new()
         {
             Threshold = fields.Number("threshold", value => value is >= 0.5 and < 1, "a number from 0.5 to below 1") ?? usual.Threshold,

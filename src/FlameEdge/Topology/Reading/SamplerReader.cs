@@ -16,7 +16,8 @@ internal static class SamplerReader
             return null;
         }
 
-        var (words, usual) = (new AggregationReader(problems), new SamplerSpec());
+        var words = new AggregationReader(problems);
+var usual = new SamplerSpec();
         var fields = new Fields(node as SpecMapping ?? new SpecMapping(node.Position, []), "sampler", JobKeys.Sampler, problems);
         var kind = node is SpecMapping ? words.KindOf(fields, Kinds) : words.Word(node, "sampler", Kinds)?.Node as SpecScalar;
         if (kind is null)

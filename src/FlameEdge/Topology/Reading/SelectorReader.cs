@@ -18,7 +18,8 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
     /// <summary>The word and its settings; everybody where nothing is said. Whether the word exists is checked with the format's other words.</summary>
     public (LocatedName? Word, SelectorSpec Spec) Read(SpecNode? node)
     {
-        var (words, element) = (new AggregationReader(problems), $"{channel}: selector");
+        var words = new AggregationReader(problems);
+var element = $"{channel}: selector";
         if (BuiltInKinds.OwnOf(BuiltInKinds.Selector, node, element, kinds, problems) is { } own)
         {
             return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // It has a name.

@@ -163,7 +163,8 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
             return [];
         }
 
-        var (stem, width) = (range.Groups["stem"].Value, range.Groups["first"].Length);
+        var stem = range.Groups["stem"].Value;
+var width = range.Groups["first"].Length;
         return Enumerable.Range(first, last - first + 1)
             .Select(number => stem + number.ToString($"D{width}", CultureInfo.InvariantCulture));
     }

@@ -37,7 +37,8 @@ internal static class DetectorFigures
             return false;
         }
 
-        var (remarks, own) = (new List<string>(), new List<string>());
+        var remarks = new List<string>();
+var own = new List<string>();
         await output.WriteLineAsync(
             "| set | faults | found | by chance | goal | false alarms | asked for | goal | sound time in alarm "
             + "| average precision | by chance | goal | goals |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|");
@@ -60,7 +61,9 @@ internal static class DetectorFigures
 
     private static async Task<(ReplayScore Score, double Asked, NabScore? Nab)> PlayAsync(DetectorSet set, string folder)
     {
-        var (devices, asked, faults) = (new List<DeviceScore>(), 0.0, 0);
+        var devices = new List<DeviceScore>();
+var asked = 0.0;
+var faults = 0;
         var nab = set.Folder == "nab" ? new NabScore() : null;
         foreach (var fleet in set.Read(folder))
         {

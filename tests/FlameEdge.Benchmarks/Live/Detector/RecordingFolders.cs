@@ -52,7 +52,9 @@ internal static class RecordingFolders
 
     private static Recording Joined(string name, IEnumerable<Recording> parts)
     {
-        var (samples, faults, starts) = (new List<double[]>(), new List<Fault>(), new List<int>());
+        var samples = new List<double[]>();
+var faults = new List<Fault>();
+var starts = new List<int>();
         Recording? last = null;
         foreach (var part in parts)
         {
@@ -90,7 +92,11 @@ internal static class RecordingFolders
         var first = 0;
         for (var sample = 0; sample < isFaulty.Length; sample++)
         {
-            first = sample > 0 && isFaulty[sample - 1] ? first : sample;
+            if (!(sample > 0 && isFaulty[sample - 1]))
+{
+first = sample;
+}
+
             if (isFaulty[sample] && (sample + 1 == isFaulty.Length || !isFaulty[sample + 1]))
             {
                 yield return new(first, sample);

@@ -84,7 +84,9 @@ public class FreshStreamTests
     public void Classes_come_in_their_shares_and_only_when_they_are_there(string dataset, string stored)
     {
         Assert.NotNull(stored);
-        var (even, rare, calm) = (Made(dataset, "W1")[0], Made(dataset, "W1b")[0], Made(dataset, "W6")[0]);
+        var even = Made(dataset, "W1")[0];
+var rare = Made(dataset, "W1b")[0];
+var calm = Made(dataset, "W6")[0];
         var fresh = even.Data.Base.Roles.New;
         var present = fresh.Count + even.Data.Base.Roles.Base.Count;
 
@@ -114,7 +116,8 @@ public class FreshStreamTests
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var seed = Made("beijing-air", "W1")[0];
-        var (rows, target) = (seed.Data.Rows, seed.Data.Base.Sites[0]);
+        var rows = seed.Data.Rows;
+var target = seed.Data.Base.Sites[0];
 
         var before = target.Sequence.Max(row => rows.Month(row));
         Assert.True(before < seed.Workload.Streams[0].Rows.Min(row => rows.Month(row)), "the change brings no later month");
@@ -130,7 +133,8 @@ public class FreshStreamTests
 
         Assert.All(seed.Workload.Streams[0].Rows, row => Assert.True(row >= rows.Count));
         Assert.Equal([false, true, false, true, false], seed.Data.Base.Sites.Select(site => site.Sequence.All(row => row >= rows.Count)));
-        var (plain, shifted) = (rows.Features([0]), rows.Features([rows.Count]));
+        var plain = rows.Features([0]);
+var shifted = rows.Features([rows.Count]);
         Assert.Equal(rows.Label(0), rows.Label(rows.Count));
         Assert.Contains(plain.Zip(shifted), pair => Math.Abs(pair.First - pair.Second) > 0.1);
         Assert.Equal(plain[5], shifted[5], 4); // Kurtosis knows no gain.

@@ -52,7 +52,8 @@ public class GoldenStreamTests
         var files = StreamFiles.Base(Path.Combine(Path.GetDirectoryName(path)!, workload.Base));
         var data = new StreamData(files, StreamRows.Load(Data, files.Dataset, files.Files, files.ClassNames, files.Seed));
 
-        var (first, second) = (new StreamRun(data, new RunOptions(new())).Run(workload), new StreamRun(data, new RunOptions(new())).Run(workload));
+        var first = new StreamRun(data, new RunOptions(new())).Run(workload);
+var second = new StreamRun(data, new RunOptions(new())).Run(workload);
 
         Assert.Equal(first.Accuracies[0], second.Accuracies[0]);
         Assert.Equal(first.Verdicts.Select(verdict => (verdict.Helper, verdict.Refusal)), second.Verdicts.Select(verdict => (verdict.Helper, verdict.Refusal)));

@@ -25,7 +25,8 @@ public class EnsembleTests
     {
         var (ensemble, stage) = Served(label: 1);
         ensemble.SetOwnTrust(1, 1);
-        var (own, combined) = (new float[3], new float[3]);
+        var own = new float[3];
+var combined = new float[3];
 
         ensemble.Combine(s_row, own, combined);
 
@@ -42,7 +43,8 @@ public class EnsembleTests
         ensemble.SetOwnTrust(1, trust);
         float[] rows = [.. s_row, 1f, 0.5f, -0.4f, -0.7f, 0.1f, 1.1f];
         int[] labels = [1, 0, 2];
-        var (own, mine) = (ensemble.Model.Parameters.ToArray(), stage.Network.Parameters.ToArray());
+        var own = ensemble.Model.Parameters.ToArray();
+var mine = stage.Network.Parameters.ToArray();
         var expectedOwn = Slopes(own, parameters => Loss(parameters, mine, trust, rows, labels));
         var expectedStage = Slopes(mine, parameters => Loss(own, parameters, trust, rows, labels));
 
@@ -56,7 +58,8 @@ public class EnsembleTests
     public void Where_every_class_has_a_specialist_they_decide_among_themselves()
     {
         var (ensemble, first) = Served(label: 0);
-        var (second, third) = (NewStage(1, 21), NewStage(2, 22));
+        var second = NewStage(1, 21);
+var third = NewStage(2, 22);
         ensemble.Add(second);
         ensemble.Add(third);
         var before = ensemble.Model.Parameters.ToArray();
@@ -91,7 +94,8 @@ public class EnsembleTests
     {
         var (ensemble, stage) = Served(label: 1);
         stage.Offset = 3;
-        var (own, combined) = (new float[3], new float[3]);
+        var own = new float[3];
+var combined = new float[3];
         ensemble.Combine(s_row, own, combined);
         var good = ensemble.Gain(stage, own, combined, [1], (1, 1));
         var bad = ensemble.Gain(stage, own, combined, [0], (1, 1));
@@ -121,7 +125,9 @@ public class EnsembleTests
 
     private static float[] Shares(Ensemble ensemble, float[] row)
     {
-        var (own, combined, shares) = (new float[3], new float[3], new float[3]);
+        var own = new float[3];
+var combined = new float[3];
+var shares = new float[3];
         ensemble.Combine(row, own, combined);
         Logits.Softmax(combined, shares);
         return shares;
@@ -142,13 +148,15 @@ public class EnsembleTests
 
     private static double Loss(float[] own, float[] mine, float trust, float[] rows, int[] labels)
     {
-        var (model, network) = (new DenseNetwork(3, 4, 3), new DenseNetwork(3, 2, 1));
+        var model = new DenseNetwork(3, 4, 3);
+var network = new DenseNetwork(3, 2, 1);
         model.Load(own);
         network.Load(mine);
         var ensemble = new Ensemble(model);
         ensemble.Add(new Stage(1, network, InputAveraging.None(3), new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue)));
         ensemble.SetOwnTrust(1, trust);
-        var (z, combined) = (new float[9], new float[9]);
+        var z = new float[9];
+var combined = new float[9];
         ensemble.Combine(rows, z, combined);
         return Enumerable.Range(0, 3).Average(row => (double)Logits.LogSumExp(combined.AsSpan(3 * row, 3)) - combined[(3 * row) + labels[row]]);
     }

@@ -33,7 +33,8 @@ public class LineSearchTests
     [Fact]
     public void Two_equal_stages_share_what_one_would_have()
     {
-        var (first, second) = (NewStage(), NewStage());
+        var first = NewStage();
+var second = NewStage();
         float[] positives = [2, 3, 1];
         float[] negatives = [-2, -1, 0.5f];
 

@@ -47,7 +47,8 @@ public class TriggerTests
     [Fact]
     public void A_new_class_is_asked_for_once_and_then_the_next_helper_at_once()
     {
-        var (book, recent) = (new DemandBook(new CanoeSettings(), 3), new RecentBatches(3));
+        var book = new DemandBook(new CanoeSettings(), 3);
+var recent = new RecentBatches(3);
         List<string> asked = [];
         for (var batch = 0; batch < 8; batch++)
         {
@@ -67,7 +68,8 @@ public class TriggerTests
     [Fact]
     public void A_class_is_frozen_while_help_is_likely_and_never_longer_than_set()
     {
-        var (book, recent) = (new DemandBook(new CanoeSettings { FreezeBatches = 3, RequestTimeoutBatches = 100 }, 2), new RecentBatches(2));
+        var book = new DemandBook(new CanoeSettings { FreezeBatches = 3, RequestTimeoutBatches = 100 }, 2);
+var recent = new RecentBatches(2);
         List<int> frozen = [];
         for (var batch = 0; batch < 6; batch++)
         {
@@ -83,7 +85,8 @@ public class TriggerTests
     [Fact]
     public void After_two_refusals_a_class_is_not_frozen()
     {
-        var (book, recent) = (new DemandBook(new CanoeSettings(), 2), new RecentBatches(2));
+        var book = new DemandBook(new CanoeSettings(), 2);
+var recent = new RecentBatches(2);
         List<int> frozen = [];
         for (var batch = 0; batch < 3; batch++)
         {

@@ -16,7 +16,8 @@ public class LiveSiteTests
     [Fact]
     public void A_neighbours_model_names_rows_before_any_label_has_come()
     {
-        var (site, neighbour) = (Make("site"), Make("neighbour"));
+        var site = Make("site");
+var neighbour = Make("neighbour");
         Learn(neighbour, season: 0, rows: 3200);
         Learn(neighbour, season: 1, rows: 3200);
 
@@ -81,7 +82,8 @@ public class LiveSiteTests
     // A site whose only neighbour lent it models that were wrong.
     private LiveSite Disappointed()
     {
-        var (site, neighbour) = (Make("site"), Make("neighbour"));
+        var site = Make("site");
+var neighbour = Make("neighbour");
         Learn(neighbour, season: 0, rows: 3200, isWrong: true);
         Learn(site, season: 0, rows: 1600);
         Play(site, neighbour, season: 1, rows: 200);

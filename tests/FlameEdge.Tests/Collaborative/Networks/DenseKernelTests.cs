@@ -14,14 +14,17 @@ public class DenseKernelTests
     [MemberData(nameof(Sizes))]
     public void A_layers_outputs_are_dot_products_and_biases(int rows, int units, int width)
     {
-        var (inputs, weights, biases) = (Numbers(rows * width, 1), Numbers(units * width, 2), Numbers(units, 3));
+        var inputs = Numbers(rows * width, 1);
+var weights = Numbers(units * width, 2);
+var biases = Numbers(units, 3);
         var outputs = new float[rows * units];
 
         DenseKernels.Forward(inputs, weights, biases, outputs, rows, width);
 
         for (var i = 0; i < outputs.Length; i++)
         {
-            var (row, unit) = (i / units, i % units);
+            var row = i / units;
+var unit = i % units;
             var sum = biases[unit] + Enumerable.Range(0, width).Sum(k => (double)inputs[(row * width) + k] * weights[(unit * width) + k]);
             Assert.Equal(sum, outputs[i], 1e-5 * width);
         }
@@ -31,7 +34,8 @@ public class DenseKernelTests
     [MemberData(nameof(Sizes))]
     public void Weighted_sums_of_rows_run_along_either_side_of_the_factors(int terms, int count, int width)
     {
-        var (factors, rows) = (Numbers(terms * count, 4), Numbers(terms * width, 5));
+        var factors = Numbers(terms * count, 4);
+var rows = Numbers(terms * width, 5);
         foreach (var (stride, step) in new[] { (1, count), (terms, 1) })
         {
             var sums = Numbers(count * width, 6);

@@ -43,7 +43,8 @@ public class PacketFormTests
     {
         var bytes = PacketSamples.Bytes(form);
         var random = new PortableRandom(12);
-        var (refused, most) = (0, 0L);
+        var refused = 0;
+var most = 0L;
         for (var attempt = 0; attempt < 10_000; attempt++)
         {
             var altered = bytes.AsSpan(0, bytes.Length - 4).ToArray();

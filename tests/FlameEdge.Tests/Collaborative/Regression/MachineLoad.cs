@@ -8,7 +8,8 @@ internal static class MachineLoad
     /// <summary>Two sensors and the load they mean.</summary>
     public static (float[] Features, float Load) Row(bool isHigh, PortableRandom random)
     {
-        var (first, second) = ((float)random.NextDouble(), (float)((isHigh ? 1 : -1) + (0.3 * random.Normal())));
+        var first = (float)random.NextDouble();
+var second = (float)((isHigh ? 1 : -1) + (0.3 * random.Normal()));
         return ([first, second], isHigh ? 3 + first : 0.8f * first);
     }
 

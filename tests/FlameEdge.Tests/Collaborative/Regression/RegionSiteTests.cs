@@ -26,7 +26,9 @@ public class RegionSiteTests
     [Fact]
     public void A_region_new_to_a_site_is_predicted_at_once_with_a_helpers_packet()
     {
-        var (target, alone, helper) = (Learned("target", isWhole: false), Learned("target", isWhole: false), Learned("helper", isWhole: true));
+        var target = Learned("target", isWhole: false);
+var alone = Learned("target", isWhole: false);
+var helper = Learned("helper", isWhole: true);
 
         var state = random.State;
         var request = Assert.Single(Batch(target, isWhole: true).Requests);
@@ -47,7 +49,8 @@ public class RegionSiteTests
     [Fact]
     public void A_site_that_came_back_decides_and_learns_to_the_last_bit_as_if_it_had_never_been_away()
     {
-        var (one, helper) = (Learned("target", isWhole: false), Learned("helper", isWhole: true));
+        var one = Learned("target", isWhole: false);
+var helper = Learned("helper", isWhole: true);
         one.Revoke(7);
         one.Deliver(helper.Help(Batch(one, isWhole: true).Requests[0])!, "helper"); // It knows the region.
         var waiting = Copy(one);
@@ -66,7 +69,8 @@ public class RegionSiteTests
     [Fact]
     public void What_was_cut_from_a_revoked_model_is_dropped_and_not_taken_again()
     {
-        var (target, helper) = (Learned("target", isWhole: false), Learned("helper", isWhole: true));
+        var target = Learned("target", isWhole: false);
+var helper = Learned("helper", isWhole: true);
         var packet = helper.Help(Batch(target, isWhole: true).Requests[0])!; // It knows the region.
         target.Deliver(packet, "helper");
         Batch(target, isWhole: true);
@@ -83,7 +87,8 @@ public class RegionSiteTests
     [Fact]
     public void A_regions_score_tells_its_rows_from_others()
     {
-        var (target, helper) = (Learned("target", isWhole: false), Learned("helper", isWhole: true));
+        var target = Learned("target", isWhole: false);
+var helper = Learned("helper", isWhole: true);
         target.Deliver(helper.Help(Batch(target, isWhole: true).Requests[0])!, "helper"); // It knows the region.
         Batch(target, isWhole: true);
 
@@ -96,7 +101,8 @@ public class RegionSiteTests
     [Fact]
     public void An_inverted_region_is_refused_and_the_next_helper_asked()
     {
-        var (target, helper) = (Learned("target", isWhole: false), Learned("helper", isWhole: true));
+        var target = Learned("target", isWhole: false);
+var helper = Learned("helper", isWhole: true);
         var packet = PacketReader.Read(helper.Help(Batch(target, isWhole: true).Requests[0])!).Knowledge!; // It knows the region.
         var knowledge = packet.Classes[0];
         var inverted = knowledge with { Output = [.. knowledge.Output.Select(value => (sbyte)-value)], OutputBias = -knowledge.OutputBias };
@@ -139,7 +145,8 @@ public class RegionSiteTests
 
         double Slope(int place)
         {
-            var (up, down) = ((float[])before.Clone(), (float[])before.Clone());
+            var up = (float[])before.Clone();
+var down = (float[])before.Clone();
             up[place] += 1e-3f;
             down[place] -= 1e-3f;
             var slope = (Loss(up) - Loss(down)) / 2e-3;

@@ -38,7 +38,8 @@ public sealed class LendingDutyTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         var plan = Expansion.Expand(JobTexts.Sound(CanoeJobs.OfCorners("lending", "memory", "\"rows-0\", \"rows-1\"")));
-        var (worker, channel) = (plan.Workers[0], new ChannelName("packet"));
+        var worker = plan.Workers[0];
+var channel = new ChannelName("packet");
         var packets = await backend.OpenAsync(
             new ChannelEndpoint
             {

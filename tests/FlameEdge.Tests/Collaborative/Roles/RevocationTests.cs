@@ -21,7 +21,9 @@ public class RevocationTests
         await using var giver = new ScriptedSite(sites.Plan, backend, new("site_1"));
         await using var third = new ScriptedSite(sites.Plan, backend, new("site_2"));
         var helper = Helper();
-        var (packets, metadata, others) = (await giver.JoinAsync("packet", "site"), await giver.JoinAsync("metadata", "directory"), await third.JoinAsync("packet", "site"));
+        var packets = await giver.JoinAsync("packet", "site");
+var metadata = await giver.JoinAsync("metadata", "directory");
+var others = await third.JoinAsync("packet", "site");
 
         await ScriptedSite.SendAsync(metadata, "directory_0", MessageKind.Record, RecordMessage.Write(helper.Record()));
         var pull = RequestMessage.Read(await ScriptedSite.NextAsync(packets, MessageKind.Pull), "site_0");

@@ -113,7 +113,8 @@ public class SignificanceTests
         var ensemble = new Ensemble(model);
         for (var batch = 0; batch < 150; batch++)
         {
-            var (rows, labels) = (new float[64], new int[16]);
+            var rows = new float[64];
+var labels = new int[16];
             for (var row = 0; row < 16; row++)
             {
                 labels[row] = random.Below(3);

@@ -23,7 +23,8 @@ internal sealed class Climate(ulong seed)
     /// <param name="season">The part of the year that is over, in radians.</param>
     public double Mean(int label, int value, double season)
     {
-        var (cos, sin) = (Math.Cos(season), Math.Sin(season));
+        var cos = Math.Cos(season);
+var sin = Math.Sin(season);
         return steady[label][value] + (cos * (winter[label][value] + cold[value])) + (sin * (spring[label][value] + wet[value]));
     }
 

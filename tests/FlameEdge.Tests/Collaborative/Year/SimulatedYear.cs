@@ -31,7 +31,9 @@ internal sealed class SimulatedYear : IAsyncDisposable
 
     public SimulatedYear(int sites, int days, int seed)
     {
-        (this.sites, this.days, this.seed) = (sites, days, (ulong)seed);
+        this.sites = sites;
+this.days = days;
+this.seed = (ulong)seed;
         climate = new((ulong)seed);
         Plan = Expansion.Expand(JobTexts.Sound(JobOf(sites + ((days - 1) / Month), seed)));
         directory = new(this, Plan.Workers.Single(static worker => worker.Role.Value == "directory"), null);
@@ -141,7 +143,8 @@ internal sealed class SimulatedYear : IAsyncDisposable
     private void Join(int day)
     {
         var number = left.Count + members.Count;
-        var (plan, machine) = (Plan.Workers.Where(static worker => worker.Role.Value == "site").ElementAt(number), MachineOf(number, day));
+        var plan = Plan.Workers.Where(static worker => worker.Role.Value == "site").ElementAt(number);
+var machine = MachineOf(number, day);
         var member = new Member(number, day, plan, machine, new RunningWorker(this, plan, machine));
         members.Add(member);
         member.Worker.Start();

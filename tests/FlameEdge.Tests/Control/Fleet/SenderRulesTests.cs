@@ -28,7 +28,8 @@ public class SenderRulesTests
     public void A_notice_from_a_sender_that_may_not_say_it_changes_nothing(string sender, BulletinKind kind, string json)
     {
         var fleet = Running();
-        var (before, ignored) = (fleet.Board.Count, fleet.Core.Intake.Ignored.Total);
+        var before = fleet.Board.Count;
+var ignored = fleet.Core.Intake.Ignored.Total;
         fleet.Post(sender, kind, Encoding.UTF8.GetBytes(json.Replace("NAME", sender, StringComparison.Ordinal)));
         fleet.Review();
         Assert.Empty(fleet.Last.Notices);

@@ -105,7 +105,8 @@ public class ControllerTests
         await using var bench = await StartedAsync();
         await bench.WishAsync(ScriptedFleet.Job());
         await RunsAsync(bench);
-        var (generation, before) = (bench.Status()!.Generation, bench.Controller!.Dropped);
+        var generation = bench.Status()!.Generation;
+var before = bench.Controller!.Dropped;
         string[] hostile = ["{", "null", "[]", "7", "{\"state\":7}", "{\"state\":\"running\",\"text\":[]}", new string('[', 5000), $"{{\"state\":\"{new string('x', 5_000_000)}\"}}"];
         foreach (var text in hostile)
         {
@@ -205,7 +206,8 @@ public class ControllerTests
     private static async Task<int> LifeAsync(int? stopAt, bool isAfter)
     {
         await using var bench = new ControllerBench();
-        (bench.State.StopAt, bench.State.IsAfter) = (stopAt, isAfter);
+        bench.State.StopAt = stopAt;
+bench.State.IsAfter = isAfter;
         await bench.UpAsync("a", "d-0");
         await bench.UpAsync("b", "d-1");
         bench.Start();

@@ -54,7 +54,8 @@ public class JobLifeTests
     public void The_same_text_twice_runs_once_and_another_text_is_refused_with_what_differs()
     {
         var fleet = Running();
-        var (generation, posted) = (fleet.Status().Generation, fleet.Tasks.Count);
+        var generation = fleet.Status().Generation;
+var posted = fleet.Tasks.Count;
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         Assert.Equal(generation, fleet.Status().Generation);
@@ -184,7 +185,8 @@ public class JobLifeTests
         var fleet = TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"retries":1}""").Replace("\"count\":5", "\"count\":5,\"quorum\":1", StringComparison.Ordinal));
         fleet.Review();
-        var (agent, other) = (AgentOf(fleet, "trainer_0"), AgentOf(fleet, "trainer_1"));
+        var agent = AgentOf(fleet, "trainer_0");
+var other = AgentOf(fleet, "trainer_1");
         for (var failure = 0; failure < 4; failure++)
         {
             fleet.Report(agent, WorkPhase.Failed, "no file", only: worker => worker == "trainer_0");

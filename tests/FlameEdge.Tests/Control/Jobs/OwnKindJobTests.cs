@@ -61,7 +61,8 @@ public class OwnKindJobTests
 
     private static ScriptedFleet Fleet()
     {
-        var (a, b) = (ScriptedFleet.Birth("a", "d-0"), ScriptedFleet.Birth("b", "d-1"));
+        var a = ScriptedFleet.Birth("a", "d-0");
+var b = ScriptedFleet.Birth("b", "d-1");
         return new ScriptedFleet().Up(a with { Supports = [.. a.Supports, KindCatalog.Support] }).Up(b with
         {
             Supports = [.. b.Supports, KindCatalog.Support],

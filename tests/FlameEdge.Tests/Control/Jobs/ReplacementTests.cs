@@ -205,7 +205,8 @@ public class ReplacementTests
         fleet.Post("a", BulletinKind.Task, FleetJson.Write(new AgentTask { Epoch = fleet.Core.Epoch + 1, Controller = "other", Revision = 1 }, FleetJson.Default.AgentTask));
         Assert.NotNull(fleet.Core.Claims.Superseded);
 
-        var (one, other) = (new ControllerCore(new() { Session = "s1" }), new ControllerCore(new() { Session = "s2" }));
+        var one = new ControllerCore(new() { Session = "s1" });
+var other = new ControllerCore(new() { Session = "s2" });
         one.Claim();
         other.Claim();
         Assert.Equal(one.Epoch, other.Epoch);

@@ -77,7 +77,11 @@ internal sealed class Diary(SimulatedFleet month)
         var since = TimeSpan.Zero;
         foreach (var (at, there) in attendance)
         {
-            since = there < 6 ? at : since;
+            if (there < 6)
+{
+since = at;
+}
+
             var last = ends.LastOrDefault(end => end <= at, TimeSpan.Zero);
             Assert.True(at - (last > since ? last : since) <= within, $"no round ended in the {within.TotalHours} hours before {at}, though {there} devices were there");
         }

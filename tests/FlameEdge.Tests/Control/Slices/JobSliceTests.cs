@@ -65,7 +65,8 @@ public sealed class JobSliceTests
     [Fact]
     public void A_trainer_knows_its_aggregator_the_top_and_the_first_trainer_in_a_fleet_of_any_size()
     {
-        var (small, large) = (Running(12, SlicedJobs.Text("two tiers")), Running(200, SlicedJobs.Text("two tiers")));
+        var small = Running(12, SlicedJobs.Text("two tiers"));
+var large = Running(200, SlicedJobs.Text("two tiers"));
         var agent = Enumerable.Range(4, 4).Select(SlicedJobs.Agent).First(name => small.WorkersOf(name).Count == 1);
         var own = small.WorkersOf(agent)[^1];
 
@@ -104,7 +105,8 @@ public sealed class JobSliceTests
     public void An_agent_gets_a_slice_only_while_its_version_can_read_one()
     {
         var fleet = Running(3, SlicedJobs.Text("flat"));
-        var (whole, agent) = (fleet.Documents.Keys.Single(), SlicedJobs.Agent(1));
+        var whole = fleet.Documents.Keys.Single();
+var agent = SlicedJobs.Agent(1);
         var before = Documents(fleet, 3);
 
         fleet.Up(Birth(1) with { Supports = [] }).Review();
@@ -182,7 +184,8 @@ public sealed class JobSliceTests
     // All that the built-in programs read of workers and datasets.
     private static string[] FactsOf(JobPlan plan, WorkerId id)
     {
-        var (job, worker) = (plan.Job, plan.Find(id)!);
+        var job = plan.Job;
+var worker = plan.Find(id)!;
         var channels = job.Graph.Channels.Where(channel => worker.Groups.ContainsKey(channel.Name)).ToList();
         var below = plan.Experiment(worker);
         var scale = plan.Workers.FirstOrDefault(one => one.Dataset is { } dataset && CommonScale.HasFigures(job.Datasets[dataset]));

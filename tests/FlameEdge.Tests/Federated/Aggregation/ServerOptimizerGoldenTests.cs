@@ -20,7 +20,8 @@ public class ServerOptimizerGoldenTests
     [MemberData(nameof(ServerCases))]
     public void An_optimizer_follows_its_trace(string name, int index)
     {
-        var (file, trace) = (File(name), Case(name, index));
+        var file = File(name);
+var trace = Case(name, index);
         var model = file.Floats("x0");
         var optimizer = ServerOptimizers.Make(trace.GetProperty("algorithm").GetString()!, trace.GetProperty("parameters"), Vector(model.Length));
         long[] counts = [.. file.Wholes("sample_counts").Select(count => trace.GetProperty("weighting").GetString() == "samples" ? count : 1L)];
@@ -79,7 +80,8 @@ public class ServerOptimizerGoldenTests
     [MemberData(nameof(EagerOrders))]
     public void The_eager_mean_is_the_mean_of_all_so_far_in_every_order(string name, int index)
     {
-        var (file, trace) = (File(name), Case(name, index, "eager"));
+        var file = File(name);
+var trace = Case(name, index, "eager");
         var mean = new RunningMean(file.Doubles("flat_weighted_mean").Length);
         foreach (var step in trace.GetProperty("steps").EnumerateArray())
         {
@@ -96,9 +98,11 @@ public class ServerOptimizerGoldenTests
     [MemberData(nameof(EagerOrders))]
     public void A_mean_of_means_is_the_flat_mean(string name, int index)
     {
-        var (file, trace) = (File(name), Case(name, index, "eager"));
+        var file = File(name);
+var trace = Case(name, index, "eager");
         var length = file.Doubles("flat_weighted_mean").Length;
-        var (top, counts) = (new RunningMean(length), file.Wholes("sample_counts"));
+        var top = new RunningMean(length);
+var counts = file.Wholes("sample_counts");
         foreach (var group in file.GetProperty("groups").EnumerateArray())
         {
             var middle = new RunningMean(length);

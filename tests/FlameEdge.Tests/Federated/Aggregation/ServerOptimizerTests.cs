@@ -16,9 +16,11 @@ public class ServerOptimizerTests
     [MemberData(nameof(Names))]
     public void Copied_state_goes_on_bit_for_bit(string name)
     {
-        var (kept, model) = (ServerOptimizers.Make(name, Layout), Random(0));
+        var kept = ServerOptimizers.Make(name, Layout);
+var model = Random(0);
         Run(kept, model, 1, 4);
-        var (restored, copy) = (ServerOptimizers.Make(name, Layout), model.ToArray());
+        var restored = ServerOptimizers.Make(name, Layout);
+var copy = model.ToArray();
         foreach (var (from, to) in kept.State.Zip(restored.State))
         {
             from.Values.CopyTo(to.Values);
@@ -35,7 +37,8 @@ public class ServerOptimizerTests
     [MemberData(nameof(Names))]
     public void Buffers_are_averaged_plainly(string name)
     {
-        var (optimizer, model) = (ServerOptimizers.Make(name, Layout), Random(0));
+        var optimizer = ServerOptimizers.Make(name, Layout);
+var model = Random(0);
         var expected = model.AsSpan(1500, 7).ToArray();
 
         Run(optimizer, model, 1, 4);
@@ -53,7 +56,8 @@ public class ServerOptimizerTests
     [MemberData(nameof(Names))]
     public void Neighbours_of_a_buffer_and_of_a_tile_edge_step_like_any_value(string name)
     {
-        var (optimizer, model) = (ServerOptimizers.Make(name, Layout), new float[Layout.Length]);
+        var optimizer = ServerOptimizers.Make(name, Layout);
+var model = new float[Layout.Length];
         var mean = new float[Layout.Length];
         Array.Fill(mean, 0.25f);
 
@@ -70,9 +74,11 @@ public class ServerOptimizerTests
     [MemberData(nameof(Names))]
     public void A_mean_that_is_not_finite_changes_nothing(string name)
     {
-        var (optimizer, model) = (ServerOptimizers.Make(name, Layout), Random(0));
+        var optimizer = ServerOptimizers.Make(name, Layout);
+var model = Random(0);
         Run(optimizer, model, 1, 2);
-        var (before, state) = (Bits(model), optimizer.State.Select(vector => Bits(vector.Values.Span)).ToList());
+        var before = Bits(model);
+var state = optimizer.State.Select(vector => Bits(vector.Values.Span)).ToList();
         var bad = Random(9);
         bad[^1] = float.NaN;
 
@@ -85,9 +91,11 @@ public class ServerOptimizerTests
     [Fact]
     public void A_buffer_restored_halfway_goes_on_bit_for_bit()
     {
-        var (kept, model) = (new FedBuff(Layout, new FedAvgM(Layout), 3), Random(0));
+        var kept = new FedBuff(Layout, new FedAvgM(Layout), 3);
+var model = Random(0);
         Fold(kept, model, 0, 5);
-        var (restored, copy) = (new FedBuff(Layout, new FedAvgM(Layout), 3), model.ToArray());
+        var restored = new FedBuff(Layout, new FedAvgM(Layout), 3);
+var copy = model.ToArray();
         foreach (var (from, to) in kept.State.Zip(restored.State))
         {
             from.Values.CopyTo(to.Values);
@@ -104,7 +112,8 @@ public class ServerOptimizerTests
     [Fact]
     public void The_staleness_factor_spares_the_buffers_of_a_model()
     {
-        var (buffer, model) = (new FedBuff(Layout, new FedAvg(Layout), 1), new float[Layout.Length]);
+        var buffer = new FedBuff(Layout, new FedAvg(Layout), 1);
+var model = new float[Layout.Length];
         var change = new float[Layout.Length];
         Array.Fill(change, 1);
         Assert.Equal(UpdateFold.Full, buffer.Fold(change, 0));

@@ -84,7 +84,9 @@ public sealed class CommonScaleTests : TemporaryFiles
     public async Task A_dataset_that_pools_other_files_keeps_figures_of_its_own()
     {
         var plan = Plan(TestJobs.Flat(Devices, Rounds, Training));
-        var (scale, files, test) = (new CommonScale(plan, new FileDatasets(new())), new FileDatasets(new()), plan.Job.Datasets[TestJobs.Test]);
+        var scale = new CommonScale(plan, new FileDatasets(new()));
+var files = new FileDatasets(new());
+var test = plan.Job.Datasets[TestJobs.Test];
         var report = await files.SurveyAsync(test, TestContext.Current.CancellationToken);
         var description = await scale.AddToAsync(DescriptionMerge.Of([new("test", report!)]).Description, new HashSet<string>(), TestContext.Current.CancellationToken);
 

@@ -123,7 +123,9 @@ public class DataAgreementTests
     public async Task A_device_that_comes_late_learns_what_the_others_agreed_on()
     {
         var plan = TestJobs.Flat(3, Rounds with { Count = 300, Quorum = 2, Deadline = TimeSpan.FromMilliseconds(300) }, Training);
-        var (hub, files, first) = (new MemoryHub(), Files(["hot", "ok"], ["ok", "worn"], ["ok"]), new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        var hub = new MemoryHub();
+var files = Files(["hot", "ok"], ["ok", "worn"], ["ok"]);
+var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var top = new InMemoryJob(plan) { Hub = hub, Datasets = files, Workers = [plan.Workers[0].Id], Observer = new() { OnRound = _ => first.TrySetResult() } };
         top.Time = _clock;
         List<Task> runs = [top.RunAsync(), .. plan.Workers.Skip(1).SkipLast(1).Select(worker => Process(plan, hub, files, worker).RunAsync())];
@@ -147,7 +149,8 @@ public class DataAgreementTests
     public async Task A_worker_of_an_earlier_version_takes_part_with_its_own_numbering(int earlier)
     {
         var plan = TestJobs.Flat(2, Rounds, Training);
-        var (hub, files) = (new MemoryHub(), Files(All, All));
+        var hub = new MemoryHub();
+var files = Files(All, All);
         var old = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[earlier].Id], Load = spec => files.LoadAsync(spec, null, default).Result.Rows };
         old.Time = _clock;
 

@@ -71,7 +71,9 @@ public class DataRulesTests : TemporaryFiles
     [InlineData(true)]
     public async Task A_run_keeps_the_rules_of_its_stored_description(bool isApart)
     {
-        var (plan, files, state) = (TestJobs.Flat(2, s_rounds, s_training), new Files(Source()), new MemoryStateStore());
+        var plan = TestJobs.Flat(2, s_rounds, s_training);
+var files = new Files(Source());
+var state = new MemoryStateStore();
         var stored = $$"""
             {"version":1,"label":"state","classes":["{{SplitLoose}}","{{Loose}}","ok"],"labels":"names","scale":1,"standardize":"none",
              "rows":12,"features":[{"column":"heat","kind":"value"}]}
@@ -89,7 +91,8 @@ public class DataRulesTests : TemporaryFiles
     [InlineData(true, 3)]
     public async Task A_trainer_that_needs_no_agreement_keeps_the_rules_of_its_first_start(bool hasBegun, int rows)
     {
-        var (plan, state) = (TestJobs.Flat(1, s_rounds, s_training), new MemoryStateStore());
+        var plan = TestJobs.Flat(1, s_rounds, s_training);
+var state = new MemoryStateStore();
         var files = new Files(Source() with { Features = [new() { Column = "heat" }], ClassNames = [Loose, "ok"] });
         StateChange[] started = hasBegun ? [new("incarnations", "trainer_0", "1"u8.ToArray())] : [];
         await state.CommitAsync(started, TestContext.Current.CancellationToken);

@@ -21,7 +21,8 @@ public class BalanceTests
     [Fact]
     public void Aggregators_of_one_pace_are_done_within_Grahams_bound_of_the_best() => s_fleets.Sample(fleet =>
     {
-        var (guests, hosts) = (Guests(fleet.Work, new double[fleet.Work.Length]), Hosts([.. fleet.Pace.Select(_ => 1.0)]));
+        var guests = Guests(fleet.Work, new double[fleet.Work.Length]);
+var hosts = Hosts([.. fleet.Pace.Select(_ => 1.0)]);
 
         Assert.True(EndOf(guests, hosts) <= Best(guests, hosts) * ((4.0 / 3) - (1.0 / (3 * hosts.Count))) * (1 + 1e-12));
     });
@@ -29,7 +30,8 @@ public class BalanceTests
     [Fact]
     public void Aggregators_of_several_paces_are_done_within_the_bound_for_uniform_machines() => s_fleets.Sample(fleet =>
     {
-        var (guests, hosts) = (Guests(fleet.Work, new double[fleet.Work.Length]), Hosts(fleet.Pace));
+        var guests = Guests(fleet.Work, new double[fleet.Work.Length]);
+var hosts = Hosts(fleet.Pace);
 
         Assert.True(EndOf(guests, hosts) <= Best(guests, hosts) * 2 * hosts.Count / (hosts.Count + 1) * (1 + 1e-12));
     });
@@ -37,9 +39,11 @@ public class BalanceTests
     [Fact]
     public void The_order_of_the_lists_changes_nothing() => s_fleets.Sample(fleet =>
     {
-        var (guests, hosts) = (Guests(fleet.Work, fleet.Ready), Hosts(fleet.Pace));
+        var guests = Guests(fleet.Work, fleet.Ready);
+var hosts = Hosts(fleet.Pace);
 
-        var (forward, backward) = (Balance.Assign(guests, hosts), Balance.Assign([.. guests.AsEnumerable().Reverse()], [.. hosts.AsEnumerable().Reverse()]));
+        var forward = Balance.Assign(guests, hosts);
+var backward = Balance.Assign([.. guests.AsEnumerable().Reverse()], [.. hosts.AsEnumerable().Reverse()]);
 
         Assert.All(hosts, host => Assert.Equal(forward[host.Worker].ToHashSet(), backward[host.Worker].ToHashSet()));
     });

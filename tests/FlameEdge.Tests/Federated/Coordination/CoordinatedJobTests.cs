@@ -97,7 +97,8 @@ public class CoordinatedJobTests
     public async Task A_coordinator_that_comes_back_goes_on_from_its_last_plan_or_without_its_disk_with_one_of_a_new_number(bool hasItsDisk)
     {
         var plan = CoordinatedJobs.Plan(4, 2, Rounds with { Count = 8 }, Training);
-        var (hub, state) = (new MemoryHub(), new MemoryStateStore());
+        var hub = new MemoryHub();
+var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         var second = new TaskCompletionSource();
         var observer = new RecordingObserver
@@ -116,7 +117,11 @@ public class CoordinatedJobTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         var before = await KeptAsync(state);
 
-        state = hasItsDisk ? state : new MemoryStateStore();
+        if (!hasItsDisk)
+{
+state = new MemoryStateStore();
+}
+
         var again = Coordinator().RunAsync(TestContext.Current.CancellationToken);
         second.SetResult();
         await others;

@@ -137,7 +137,8 @@ public class PlannerTests
     public void Whatever_happens_every_trainer_counts_once_and_the_same_measurements_give_the_same_plan() =>
         Gen.Select(Gen.Int[1, 5], Gen.Int[1, 20], Gen.Double[0.01, 30].Array[5], Gen.Double[0, 20].Array[20], Gen.Int[0, 31].Array[8]).Sample((hosts, guests, paces, trainings, faults) =>
         {
-            var (one, two) = (Make(), Make());
+            var one = Make();
+var two = Make();
             foreach (var fault in faults)
             {
                 Play(one, fault);

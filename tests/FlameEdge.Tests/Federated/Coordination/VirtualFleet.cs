@@ -36,7 +36,8 @@ internal sealed class VirtualFleet(int aggregators, int trainers)
         }
 
         State = planner.Decide(planner.Learn(State, seconds, measured), State.Round + 1, [new(hosts, guests)], hosts.Concat(guests).Where(worker => !Away.Contains(worker.Value)).ToHashSet());
-        (seconds, measured) = ([], []);
+        seconds = [];
+measured = [];
         foreach (var (name, members) in State.Assignment)
         {
             List<MeasuredUpdate> updates = [];

@@ -20,7 +20,8 @@ public class FairJobTests
         var plain = await Job(TestJobs.Flat(2, Rounds, Training), new()).RunAsync(TestContext.Current.CancellationToken);
         var fair = await Job(TestJobs.Flat(2, Rounds, Training), Fair).RunAsync(TestContext.Current.CancellationToken);
 
-        var (before, after) = (BiasOf(plain), BiasOf(fair));
+        var before = BiasOf(plain);
+var after = BiasOf(fair);
         // Of the same rows, in another language and in float64.
         Assert.Equal(0.4417, before, 5e-4);
         Assert.Equal(0.1037, after, 5e-4);
@@ -68,13 +69,16 @@ public class FairJobTests
     private static double BiasOf(RecordingObserver observer)
     {
         var values = observer.End!.Model.Values;
-        var (scores, positive, group) = (new List<double>(), new List<bool>(), new List<bool>());
+        var scores = new List<double>();
+var positive = new List<bool>();
+var group = new List<bool>();
         foreach (var id in new[] { TestJobs.Data(0), TestJobs.Data(1) })
         {
             var rows = Rows(id);
             for (var row = 0; row < rows.Count; row++)
             {
-                var (x, y) = (rows.Features.Span[2 * row], rows.Features.Span[(2 * row) + 1]);
+                var x = rows.Features.Span[2 * row];
+var y = rows.Features.Span[(2 * row) + 1];
                 scores.Add(1 / (1 + Math.Exp((x * (values[0] - values[1])) + (y * (values[2] - values[3])) + values[4] - values[5])));
                 positive.Add(rows.Labels.Span[row] == 1);
                 group.Add(x > 0.5f);

@@ -42,7 +42,9 @@ public class FairTrainingTests
         using var trainer = Open();
         using var training = new FairTraining(spec, trainer, Data, 0, Training);
         var known = TermsOf(FairnessSpec.Parity, Logits);
-        var (all, one, two) = (new float[Logits.Length], new float[20], new float[Logits.Length - 20]);
+        var all = new float[Logits.Length];
+var one = new float[20];
+var two = new float[Logits.Length - 20];
 
         training.Slopes(known, [.. Enumerable.Range(0, Data.Count)], Logits, all);
         training.Slopes(known, [.. Enumerable.Range(0, 10)], Logits.AsSpan(0, 20), one);
@@ -59,7 +61,8 @@ public class FairTrainingTests
         using var trainer = Open();
         using var training = new FairTraining(Of(FairnessSpec.Parity), trainer, Data, 0, Training);
 
-        var (expected, result) = (plain.Train(Data, 1, CancellationToken.None), training.Train(default, 1, CancellationToken.None));
+        var expected = plain.Train(Data, 1, CancellationToken.None);
+var result = training.Train(default, 1, CancellationToken.None);
 
         Assert.Equal((expected.Samples, expected.Steps), (result.Samples, result.Steps));
         Assert.Equal(expected.Loss, result.Loss, 1e-6);

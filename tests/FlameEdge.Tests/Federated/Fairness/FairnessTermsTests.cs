@@ -53,7 +53,8 @@ public class FairnessTermsTests
     public void The_mean_of_clients_terms_by_their_rows_is_that_of_all_rows(string fair)
     {
         // The second client has no row of the group, and could tell no bias of its own.
-        var (one, two) = (FairnessTerms.Of(fair, Scores.AsSpan(0, 4), Positive.AsSpan(0, 4), Group.AsSpan(0, 4)), FairnessTerms.Of(fair, Scores.AsSpan(4), Positive.AsSpan(4), Group.AsSpan(4)));
+        var one = FairnessTerms.Of(fair, Scores.AsSpan(0, 4), Positive.AsSpan(0, 4), Group.AsSpan(0, 4));
+var two = FairnessTerms.Of(fair, Scores.AsSpan(4), Positive.AsSpan(4), Group.AsSpan(4));
         var all = FairnessTerms.Of(fair, Scores, Positive, Group);
 
         Assert.Equal(0, two.Bias);

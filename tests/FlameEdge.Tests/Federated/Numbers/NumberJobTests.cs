@@ -106,7 +106,8 @@ public sealed class NumberJobTests : IDisposable
         var observer = await PowerMeters.Job(text).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(("completed", null), (observer.End!.State, observer.End.Reason));
-        var (round, number) = (observer.End.Rounds[^1], Assert.Single(observer.End.Rounds[^1].Numbers!));
+        var round = observer.End.Rounds[^1];
+var number = Assert.Single(observer.End.Rounds[^1].Numbers!);
         Assert.Equal((null, meters.Scored), (round.Accuracy, round.EvaluationRows));
         Assert.Equal(meters.ErrorOf(observer.End.Model.Values, scale), number.Mae, 1e-3);
         Assert.True(number.Mae < factor * meters.LeastSquares(), $"{number.Mae} against {meters.LeastSquares()}");

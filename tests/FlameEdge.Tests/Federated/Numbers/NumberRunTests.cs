@@ -29,7 +29,8 @@ public sealed class NumberRunTests : IDisposable
     [Fact]
     public async Task A_resumed_run_comes_to_the_same_model()
     {
-        var (whole, state) = (await RunAsync(_meters.Text()), new MemoryStateStore());
+        var whole = await RunAsync(_meters.Text());
+var state = new MemoryStateStore();
 
         await RunAsync(_meters.Text(Few), state);
         var resumed = await RunAsync(_meters.Text(), state);
@@ -72,7 +73,9 @@ public sealed class NumberRunTests : IDisposable
     {
         Grow(3);
         var plan = Expansion.Expand(JobTexts.Sound(_meters.Text("\"rounds\": { \"count\": 15, \"quorum\": 3, \"deadline\": \"300ms\" }")));
-        var (hub, scales, first) = (new MemoryHub(), new ConcurrentDictionary<string, NumberLabel>(StringComparer.Ordinal), new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        var hub = new MemoryHub();
+var scales = new ConcurrentDictionary<string, NumberLabel>(StringComparer.Ordinal);
+var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var engine = new SoftmaxEngine { OnRows = (data, _) => scales[data.Name] = data.Measured!.Labels[0] };
         InMemoryJob[] processes = [.. plan.Workers.Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Engine = engine, Datasets = new FileDatasets(new()), Observer = new() { OnRound = _ => first.TrySetResult() } })];
         List<Task> runs = [.. processes.SkipLast(1).Select(process => process.RunAsync(TestContext.Current.CancellationToken))];
@@ -134,7 +137,10 @@ public sealed class NumberRunTests : IDisposable
     // Each worker in a process of its own, as on a fleet.
     private static async Task<(RecordingObserver Observer, byte[] Snapshot)> RunApartAsync(string text, byte[]? start = null)
     {
-        var (hub, state, plan, top) = (new MemoryHub(), new MemoryStateStore(), PlanOf(text), new WorkerId("aggregator_0"));
+        var hub = new MemoryHub();
+var state = new MemoryStateStore();
+var plan = PlanOf(text);
+var top = new WorkerId("aggregator_0");
         var runs = plan.Workers.ToDictionary(worker => worker.Id, worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = new FileDatasets(new()), State = worker.Id == top ? state : new(), Start = worker.Id == top && start is not null ? new StartModel(start) : null });
         await Task.WhenAll(runs.Values.Select(run => run.RunAsync(TestContext.Current.CancellationToken)));
         return (runs[top].Observer, (await RunSnapshot.TakeAsync(state, top, TestContext.Current.CancellationToken))!); // It has rounds.

@@ -84,7 +84,8 @@ public sealed class NumberScoreJobTests : IDisposable
         Assert.Equal(4, observer.Personal.Count);
         Assert.All(observer.Personal.Values, own =>
         {
-            var (mine, shared) = (Assert.Single(own.Own!.Numbers!), Assert.Single(own.Shared!.Numbers!));
+            var mine = Assert.Single(own.Own!.Numbers!);
+var shared = Assert.Single(own.Shared!.Numbers!);
             Assert.Equal(("power", "kW", 6), (mine.Label, mine.Unit, mine.Rows));
             Assert.True(mine.Mae < 0.5 * shared.Mae, $"{mine} against {shared}");
             Assert.InRange(shared.Mae, 50, 2000);

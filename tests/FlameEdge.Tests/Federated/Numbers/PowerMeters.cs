@@ -81,8 +81,12 @@ internal sealed class PowerMeters(string folder, int devices = 4)
     /// <param name="scale">Mean and deviation of the power where the job gives them; else those of the learned rows.</param>
     public double ErrorOf(ReadOnlySpan<float> weights, (double Mean, double Deviation)? scale = null)
     {
-        var (load, outside, power) = (ScaleOf(0), ScaleOf(1), scale ?? ScaleOf(2));
-        var (first, second, bias) = (weights[0], weights[1], weights[2]);
+        var load = ScaleOf(0);
+var outside = ScaleOf(1);
+var power = scale ?? ScaleOf(2);
+        var first = weights[0];
+var second = weights[1];
+var bias = weights[2];
         return ErrorOf(row => power.Mean + (power.Deviation * ((first * (row[0] - load.Mean) / load.Deviation) + (second * (row[1] - outside.Mean) / outside.Deviation) + bias)));
     }
 
@@ -102,7 +106,8 @@ internal sealed class PowerMeters(string folder, int devices = 4)
         var random = new PortableRandom((ulong)device + 1);
         return [.. Enumerable.Range(0, Learned + Held).Select(_ =>
         {
-            var (load, outside) = (5 + (2 * random.Normal()), 10 + (6 * random.Normal()));
+            var load = 5 + (2 * random.Normal());
+var outside = 10 + (6 * random.Normal());
             return new[] { load, outside, 300 + (40 * load) - (8 * outside) + (5 * device) + (8 * random.Normal()), 20 + (0.6 * outside) + (0.5 * random.Normal()) };
         })];
     }

@@ -22,8 +22,12 @@ public class PrivacyGoldenTests
     [MemberData(nameof(AccountantCases))]
     public void Spent_privacy_agrees_in_both_conversions(string name, int index)
     {
-        var (file, item) = (File(name), Case(name, index));
-        var (q, sigma, steps, delta) = (item.Number("q"), item.Number("sigma"), item.Whole("steps"), item.Number("delta"));
+        var file = File(name);
+var item = Case(name, index);
+        var q = item.Number("q");
+var sigma = item.Number("sigma");
+var steps = item.Whole("steps");
+var delta = item.Number("delta");
         Assert.Equal(file.Doubles("orders"), RdpAccountant.DefaultOrders);
         var accountant = new RdpAccountant(q, sigma);
 
@@ -76,7 +80,8 @@ public class PrivacyGoldenTests
     {
         var budget = Case(name, index, "budgets_by_the_improved_conversion");
         var accountant = new RdpAccountant(budget.Number("q"), budget.Number("sigma"));
-        var (steps, delta) = (budget.Whole("largest_steps"), budget.Number("delta"));
+        var steps = budget.Whole("largest_steps");
+var delta = budget.Number("delta");
 
         Assert.Equal(steps, accountant.LargestSteps(budget.Number("budget_epsilon"), delta));
 
@@ -88,7 +93,8 @@ public class PrivacyGoldenTests
     [MemberData(nameof(DpCases))]
     public void Clipped_and_noised_averages_agree(string name, int index)
     {
-        var (updates, item) = (File(name).Rows("updates"), Case(name, index));
+        var updates = File(name).Rows("updates");
+var item = Case(name, index);
         var mechanism = new DpFedAvg(item.Number("clip_S"), item.Number("noise_multiplier_z"));
         var server = item.GetProperty("server_side");
         Assert.Equal(server.Number("noise_std_on_the_sum"), mechanism.SumDeviation, 1e-12);
@@ -120,7 +126,8 @@ public class PrivacyGoldenTests
     public void Masked_uploads_and_recovered_sums_agree_to_the_bit(string name, int index)
     {
         var item = Case(name, index);
-        var (clients, length) = (item.Whole("clients"), item.Whole("length"));
+        var clients = item.Whole("clients");
+var length = item.Whole("length");
         var ring = new MaskedRing(item.Whole("modulus_bits"), item.Whole("fixed_point_bits"));
         var pairs = item.GetProperty("pairwise_masks").EnumerateArray().ToDictionary(pair => (pair.Whole("low"), pair.Whole("high")), pair => Numbers(pair.GetProperty("mask")));
         var selves = item.GetProperty("self_masks").EnumerateArray().Select(Numbers).ToList();

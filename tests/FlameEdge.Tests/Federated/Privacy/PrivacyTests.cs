@@ -14,7 +14,8 @@ public class PrivacyTests
         for (var order = 2; order <= 64; order++)
         {
             // A = Σ C(α, k) (1 − q)^(α − k) q^k e^((k² − k) / (2σ²)), in logarithms.
-            var (logs, logChoose) = (new List<double>(), 0.0);
+            var logs = new List<double>();
+var logChoose = 0.0;
             for (var k = 0; k <= order; k++)
             {
                 logs.Add(logChoose + ((order - k) * Math.Log(1 - q)) + (k * Math.Log(q)) + (((k * k) - k) / (2 * sigma * sigma)));
@@ -87,7 +88,8 @@ public class PrivacyTests
 
         Assert.Throws<ArgumentException>(() => ring.Encode([limit * 1.01f], 4, new ulong[1]));
         Assert.Throws<ArgumentException>(() => ring.Encode([float.NaN], 4, new ulong[1]));
-        var (sum, one) = (new ulong[1], new ulong[1]);
+        var sum = new ulong[1];
+var one = new ulong[1];
         for (var client = 0; client < 4; client++)
         {
             ring.Encode([-limit], 4, one);

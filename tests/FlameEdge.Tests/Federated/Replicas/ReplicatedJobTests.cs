@@ -66,10 +66,12 @@ public class ReplicatedJobTests
     public async Task The_trainers_of_a_replica_that_dies_go_to_the_others_and_come_back_with_it(string top, string middle)
     {
         var plan = ReplicatedJobs.Plan(8, 2, Rounds with { Count = 60 }, Training, top, middle);
-        var (hub, state) = (new MemoryHub(), new MemoryStateStore());
+        var hub = new MemoryHub();
+var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         var died = new TaskCompletionSource();
-        var (back, backIn) = (new TaskCompletionSource(), 0);
+        var back = new TaskCompletionSource();
+var backIn = 0;
         var observer = new RecordingObserver
         {
             OnRound = round =>
@@ -81,7 +83,11 @@ public class ReplicatedJobTests
                     died.Task.Wait(Eventually.Limit);
                 }
 
-                backIn = backIn == 0 && round.Round > 6 && Counted(round).Exists(verdict => verdict.Via == Second.Value) ? round.Round : backIn;
+                if (backIn == 0 && round.Round > 6 && Counted(round).Exists(verdict => verdict.Via == Second.Value))
+{
+backIn = round.Round;
+}
+
                 if (round.Round == 7)
                 {
                     back.Task.Wait(Eventually.Limit);

@@ -62,7 +62,8 @@ public class SampledJobTests
     [Fact]
     public async Task An_aggregator_that_was_stopped_goes_on_with_its_threshold_and_deadline()
     {
-        var (state, sampler) = (new MemoryStateStore(), new SamplerSpec { Window = 1, LossStep = 0.25 });
+        var state = new MemoryStateStore();
+var sampler = new SamplerSpec { Window = 1, LossStep = 0.25 };
         await Job(Flat(3, sampler, Rounds), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(clock);
         var kept = await StateOf(state, Top);
         Assert.Equal((3, 3), (kept!.Round, kept.Speeds.Count));
@@ -80,7 +81,8 @@ public class SampledJobTests
     [Fact]
     public async Task Who_takes_a_run_over_takes_threshold_and_deadline_over()
     {
-        var (first, second) = (new MemoryStateStore(), new MemoryStateStore());
+        var first = new MemoryStateStore();
+var second = new MemoryStateStore();
         await Job(Flat(2, Steady, Rounds), new(), first).RunAsync(TestContext.Current.CancellationToken);
 
         var snapshot = await RunSnapshot.TakeAsync(first, Top, CancellationToken.None);
@@ -93,7 +95,8 @@ public class SampledJobTests
     [Fact]
     public async Task In_a_tree_each_aggregator_steers_the_clients_below_it()
     {
-        var (state, plan) = (new MemoryStateStore(), TestJobs.Tree(4, 2, Rounds, Training));
+        var state = new MemoryStateStore();
+var plan = TestJobs.Tree(4, 2, Rounds, Training);
         var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal("completed", observer.End!.State);
@@ -108,7 +111,8 @@ public class SampledJobTests
     [Fact]
     public async Task Replicas_steer_the_clients_that_chose_them()
     {
-        var (state, plan) = (new MemoryStateStore(), ReplicatedJobs.Plan(4, 2, Rounds, Training));
+        var state = new MemoryStateStore();
+var plan = ReplicatedJobs.Plan(4, 2, Rounds, Training);
         var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal("completed", observer.End!.State);

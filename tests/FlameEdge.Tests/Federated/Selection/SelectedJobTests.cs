@@ -39,7 +39,8 @@ public class SelectedJobTests
     [Fact]
     public async Task The_same_job_chooses_the_same_ones()
     {
-        var (one, two) = (await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync(), await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync());
+        var one = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
+var two = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
 
         Assert.Equal(one.Rounds.Select(Chosen), two.Rounds.Select(Chosen));
         Assert.Equal(one.End!.Model.ContentHash(), two.End!.Model.ContentHash());

@@ -89,7 +89,9 @@ public class SelectorGoldenTests
     public void Power_of_choice_takes_the_largest_losses_of_the_drawn(string name, int index)
     {
         var item = Case(name, index);
-        var (all, drawn, count) = (Choices(item), item.Whole("candidates_d"), item.Whole("selected_m"));
+        var all = Choices(item);
+var drawn = item.Whole("candidates_d");
+var count = item.Whole("selected_m");
         var given = item.Wholes("given_candidate_set").Select(id => all[id]).ToList();
 
         Assert.Equal(item.Wholes("selected_in_order"), new PowerOfChoiceSelector(drawn, count, 0).Choose(given).Select(Id));

@@ -9,7 +9,10 @@ internal sealed class LimitModel : IWindowClassifier
 {
     private readonly float limit;
 
-    private LimitModel(string[] parts) => (limit, Classes) = (float.Parse(parts[0], CultureInfo.InvariantCulture), parts[1..]);
+    private LimitModel(string[] parts) {
+limit = float.Parse(parts[0], CultureInfo.InvariantCulture);
+Classes = parts[1..];
+}
 
     public IReadOnlyList<string> Classes { get; }
 

@@ -21,7 +21,8 @@ public sealed class AlarmNumberTests
     public async Task The_message_has_the_digits_too()
     {
         var agent = PlayedRoom.Of(silentAfter: "never");
-        var (step, count) = (TimeSpan.FromMinutes(20), 0);
+        var step = TimeSpan.FromMinutes(20);
+var count = 0;
         await agent.PlayAsync(TimeSpan.FromHours(26), step, () => agent.Measure(100_000 + (count++ % 2)));
 
         await agent.PlayAsync(2 * step, step, () => agent.Measure(104_321));

@@ -115,7 +115,8 @@ public sealed class BlindDeviceTests
     public async Task The_last_value_is_not_judged_for_ever()
     {
         var agent = Of(silentAfter: "1h");
-        var (step, count) = (TimeSpan.FromMinutes(10), 0);
+        var step = TimeSpan.FromMinutes(10);
+var count = 0;
         await agent.PlayAsync(TimeSpan.FromDays(2), step, () => agent.Measure(4 + (count++ % 5 * 0.1f)));
         await agent.PlayAsync(2 * step, step, () => agent.Measure(12));
         Assert.Equal("unusual", agent.Alarm("a")?.Kind);

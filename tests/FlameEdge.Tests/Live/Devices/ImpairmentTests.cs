@@ -38,7 +38,8 @@ public sealed class ImpairmentTests
         var played = new PlayedMonitor();
         played.Monitor.Impair(Why);
         played.Play(Moment);
-        var (time, posts) = (played.Alarm("all")?.Time, played.Posts);
+        var time = played.Alarm("all")?.Time;
+var posts = played.Posts;
 
         played.Monitor.Impair(Why);
         played.Play(Moment);

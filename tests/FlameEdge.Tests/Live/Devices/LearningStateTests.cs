@@ -20,7 +20,8 @@ public sealed class LearningStateTests
     public async Task Learning_ends_when_the_state_has_announced_it(int minutesApart, int hours)
     {
         var saw = await StartAsync();
-        var (step, windows) = (TimeSpan.FromMinutes(minutesApart), 0);
+        var step = TimeSpan.FromMinutes(minutesApart);
+var windows = 0;
         var end = saw.Now + step + TimeSpan.FromHours(hours);
         Task PlayAsync(TimeSpan length) => saw.Run.PlayAsync(length, step, (Level, () => [Healthy + (++windows % 5 * 0.01f), 63]));
 

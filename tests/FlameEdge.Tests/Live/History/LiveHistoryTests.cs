@@ -13,7 +13,9 @@ public sealed class LiveHistoryTests
     public async Task A_device_that_comes_and_goes_leaves_seven_days_on_disk()
     {
         var history = new LiveHistory(state, "presses", ["x mean"]);
-        var (random, now, times) = (new Random(1), Start, new List<DateTimeOffset>());
+        var random = new Random(1);
+var now = Start;
+var times = new List<DateTimeOffset>();
         while (now < Start.AddDays(60))
         {
             now += TimeSpan.FromMinutes(random.Next(1, 60));

@@ -96,7 +96,8 @@ public sealed class AlarmBookTests : IDisposable
     [Fact]
     public void Devices_that_keep_their_alarm_after_that_of_all_are_reported_a_minute_later()
     {
-        var (first, second) = (NotifyBench.Source("cnc-1"), NotifyBench.Source("cnc-2"));
+        var first = NotifyBench.Source("cnc-1");
+var second = NotifyBench.Source("cnc-2");
         Take(0, Alarm("silent", 0));
         var silent = Alarm("silent", 0);
         Assert.Equal("began silent", Change(0.1, new(s_all, silent), new(first, null) { IsCovered = true }));

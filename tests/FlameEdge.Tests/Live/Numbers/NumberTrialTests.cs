@@ -42,7 +42,8 @@ public sealed class NumberTrialTests
     public async Task The_model_of_a_job_is_tried_for_a_day(float factor, bool takesOver)
     {
         byte[] first = FactorModel.File(9), second = FactorModel.File(factor);
-        var (run, turn) = (new PlayedRun(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = "load" }, open: FactorModel.Open), 0);
+        var run = new PlayedRun(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = "load" }, open: FactorModel.Open);
+var turn = 0;
         await OfferAsync(run, first);
         await PlayAsync(TimeSpan.FromHours(1));
         await OfferAsync(run, second);

@@ -36,7 +36,9 @@ public sealed class QuestionsOfWeeksTests
         var played = new PlayedMonitor(new MonitorSettings { Dataset = "presses", SilentAfter = "never" });
         played.Monitor.Model.Use(new ByConfidence());
         played.Monitor.Requests.BeginToAsk(new());
-        var (random, asked, open) = (new Random(1), new int[days], new Dictionary<string, string>());
+        var random = new Random(1);
+var asked = new int[days];
+var open = new Dictionary<string, string>();
         for (var minute = 0; minute < days * 24 * 60; minute += 5)
         {
             played.Time.Advance(TimeSpan.FromMinutes(5));

@@ -116,7 +116,13 @@ public sealed class ExactMomentsTests
         private readonly double[] _values;
 
         [System.Diagnostics.CodeAnalysis.SetsRequiredMembers]
-        public Column(double[] values) => (_values, Name, SampleShape, ClassCount, Labels) = (values, "column", [1], 1, new int[values.Length]);
+        public Column(double[] values) {
+_values = values;
+Name = "column";
+SampleShape = [1];
+ClassCount = 1;
+Labels = new int[values.Length];
+}
 
         public override void Read(int row, Span<double> features) => features[0] = _values[row];
     }

@@ -20,7 +20,8 @@ public class IdxLoadingTests : TemporaryFiles
     [Fact]
     public void A_packed_file_equals_the_plain_one()
     {
-        var (images, labels) = (Idx(FourPixelsTwice, 2, 4), Idx([0, 1], 2));
+        var images = Idx(FourPixelsTwice, 2, 4);
+var labels = Idx([0, 1], 2);
 
         var packed = Load(Idx(Packed(images), Packed(labels), ".gz"));
 
@@ -49,7 +50,8 @@ public class IdxLoadingTests : TemporaryFiles
     [Fact]
     public void Broken_files_are_refused()
     {
-        var (images, labels) = (Idx(FourPixelsTwice, 2, 2, 2), Idx([0, 1], 2));
+        var images = Idx(FourPixelsTwice, 2, 2, 2);
+var labels = Idx([0, 1], 2);
         byte[] badMagic = [1, .. images[1..]];
 
         Assert.Contains("starts with 01000803", Refused(Idx(badMagic, labels)), StringComparison.Ordinal);

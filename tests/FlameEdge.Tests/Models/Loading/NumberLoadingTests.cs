@@ -63,7 +63,8 @@ public class NumberLoadingTests : TemporaryFiles
     {
         var dataset = Dataset(Hours([.. Enumerable.Range(0, 23)]) with { Ahead = TimeSpan.FromHours(3), Lags = [TimeSpan.Zero] }) with { HoldOut = 0.25 };
 
-        var (learned, held) = (s_loader.Load(dataset), s_loader.Load(dataset with { IsScored = true }));
+        var learned = s_loader.Load(dataset);
+var held = s_loader.Load(dataset with { IsScored = true });
 
         // 20 rows have a label; the last 5 of them, 15 to 19, are held out. So nothing from 15 on may be learned.
         Assert.Equal([3, 14], [learned.Measured!.Values.Span[0], learned.Measured.Values.Span[^1]]);
@@ -101,7 +102,8 @@ public class NumberLoadingTests : TemporaryFiles
     [InlineData("year,month,day\n2025,1,3;2025,1,4;2025,1,5")]
     public void Times_are_read_as_people_write_them(string text)
     {
-        var (columns, rows) = (text.Split('\n')[0], text.Split('\n')[1].Split(';'));
+        var columns = text.Split('\n')[0];
+var rows = text.Split('\n')[1].Split(';');
         var path = Write("times.csv", $"{columns},x\n{string.Join('\n', rows.Select((row, index) => $"{row},{index}"))}\n");
         var source = new SourceSpec { Format = "csv", Paths = [path], Label = "x", PredictsNumbers = true, Ahead = TimeSpan.FromDays(1), Lags = [TimeSpan.Zero], Time = columns.Split(',') };
 

@@ -44,7 +44,8 @@ public sealed class ReadingBudgetTests : TemporaryFiles
     {
         var text = Repeated("x,y,z,state\n", "1,2,3,a\n4,5,6,b\n", 40_000);
         string[] paths = [.. Enumerable.Range(0, 4).Select(file => Write($"day-{file}.csv", text))];
-        var (loader, token) = (new DatasetLoader(), TestContext.Current.CancellationToken);
+        var loader = new DatasetLoader();
+var token = TestContext.Current.CancellationToken;
 
         Assert.Equal(80_000, (await LoadAsync(Csv(paths[0]))).Count);
         var error = await Assert.ThrowsAsync<DatasetException>(() => LoadAsync(Csv(paths)));
@@ -58,7 +59,8 @@ public sealed class ReadingBudgetTests : TemporaryFiles
     [Fact]
     public void A_call_reads_by_itself_if_the_worker_that_it_waited_for_is_stopped()
     {
-        var (dataset, calls) = (Csv(Write("rows.csv", "x,state\n1,a\n2,b\n")), 0);
+        var dataset = Csv(Write("rows.csv", "x,state\n1,a\n2,b\n"));
+var calls = 0;
 
         var rows = new DatasetLoader().Read(
             dataset,

@@ -9,7 +9,8 @@ public class SharedLoadingTests : TemporaryFiles
     [Fact]
     public void Ten_trainers_at_once_read_a_source_once()
     {
-        var (cache, made) = (new SharedCache(1000), 0);
+        var cache = new SharedCache(1000);
+var made = 0;
 
         Parallel.For(0, 10, _ => cache.Get("source", () => { Interlocked.Increment(ref made); return new object(); }, _ => 10));
 
@@ -19,7 +20,8 @@ public class SharedLoadingTests : TemporaryFiles
     [Fact]
     public void The_least_recently_used_leaves_when_memory_is_full()
     {
-        var (cache, made) = (new SharedCache(100), new List<string>());
+        var cache = new SharedCache(100);
+var made = new List<string>();
         void Get(string key) => cache.Get(key, () => { made.Add(key); return key; }, _ => 40);
 
         foreach (var key in new[] { "a", "b", "a", "c", "a", "b" })

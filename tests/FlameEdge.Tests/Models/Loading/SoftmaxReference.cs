@@ -54,7 +54,8 @@ internal sealed class SoftmaxReference
     private (double Accuracy, double Loss, double Norm) Score(Dataset test, double[][] columns)
     {
         var probabilities = Probabilities(columns, _parameters);
-        var (right, loss) = (0, 0.0);
+        var right = 0;
+var loss = 0.0;
         var row = new double[_classes];
         for (var i = 0; i < test.Count; i++)
         {

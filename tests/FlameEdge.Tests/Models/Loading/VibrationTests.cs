@@ -36,7 +36,8 @@ public class VibrationTests : TemporaryFiles
     [Fact]
     public void Held_out_windows_are_others_and_show_every_class_equally_often()
     {
-        var (own, heldOut) = (Load(Source(("windows", 40))), Load(Source(("windows", 40), ("test", 1))));
+        var own = Load(Source(("windows", 40)));
+var heldOut = Load(Source(("windows", 40), ("test", 1)));
 
         Assert.Equal([10, 10, 10, 10], ReferenceSpecs.ClassCounts(heldOut));
         Assert.Empty(own.Features.ToArray().Intersect(heldOut.Features.ToArray()));

@@ -117,8 +117,10 @@ public sealed class PayloadPropertyTests
     // The last of repeated members counts, and one value stands beside an array. Null where the object has to be a fault.
     private static double[][]? ExpectedOf(Member[] members)
     {
-        var (x, y) = (members.LastOrDefault(static member => member.Key == "x")?.Values, members.LastOrDefault(static member => member.Key == "y")?.Values);
-        (x, y) = (x ?? [double.NaN], y ?? [double.NaN]);
+        var x = members.LastOrDefault(static member => member.Key == "x")?.Values;
+var y = members.LastOrDefault(static member => member.Key == "y")?.Values;
+        x = x ?? [double.NaN];
+y = y ?? [double.NaN];
         if ((x.Length > 1 && y.Length > 1 && x.Length != y.Length) || x.Concat(y).All(double.IsNaN))
         {
             return null;

@@ -97,7 +97,8 @@ public sealed class PayloadReaderTests
     public void The_label_of_each_message_comes_along()
     {
         var settings = Json("x");
-        (settings.Classes, settings.Label.Field) = (["ok", "3"], "machine.status");
+        settings.Classes = ["ok", "3"];
+settings.Label.Field = "machine.status";
 
         var (samples, _) = Read(settings, """{"x":1,"machine":{"status":"ok"}}{"x":1,"machine":{"status":3}}{"x":1,"machine":{"status":null}}{"x":1}""");
 
@@ -151,7 +152,8 @@ public sealed class PayloadReaderTests
     public void Lines_of_csv_under_different_labels_are_apart()
     {
         var settings = Csv();
-        (settings.Classes, settings.Label.Field) = (["good", "bad"], "note");
+        settings.Classes = ["good", "bad"];
+settings.Label.Field = "note";
 
         var (samples, _) = Read(settings, "0,good,1\n1000,good,\n2026-01-05T08:00:11Z,bad,3\n");
 

@@ -45,7 +45,8 @@ public class CodecGoldenTests
         {
             var block = item.GetProperty("block").GetInt32();
             var values = Floats(item.GetProperty("values"));
-            var (scales, codes) = (Floats(item.GetProperty("scales")), item.GetProperty("codes").EnumerateArray().Select(code => code.GetInt32()).ToArray());
+            var scales = Floats(item.GetProperty("scales"));
+var codes = item.GetProperty("codes").EnumerateArray().Select(code => code.GetInt32()).ToArray();
             var uncertain = item.GetProperty("codes_that_may_differ_by_one").EnumerateArray().Select(index => index.GetInt32()).ToHashSet();
             var format = new Int8Values(block);
             var bytes = new byte[format.BytesOf(values.Length)];
@@ -93,7 +94,8 @@ public class CodecGoldenTests
     {
         foreach (var item in Cases("error-feedback.json", "top_k"))
         {
-            var (length, count) = (item.GetProperty("length").GetInt32(), item.GetProperty("k").GetInt32());
+            var length = item.GetProperty("length").GetInt32();
+var count = item.GetProperty("k").GetInt32();
             var codec = new UpdateCodec(new Float32Values(), (double)count / length);
             var error = new float[length];
             foreach (var step in item.GetProperty("steps").EnumerateArray())

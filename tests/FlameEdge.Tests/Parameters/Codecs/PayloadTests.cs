@@ -44,7 +44,8 @@ public class PayloadTests
         var codec = CodecCases.All[name];
         var values = Enumerable.Range(0, Long).Select(i => ((i * 7919 % 20011) / 1000f) - 10f).ToArray();
         var bytes = CodecCases.Encode(codec, values);
-        var (folded, added) = (new ExactSum(Long, SumStep.For(100, 64)), new ExactSum(Long, SumStep.For(100, 64)));
+        var folded = new ExactSum(Long, SumStep.For(100, 64));
+var added = new ExactSum(Long, SumStep.For(100, 64));
 
         foreach (var piece in new[] { bytes.Length, 1000, 17 })
         {

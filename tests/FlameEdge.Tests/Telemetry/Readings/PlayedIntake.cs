@@ -86,7 +86,11 @@ internal sealed class PlayedIntake : IWindowObserver
     /// <summary>Starts a new intake with what is stored, perhaps with other keys or another clock.</summary>
     public Task StartAsync(string? keys = null, TimeProvider? clock = null)
     {
-        Settings = keys is null ? Settings : Assert.Single(Read(keys).Sources);
+        if (keys is not null)
+{
+Settings = Assert.Single(Read(keys).Sources);
+}
+
         Intake = new(Settings, clock ?? Clock, Log.Add) { Observer = Intake.Observer };
         _store = new(State, Settings, Intake, clock ?? Clock);
         return _store.LoadAsync(Rows.Count, TestContext.Current.CancellationToken);

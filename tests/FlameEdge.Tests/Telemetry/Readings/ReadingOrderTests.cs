@@ -23,7 +23,8 @@ public sealed class ReadingOrderTests
         Gen.Select(Gen.Double[0, 3.9], Gen.Int[0, 5], Gen.Double[0, 20]).Array[60].Sample(
             disturbances =>
             {
-                var (calm, disturbed) = (new PlayedIntake($"{Timed},{window}"), new PlayedIntake($"{Timed},{window}"));
+                var calm = new PlayedIntake($"{Timed},{window}");
+var disturbed = new PlayedIntake($"{Timed},{window}");
                 var arrivals = Enumerable.Range(0, 5).Select(static minute => (Minute: minute, At: (double)minute)).ToList();
                 foreach (var (index, (delay, repeat, later)) in disturbances.Index())
                 {
@@ -54,7 +55,8 @@ public sealed class ReadingOrderTests
     [Fact]
     public async Task A_reading_after_a_lost_one_waits_only_five_seconds()
     {
-        var (feed, clock) = (new TestFeed(), new TestClock());
+        var feed = new TestFeed();
+var clock = new TestClock();
         await using var collector = new TelemetryCollector(feed, new MemoryStateStore(), clock, static _ => { });
         await collector.ApplyAsync(PlayedIntake.Read(Single).Sources, TestContext.Current.CancellationToken);
 

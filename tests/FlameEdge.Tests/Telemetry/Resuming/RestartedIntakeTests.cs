@@ -25,7 +25,9 @@ public sealed class RestartedIntakeTests
     public async Task Restarts_between_any_two_messages_change_no_window(string keys)
     {
         keys += ",'filter':'s/+','deviceLevel':1,'fields':['v','w'],'features':['mean','max']";
-        var (calm, disturbed, random) = (new PlayedIntake(keys), new PlayedIntake(keys), new PortableRandom(7));
+        var calm = new PlayedIntake(keys);
+var disturbed = new PlayedIntake(keys);
+var random = new PortableRandom(7);
         for (var step = 0; step < 200; step++)
         {
             var value = random.Below(3) == 0 ? string.Empty : $"'v':{random.Below(100)},";
@@ -203,14 +205,16 @@ public sealed class RestartedIntakeTests
         var played = new PlayedIntake("'filter':'+','deviceLevel':0,'fields':['v'],'features':['mean'],'window':{'samples':4000}");
         var many = $"{{'v':[{string.Join(',', Enumerable.Repeat(1, 3999))}]}}";
         Enumerable.Range(0, 255).ToList().ForEach(device => played.Send($"{device}", many));
-        var (written, last) = (0L, Array.Empty<byte>());
+        var written = 0L;
+var last = Array.Empty<byte>();
         for (var minute = 0; minute < 120; minute++)
         {
             played.Send("small", "{'v':1}");
             played.Pass(60);
             await played.SaveAsync();
             var json = Assert.Single(await StoredAsync(played)).Value;
-            (written, last) = (written + (json.SequenceEqual(last) ? 0 : json.Length), json);
+            written = written + (json.SequenceEqual(last) ? 0 : json.Length);
+last = json;
         }
 
         Assert.InRange(written - last.Length, last.Length, 120 * (32 << 10));

@@ -43,7 +43,11 @@ internal static class ReductionCases
         {
             var x = reverse ? t[0].flip([axis]) : t[0];
             var sum = x.cumsum(axis);
-            sum = exclusive ? sum - x : sum;
+            if (exclusive)
+{
+sum = sum - x;
+}
+
             return reverse ? sum.flip([axis]) : sum;
         });
 

@@ -74,7 +74,9 @@ internal static class WholeNetCases
         {
             var x = g.Op("Gather", v[0], g.Integers(s_tokens).Reshape(2, 5)) + v[1];
             var parts = g.Op("Split", 3, [g.Op("MatMul", Norm(x, 10), v[2]) + v[3]], A("axis", -1));
-            var (query, key, value) = (Heads(parts[0], 0, 2, 1, 3), Heads(parts[1], 0, 2, 3, 1), Heads(parts[2], 0, 2, 1, 3));
+            var query = Heads(parts[0], 0, 2, 1, 3);
+var key = Heads(parts[1], 0, 2, 3, 1);
+var value = Heads(parts[2], 0, 2, 1, 3);
             var attention = g.Op("Softmax", [0.5f * g.Op("MatMul", query, key)], A("axis", -1));
             var mixed = g.Op("MatMul", attention, value).Transpose(0, 2, 1, 3).Reshape(0, 0, 8);
             x += g.Op("MatMul", mixed, v[4]) + v[5];

@@ -31,7 +31,9 @@ internal sealed record DatasetCard(string Name, IReadOnlyList<string> Files, IRe
     /// <summary>Classes of the five sites: the target knows the base classes, site 1 all new ones and is the right helper, site 2 none, sites 3 and 4 one each where there are two.</summary>
     public static IReadOnlyList<IReadOnlyList<int>> SiteClasses(StreamRoles roles)
     {
-        var (fresh, known, extra) = (roles.New, roles.Base, roles.Extra);
+        var fresh = roles.New;
+var known = roles.Base;
+var extra = roles.Extra;
         // Where there is one new class only (ordered bands) a helper knows all classes, and one of the others none of the new.
         var most = fresh.Count == 1 ? known.Count : known.Count > 3 ? 4 : 2;
         return

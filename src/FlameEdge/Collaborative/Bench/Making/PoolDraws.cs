@@ -30,7 +30,8 @@ internal static class PoolDraws
         var known = DatasetCard.SiteClasses(roles);
         var dealt = shares.Select(_ => new List<int>()).ToArray();
         random.Shuffle(train);
-        var (site, upTo) = (0, shares[0] * train.Length);
+        var site = 0;
+var upTo = shares[0] * train.Length;
         foreach (var (place, row) in train.Index())
         {
             while (place >= upTo && site < shares.Length - 1)

@@ -21,7 +21,9 @@ internal sealed class AgentFigures
     /// <param name="first">Its first figures.</param>
     public AgentFigures(AgentMetrics first)
     {
-        (Last, bytesToday, incarnation) = (first, first.BytesToday, first.Incarnation);
+        Last = first;
+bytesToday = first.BytesToday;
+incarnation = first.Incarnation;
         windows = first.Windows ?? windows;
     }
 
@@ -39,6 +41,9 @@ internal sealed class AgentFigures
             }
         }
 
-        (Last, bytesToday, incarnation, windows) = (metrics, metrics.BytesToday, metrics.Incarnation, metrics.Windows ?? windows);
+        Last = metrics;
+bytesToday = metrics.BytesToday;
+incarnation = metrics.Incarnation;
+windows = metrics.Windows ?? windows;
     }
 }

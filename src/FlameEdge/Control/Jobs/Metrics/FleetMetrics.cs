@@ -49,7 +49,8 @@ internal sealed class FleetMetrics(int most, Action wake)
     {
         if (!IsWanted)
         {
-            (figures, countedAt) = (null, null);
+            figures = null;
+countedAt = null;
         }
         else if (countedAt is { } last && last + Pause > now.Own)
         {
@@ -57,7 +58,8 @@ internal sealed class FleetMetrics(int most, Action wake)
         }
         else
         {
-            (figures, countedAt) = (FleetFigures.Of(core, now, measured, most), now.Own);
+            figures = FleetFigures.Of(core, now, measured, most);
+countedAt = now.Own;
         }
     }
 

@@ -15,7 +15,8 @@ internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
             return [refusal];
         }
 
-        var (birth, limits) = (offer.Birth, offer.Birth.Limits);
+        var birth = offer.Birth;
+var limits = offer.Birth.Limits;
         var left = limits with
         {
             MemoryBytes = Fitness.MemoryOf(birth) - offer.MemoryTaken,

@@ -36,7 +36,8 @@ internal sealed class JobRuns
     {
         if (Trial?.Checkpoint == checkpoint)
         {
-            (Trial.IsMade, Trial.Model) = (true, model);
+            Trial.IsMade = true;
+Trial.Model = model;
             return true;
         }
 
@@ -56,7 +57,10 @@ internal sealed class JobRuns
 
     /// <summary>Ends the trial.</summary>
     /// <param name="why">Why the model does not count; null where it does.</param>
-    public void EndTrial(string? why) => (Trial, Refused) = (null, why);
+    public void EndTrial(string? why) {
+Trial = null;
+Refused = why;
+}
 
     /// <summary>Goes back to the model before the last one; false where there is none.</summary>
     public bool TakeBack()

@@ -40,7 +40,10 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         }
         else if (note.Trial is { Until: { } until } && note.Trial.Model == tried)
         {
-            trial.Until = trial.Until > until ? trial.Until : until;
+            if (!(trial.Until > until))
+{
+trial.Until = until;
+}
         }
     }
 
@@ -108,7 +111,8 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
 
     private void Judge(JobRecord record, JobRuns runs, FleetTrial trial, bool isUsed, Moment now, Effects effects)
     {
-        var (taken, refused) = (trial.Agents.Count(trial.Taken.Contains), trial.Agents.Count(trial.Refused.ContainsKey));
+        var taken = trial.Agents.Count(trial.Taken.Contains);
+var refused = trial.Agents.Count(trial.Refused.ContainsKey);
         var isOver = now.World - trial.Since >= Longest;
         if (trial.Model is { } model && record.LeftModels.Contains(model))
         {

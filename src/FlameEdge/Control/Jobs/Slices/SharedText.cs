@@ -58,7 +58,8 @@ internal sealed record SharedText(JsonElement Text, IReadOnlyDictionary<string, 
         var kept = new HashSet<(string Settings, (RoleName, GroupName) Use)>();
         foreach (var entry in entries.EnumerateArray().Where(entry => IsPlain(entry) && uses.Contains(NameOf(entry))))
         {
-            var (name, settings) = (NameOf(entry), SettingsOf(entry));
+            var name = NameOf(entry);
+var settings = SettingsOf(entry);
             var count = kept.Count;
             kept.UnionWith(uses[name].Select(use => (settings, use)));
             firsts.TryAdd(settings, name);

@@ -20,7 +20,10 @@ internal static class CatchUp
 
         if (former is { State: JobPhase.Completed or JobPhase.Failed or JobPhase.Stopped } && former.Generation == record.Generation)
         {
-            (record.Outcome, record.OverSince, record.Reason, record.Round) = (former.State, now.World, former.Reason, former.Round);
+            record.Outcome = former.State;
+record.OverSince = now.World;
+record.Reason = former.Reason;
+record.Round = former.Round;
             record.Workers.ForEach(static worker => worker.Phase = WorkPhase.Done);
             return;
         }
@@ -56,9 +59,16 @@ internal static class CatchUp
 
     private static void Place(JobRecord record, WorkerRecord worker, string agent, int attempt, TaskJob? task, Moment now)
     {
-        (worker.Agent, worker.Attempt) = (agent, attempt);
-        (worker.BeganAt, worker.BeganAfterRound, worker.DoneSince, worker.WasShort) = (now.World, record.Round, null, false);
-        (worker.Phase, worker.Why, worker.RetryAt, worker.IsLeaving) = (null, null, null, false);
+        worker.Agent = agent;
+worker.Attempt = attempt;
+        worker.BeganAt = now.World;
+worker.BeganAfterRound = record.Round;
+worker.DoneSince = null;
+worker.WasShort = false;
+        worker.Phase = null;
+worker.Why = null;
+worker.RetryAt = null;
+worker.IsLeaving = false;
 
         // A worker without data is leased from its beginning. Others count as leased when their agent has confirmed it.
         worker.IsLeaseSure = worker.Dataset is null;

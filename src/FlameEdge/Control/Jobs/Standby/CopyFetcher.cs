@@ -81,7 +81,9 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
                 parts.Log.LogCopied(active, list.Jobs.Count);
             }
 
-            (_held, _source, _fault) = (hash, active, null);
+            _held = hash;
+_source = active;
+_fault = null;
             await AnnounceAsync(cancellationToken);
         }
 

@@ -76,7 +76,8 @@ internal sealed class CopyServer(ControllerParts parts, IChannelBackend backend)
         if (hasNewcomer || isUrgent || isOutdated || (isReady && now >= _offeredAt + s_pause))
         {
             _offers = [.. _offers.TakeLast(KeptLists - 1), await ListAsync(cancellationToken)];
-            (_offeredAt, _hasChanged) = (now, false);
+            _offeredAt = now;
+_hasChanged = false;
         }
         else if (isReady)
         {

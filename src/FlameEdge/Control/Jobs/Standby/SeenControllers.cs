@@ -56,7 +56,11 @@ internal sealed class SeenControllers(ControllerOptions options)
     {
         if (name == options.Name)
         {
-            _listensSince = now - _ownEcho <= s_longestGap ? _listensSince : now;
+            if (!(now - _ownEcho <= s_longestGap))
+{
+_listensSince = now;
+}
+
             _ownEcho = now;
         }
         else if (_births.TryGetValue(name, out var birth))

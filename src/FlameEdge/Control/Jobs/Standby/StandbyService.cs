@@ -21,7 +21,8 @@ internal sealed class StandbyService(ControllerParts parts, IChannelBackend chan
     public async Task FollowAsync(Effects effects, CancellationToken cancellationToken)
     {
         Copies.Note(effects.Changes);
-        var (requested, before) = (_answers.TakeRequested(), Copies.Number);
+        var requested = _answers.TakeRequested();
+var before = Copies.Number;
         var ended = Core.Lives.Values.Count(static life => life.IsOver);
         try
         {

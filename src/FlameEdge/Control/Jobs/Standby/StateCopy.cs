@@ -23,7 +23,8 @@ internal sealed class StateCopy(IStateStore state)
     {
         var self = await state.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
         var memory = FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory);
-        (_epoch, _origin) = (memory?.Epoch ?? 0, memory?.Origin);
+        _epoch = memory?.Epoch ?? 0;
+_origin = memory?.Origin;
         _jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken))
             .ToDictionary(static job => job.Key, static job => ContentExchange.HashOf(job.Value), StringComparer.Ordinal);
     }
@@ -56,7 +57,10 @@ internal sealed class StateCopy(IStateStore state)
             await state.CommitAsync(changes, cancellationToken);
         }
 
-        (_jobs, _self, _origin, _number) = (new(list.Jobs), list.Self, list.Origin, list.Number);
+        _jobs = new(list.Jobs);
+_self = list.Self;
+_origin = list.Origin;
+_number = list.Number;
         Interlocked.Exchange(ref _epoch, list.Epoch);
         foreach (var hash in present.Except(list.Content))
         {

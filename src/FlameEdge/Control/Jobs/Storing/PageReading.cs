@@ -41,7 +41,11 @@ internal static class PageReading
 
         record.Workers.AddRange(pages.Workers.SelectMany(hash => Read(hash, ControllerJson.Default.ListWorkerRecord)));
         record.Joined.AddRange(pages.Joined.SelectMany(hash => Read(hash, ControllerJson.Default.ListJoinedDataset)));
-        record.Text = pages.Text is null ? record.Text : JsonElement.Parse(Find(pages.Text));
+        if (pages.Text is not null)
+{
+record.Text = JsonElement.Parse(Find(pages.Text));
+}
+
 
         List<T> Read<T>(string hash, JsonTypeInfo<List<T>> type) => FleetJson.ReadStored(Find(hash), type) ?? throw Missing(hash);
 

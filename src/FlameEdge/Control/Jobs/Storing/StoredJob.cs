@@ -33,9 +33,21 @@ internal sealed class StoredJob
         effects.HasWaste |= !before.SequenceEqual(pages.Hashes(), StringComparer.Ordinal);
 
         var head = record.Copy();
-        head.Workers = pages.Workers.Count > 0 ? [] : head.Workers;
-        head.Joined = pages.Joined.Count > 0 ? [] : head.Joined;
-        head.Text = pages.Text is null ? head.Text : s_noText;
+        if (pages.Workers.Count > 0)
+{
+head.Workers = [];
+}
+
+        if (pages.Joined.Count > 0)
+{
+head.Joined = [];
+}
+
+        if (pages.Text is not null)
+{
+head.Text = s_noText;
+}
+
         var json = FleetJson.Write(head, ControllerJson.Default.JobRecord);
         if (!json.AsSpan().SequenceEqual(_stored))
         {

@@ -15,7 +15,8 @@ internal static class RepeatedRows
             .SelectMany(group => group.GroupBy(row => rows.Labels is [var label, ..] ? label[row] : 0))
             .Where(static alike => alike.Count() > 1)
             .SelectMany(static alike => alike);
-        var (firsts, repeated) = (new Dictionary<UInt128, int>(), new Dictionary<int, int>());
+        var firsts = new Dictionary<UInt128, int>();
+var repeated = new Dictionary<int, int>();
         foreach (var (row, cells) in rows.Table.CellsOf(suspects))
         {
             var hash = HashOf(cells);

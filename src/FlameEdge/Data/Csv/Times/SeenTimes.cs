@@ -15,7 +15,8 @@ internal sealed class SeenTimes
     /// <summary>Adds at least one time, in ascending order.</summary>
     public void Add(double[] times)
     {
-        (First, Last) = (Math.Min(First, times[0]), Math.Max(Last, times[^1]));
+        First = Math.Min(First, times[0]);
+Last = Math.Max(Last, times[^1]);
         while (_lists.Count > 0 && _lists[^1].Length <= 2L * times.Length)
         {
             times = [.. _lists[^1], .. times];
@@ -29,7 +30,8 @@ internal sealed class SeenTimes
     /// <summary>The nearest times on both sides; the time itself if it is in the set, and infinite if there is none.</summary>
     public (double Before, double After) Around(double time)
     {
-        var (before, after) = (double.NegativeInfinity, double.PositiveInfinity);
+        var before = double.NegativeInfinity;
+var after = double.PositiveInfinity;
         foreach (var list in _lists)
         {
             var at = Array.BinarySearch(list, time);
@@ -38,8 +40,15 @@ internal sealed class SeenTimes
                 return (time, time);
             }
 
-            before = ~at > 0 ? Math.Max(before, list[~at - 1]) : before;
-            after = ~at < list.Length ? Math.Min(after, list[~at]) : after;
+            if (~at > 0)
+{
+before = Math.Max(before, list[~at - 1]);
+}
+
+            if (~at < list.Length)
+{
+after = Math.Min(after, list[~at]);
+}
         }
 
         return (before, after);

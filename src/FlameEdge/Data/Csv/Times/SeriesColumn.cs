@@ -81,7 +81,8 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         }
 
         var shown = Values.Where(static value => value.Length > 0).Take(ValuesShown).Select(static value => FaultText.Short(value));
-        var (first, values) = (shown.First(), string.Join(", ", shown) + (Values.Count > ValuesShown ? ", …" : string.Empty));
+        var first = shown.First();
+var values = string.Join(", ", shown) + (Values.Count > ValuesShown ? ", …" : string.Empty);
         DataText where = $"rows: {{ where: {{ {Name:shown}: {first} }} }}";
         DataText partition = $"partition: {{ kind: column, column: {Name:shown}, values: [{values}] }}";
         return $"{name} Choose one with {where}, or make a dataset of each with {partition}";

@@ -32,7 +32,10 @@ internal static class SeriesTurns
     private static bool HaveOwnLevels(TimedRows rows, (int Row, int Series)[] order, Func<int, bool> counts)
     {
         var latest = new Dictionary<int, double>();
-        var (count, turns, toOwn, toOther) = (0, 0, 0.0, 0.0);
+        var count = 0;
+var turns = 0;
+var toOwn = 0.0;
+var toOther = 0.0;
         (int Series, double Value) previous = (-1, double.NaN);
         foreach (var (row, series) in order)
         {
@@ -66,7 +69,9 @@ internal static class SeriesTurns
             return false;
         }
 
-        var (period, close, pauses) = (steps[steps.Count / 2], 0, 0);
+        var period = steps[steps.Count / 2];
+var close = 0;
+var pauses = 0;
         foreach (var (before, after) in order.Zip(order.Skip(1)))
         {
             var step = times[after.Row] - times[before.Row];

@@ -79,7 +79,8 @@ internal sealed class Stretches
     /// <summary>How often time goes forward, and how often back, from one row to the next.</summary>
     public static (int Rises, int Falls) StepsOf(double[] times, int[] rows)
     {
-        var (rises, falls) = (0, 0);
+        var rises = 0;
+var falls = 0;
         for (var at = 1; at < rows.Length; at++)
         {
             rises += times[rows[at]] > times[rows[at - 1]] ? 1 : 0;
@@ -127,7 +128,8 @@ internal sealed class Stretches
         var times = Array.ConvertAll(run, row => _rows.Times[row]);
         if (Repeating(times) is { Count: >= FewestRepeating } repeating)
         {
-            var (first, last) = (repeating[0], repeating[^1]);
+            var first = repeating[0];
+var last = repeating[^1];
 
             // Short recordings that each count from zero repeat each other for less than two hours.
             var isLong = last - first >= LongestDoubled || first <= _seen.First + (_step / 2) || repeating.Count * 2 >= _open.Count;
@@ -169,7 +171,8 @@ internal sealed class Stretches
         var sorted = _rows.Sorted(_open);
         All.Add(sorted);
         _doubled.Sort();
-        var (next, until) = (0, double.NegativeInfinity);
+        var next = 0;
+var until = double.NegativeInfinity;
         foreach (var row in sorted)
         {
             while (next < _doubled.Count && _doubled[next].First <= _rows.Times[row])

@@ -56,7 +56,8 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     {
         if (!CanShift(offset))
         {
-            var (step, asked) = (Durations.Text(TimeSpan.FromSeconds(Math.Round(2 * Tolerance, 3))), Durations.Text(offset.Duration()));
+            var step = Durations.Text(TimeSpan.FromSeconds(Math.Round(2 * Tolerance, 3)));
+var asked = Durations.Text(offset.Duration());
             DataText what = $"its rows are {step:shown} apart, so there is none {asked:shown} away";
             throw SourceFile.Fault(Path, $"{what}; write a longer time under 'ahead' or 'lags'. {TimedFile.HoldAdvice:shown}");
         }
@@ -77,7 +78,10 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
 
         for (var row = 0; Doubled.Count > 0 && row < found.Length; row++)
         {
-            found[row] = Doubled.Contains(row) || Doubled.Contains(found[row]) ? -1 : found[row];
+            if (Doubled.Contains(row) || Doubled.Contains(found[row]))
+{
+found[row] = -1;
+}
         }
 
         foreach (var (row, twin) in Twins)

@@ -66,7 +66,9 @@ internal static class TimeNumbers
         }
 
         var (date, time) = Math.DivRem((long)value, 1_000_000);
-        var (hour, minute, second) = (time / 10_000, time / 100 % 100, time % 100);
+        var hour = time / 10_000;
+var minute = time / 100 % 100;
+var second = time % 100;
         return time <= 240_000 && minute < 60 && second < 60 ? OfDate(date) + (hour * 3600) + (minute * 60) + second : double.NaN;
     }
 
@@ -98,7 +100,8 @@ internal static class TimeNumbers
     // Four of five. Seconds since 1970 can look like dates, but in far fewer cells.
     private static bool AreMost(double[] values, Func<double, bool> fits)
     {
-        var (filled, others) = (0L, 0L);
+        var filled = 0L;
+var others = 0L;
         foreach (var value in values)
         {
             filled += double.IsNaN(value) ? 0 : 1;

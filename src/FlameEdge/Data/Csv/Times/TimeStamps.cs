@@ -97,7 +97,9 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)]; // Of has looked for them.
         var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row)).Distinct());
         var known = new Dictionary<string, (double Month, double Day, double Year)>(StringComparer.Ordinal);
-        var (monthFirst, dayFirst, yearFirst) = (new double[table.Count], new double[table.Count], new double[table.Count]);
+        var monthFirst = new double[table.Count];
+var dayFirst = new double[table.Count];
+var yearFirst = new double[table.Count];
         var isRewritten = false;
         for (var row = 0; row < table.Count; row++)
         {
@@ -151,8 +153,12 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     // The less, the better. Faults are cells that are no times, and steps against the direction of the file.
     private static (int Faults, bool IsFalling, double Way, double Span) Fit(double[] times)
     {
-        var (missing, rises, falls) = (0, 0, 0);
-        var (way, first, last) = (0.0, double.NaN, double.NaN);
+        var missing = 0;
+var rises = 0;
+var falls = 0;
+        var way = 0.0;
+var first = double.NaN;
+var last = double.NaN;
         foreach (var time in times)
         {
             if (double.IsNaN(time))
@@ -164,7 +170,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             rises += time > last ? 1 : 0;
             falls += time < last ? 1 : 0;
             way += double.IsNaN(last) ? 0 : Math.Min(Math.Abs(time - last), LongestStep);
-            (first, last) = (double.IsNaN(first) ? time : first, time);
+            first = double.IsNaN(first) ? time : first;
+last = time;
         }
 
         return (missing + Math.Min(rises, falls), falls > rises, way, Math.Abs(last - first));
@@ -172,11 +179,16 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
 
     private static (int Faults, double Span) FormerFit(double[] times)
     {
-        var (faults, first, last) = (0, double.NaN, double.NegativeInfinity);
+        var faults = 0;
+var first = double.NaN;
+var last = double.NegativeInfinity;
         foreach (var time in times)
         {
             faults += double.IsNaN(time) || time < last ? 1 : 0;
-            (first, last) = double.IsNaN(time) ? (first, last) : (double.IsNaN(first) ? time : first, time);
+            if (!double.IsNaN(time))
+{
+(first, last) = (double.IsNaN(first) ? time : first, time);
+}
         }
 
         return (faults, last - first);

@@ -70,7 +70,8 @@ internal static partial class TimeTexts
             return null;
         }
 
-        var (day, month) = (NumberOf(date.Groups["day"]), NumberOf(date.Groups["month"]));
+        var day = NumberOf(date.Groups["day"]);
+var month = NumberOf(date.Groups["month"]);
         var year = CultureInfo.InvariantCulture.Calendar.ToFourDigitYear((int)NumberOf(date.Groups["year"]));
         var rest = text[(date.Index + date.Length)..];
         return string.Create(CultureInfo.InvariantCulture, $"{text[..date.Index]}{year:0000}-{month:00}-{day:00}{rest}");

@@ -24,7 +24,9 @@ internal sealed class FileWindows
     /// <param name="follows">True if the row at the second place continues the one at the first.</param>
     public FileWindows(CsvTable table, int[] rows, WindowSpec window, TextColumn? series, Func<int, int, bool> follows)
     {
-        (Table, _rows, _samples) = (table, rows, window.Samples);
+        Table = table;
+_rows = rows;
+_samples = window.Samples;
         _order = series is null ? null : [.. ChosenRows.All(rows.Length).OrderBy(place => series.Code(rows[place]))];
         var first = 0;
         for (var next = 1; next <= rows.Length; next++)

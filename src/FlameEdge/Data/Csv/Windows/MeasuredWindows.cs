@@ -46,7 +46,8 @@ internal sealed class MeasuredWindows
     /// <summary>The inputs of the model for some windows.</summary>
     public MeasuredRows Rows(int first, int count)
     {
-        var (places, values) = (_model.Places, new float[_columns.Length * _model.Recipe.Count]);
+        var places = _model.Places;
+var values = new float[_columns.Length * _model.Recipe.Count];
         var numbers = new float[checked(count * places.Length)];
         for (var window = 0; window < count; window++)
         {

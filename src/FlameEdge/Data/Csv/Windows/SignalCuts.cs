@@ -14,7 +14,8 @@ internal sealed record SignalCuts(string? Column, int Blocks = 1)
     /// <summary>The windows of one file.</summary>
     public FileWindows Of(SourceSpec source, WindowSpec window, CsvRows rows, int file)
     {
-        var (table, first) = (rows.Tables[file], rows.Selected.StartOf(file));
+        var table = rows.Tables[file];
+var first = rows.Selected.StartOf(file);
         var own = rows.Selected.RowsOf(file);
         var series = Column is null ? null : table.Texts(Column);
         var condition = source.Require.Count == 0 ? null : new RowCondition(source, table);

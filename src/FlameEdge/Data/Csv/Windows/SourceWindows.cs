@@ -112,7 +112,8 @@ internal sealed class SourceWindows
             throw SourceFile.Fault(Rows.Name, $"{count} windows of {Width} features are too many for one dataset; raise 'window.step'");
         }
 
-        var (budget, bytes) = (ReadingBudget.Current, count * ((sizeof(float) * Width) + WindowBytes));
+        var budget = ReadingBudget.Current;
+var bytes = count * ((sizeof(float) * Width) + WindowBytes);
         budget.Hold(Rows.Name, "windows", bytes + files.Sum(static file => file.Bytes));
         budget.CollectBefore(bytes);
         return new float[count * Width];
@@ -120,8 +121,10 @@ internal sealed class SourceWindows
 
     private void Add(FileWindows file, int firstRow)
     {
-        var (columns, labels) = (ValuesOf(file.Table, Columns), ValuesOf(file.Table, Labels));
-        var (budget, empty) = (ReadingBudget.Current, 0);
+        var columns = ValuesOf(file.Table, Columns);
+var labels = ValuesOf(file.Table, Labels);
+        var budget = ReadingBudget.Current;
+var empty = 0;
         for (var window = 0; window < file.Count; window++)
         {
             budget.ThrowIfStopped();

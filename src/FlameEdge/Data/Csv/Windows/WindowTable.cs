@@ -13,8 +13,11 @@ internal sealed class WindowTable : RowTable
     // Where each feature is among the values of a window; -1 for one that the files lack.
     private readonly int[] _places;
 
-    private WindowTable(SourceWindows windows, IReadOnlyList<DescribedFeature> features, int[] places) =>
-        (_windows, _features, _places) = (windows, features, places);
+    private WindowTable(SourceWindows windows, IReadOnlyList<DescribedFeature> features, int[] places) {
+_windows = windows;
+_features = features;
+_places = places;
+}
 
     private CsvRows Samples => _windows.Rows;
 
@@ -135,7 +138,8 @@ internal sealed class WindowTable : RowTable
 
     private ExactMoments MomentsOf(int[] rows, int label)
     {
-        var (counter, labels) = (new MomentsCounter(), _windows.Means.Count / Count);
+        var counter = new MomentsCounter();
+var labels = _windows.Means.Count / Count;
         foreach (var row in rows)
         {
             counter.Add(_windows.Means[(row * labels) + label]);

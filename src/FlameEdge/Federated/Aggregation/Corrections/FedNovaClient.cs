@@ -44,7 +44,8 @@ public sealed class FedNovaClient : ClientCorrection
     public double WorkOf(int steps)
     {
         // Step k multiplies the weight of earlier gradients by the decay and gives new ones 1 + ρ + … + ρ^(k−1).
-        var (work, weight) = (0.0, 0.0);
+        var work = 0.0;
+var weight = 0.0;
         for (var k = 0; k < steps; k++)
         {
             weight = (this.momentum * weight) + 1;

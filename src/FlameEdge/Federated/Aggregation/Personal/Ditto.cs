@@ -21,7 +21,8 @@ public sealed class Ditto
     {
         ArgumentOutOfRangeException.ThrowIfNegative(lambda);
         layout.RequireLength(start);
-        (this.layout, Lambda) = (layout, lambda);
+        this.layout = layout;
+Lambda = lambda;
         this.personal = start.ToArray();
         State = [new StateVector("personal", this.personal)];
     }

@@ -40,7 +40,12 @@ internal sealed class PersonalTraining : IDisposable
     /// <exception cref="TopologyException">The model has no such tensor, or the engine cannot.</exception>
     public PersonalTraining(PersonalSpec spec, RoleContext context, ParameterLayout layout, Dataset data, Dataset? heldOut, Func<TrainingSpec, ITrainer> open)
     {
-        (this.spec, this.context, this.layout, this.data, this.heldOut, scratch) = (spec, context, layout, data, heldOut, new float[layout.Length]);
+        this.spec = spec;
+this.context = context;
+this.layout = layout;
+this.data = data;
+this.heldOut = heldOut;
+scratch = new float[layout.Length];
         story = new float[Numbers + (2 * NumberFigures * (data.Measured?.Labels.Count ?? 0))];
         switch (spec.Kind)
         {

@@ -27,7 +27,8 @@ public sealed class Bulyan : IRobustRule
     public IReadOnlyList<int> Select(IUpdateRows rows)
     {
         var distances = new PairDistances(rows, rows.Length, MinimumCount);
-        var (left, picks) = (Enumerable.Range(0, rows.Count).ToList(), new List<int>());
+        var left = Enumerable.Range(0, rows.Count).ToList();
+var picks = new List<int>();
         while (picks.Count < rows.Count - (2 * this.attackers))
         {
             var scores = distances.Scores(left, Math.Clamp(left.Count - this.attackers - 2, Math.Min(1, left.Count - 1), left.Count - 1));
@@ -61,7 +62,8 @@ public sealed class Bulyan : IRobustRule
     private static float MeanAroundMedian(UpdateTile sorted, int column, int count, int kept)
     {
         var median = (sorted[(count - 1) / 2][column] + sorted[count / 2][column]) / 2;
-        var (from, to) = (0, count);
+        var from = 0;
+var to = count;
         while (to - from > kept)
         {
             if (median - sorted[from][column] > sorted[to - 1][column] - median)

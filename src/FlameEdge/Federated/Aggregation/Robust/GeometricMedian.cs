@@ -27,7 +27,10 @@ public sealed class GeometricMedian : IRobustRule
             throw new ArgumentException("weights must be positive", nameof(weights));
         }
 
-        (this.weights, this.smoothing, this.steps, this.tolerance) = (weights, smoothing, steps, tolerance);
+        this.weights = weights;
+this.smoothing = smoothing;
+this.steps = steps;
+this.tolerance = tolerance;
     }
 
     /// <inheritdoc/>
@@ -43,7 +46,8 @@ public sealed class GeometricMedian : IRobustRule
 
         var tile = new UpdateTile(rows, result.Length, MinimumCount);
         double[] weights = [.. Enumerable.Range(0, rows.Count).Select(row => (double)(this.weights?[row] ?? 1))];
-        var (point, moved) = (new double[rows.Length], double.PositiveInfinity);
+        var point = new double[rows.Length];
+var moved = double.PositiveInfinity;
         Mean(tile, weights, point);
         for (var step = 0; step < this.steps && moved > this.tolerance; step++)
         {
@@ -71,7 +75,8 @@ public sealed class GeometricMedian : IRobustRule
     // The weighted mean of all updates; returns the largest move of a value.
     private static double Mean(UpdateTile tile, double[] weights, double[] point)
     {
-        var (total, moved) = (weights.Sum(), 0.0);
+        var total = weights.Sum();
+var moved = 0.0;
         double[] shares = [.. weights.Select(weight => weight / total)];
         while (tile.MoveNext())
         {

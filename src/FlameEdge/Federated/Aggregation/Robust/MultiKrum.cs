@@ -16,7 +16,8 @@ public sealed class MultiKrum : IRobustRule
     {
         ArgumentOutOfRangeException.ThrowIfNegative(attackers);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(kept);
-        (this.attackers, this.kept) = (attackers, kept);
+        this.attackers = attackers;
+this.kept = kept;
     }
 
     /// <inheritdoc/>

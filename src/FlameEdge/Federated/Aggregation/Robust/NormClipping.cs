@@ -21,7 +21,8 @@ public sealed class NormClipping : IRobustRule
             throw new ArgumentException("weights must be positive", nameof(weights));
         }
 
-        (this.limit, this.weights) = (limit, weights);
+        this.limit = limit;
+this.weights = weights;
     }
 
     /// <inheritdoc/>

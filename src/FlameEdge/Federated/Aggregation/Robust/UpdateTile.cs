@@ -20,7 +20,8 @@ internal sealed class UpdateTile
 
         ArgumentOutOfRangeException.ThrowIfNotEqual(resultLength, rows.Length, nameof(resultLength));
         var width = Math.Min(Width, rows.Length);
-        (this.rows, this.raw) = (rows, new float[width]);
+        this.rows = rows;
+this.raw = new float[width];
         this.values = [.. Enumerable.Range(0, rows.Count).Select(_ => new double[width])];
     }
 
@@ -38,7 +39,8 @@ internal sealed class UpdateTile
         Length = Math.Min(this.raw.Length, this.rows.Length - Offset);
         if (Length <= 0)
         {
-            (Offset, Length) = (0, 0);
+            Offset = 0;
+Length = 0;
             return false;
         }
 
@@ -65,7 +67,9 @@ internal sealed class UpdateTile
         var top = count < 2 ? 0 : 1 << int.Log2(count - 1);
         for (var p = top; p > 0; p >>= 1)
         {
-            var (q, r, d) = (top, 0, p);
+            var q = top;
+var r = 0;
+var d = p;
             while (true)
             {
                 for (var i = 0; i < count - d; i++)
@@ -83,7 +87,9 @@ internal sealed class UpdateTile
                     break;
                 }
 
-                (d, q, r) = (q - p, q >> 1, p);
+                d = q - p;
+q = q >> 1;
+r = p;
             }
         }
     }

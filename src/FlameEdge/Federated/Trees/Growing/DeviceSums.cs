@@ -109,7 +109,8 @@ internal sealed class DeviceSums
     private void WriteRowValues(RowSlopes slopes, int count)
     {
         var values = _rowValues.Span;
-        var (width, outputs) = (_width, _shape.Outputs);
+        var width = _width;
+var outputs = _shape.Outputs;
         for (var row = 0; row < count; row++)
         {
             values[(row * width) + outputs] = 1;

@@ -59,7 +59,9 @@ internal readonly ref struct PooledSums(TreeShape shape, ReadOnlySpan<float> mea
             return 0;
         }
 
-        var (left, right, both) = (0.0, 0.0, 0.0);
+        var left = 0.0;
+var right = 0.0;
+var both = 0.0;
         for (var output = 0; output < shape.Outputs; output++)
         {
             var slope = Sides(_places.CellSlopes(output) + first, leftCells);

@@ -78,7 +78,8 @@ internal sealed class RowSlopes(int outputs, TrainingSpec training)
             }
         }
 
-        var (loss, product) = (0.0, 1.0);
+        var loss = 0.0;
+var product = 1.0;
         for (var row = 0; row < labels.Length; row++)
         {
             _slopes[(labels[row] * RowBlock.MostRows) + row] += 1;

@@ -44,7 +44,8 @@ internal readonly ref struct TreeModel(TreeShape shape, ReadOnlySpan<float> valu
     /// <summary>True if this model begins with all finished trees of <paramref name="earlier"/>.</summary>
     public bool Continues(TreeModel earlier)
     {
-        var (splits, leaves) = (..SplitAt(earlier.Finished, 0), LeavesAt(0)..LeavesAt(earlier.Finished));
+        var splits = ..SplitAt(earlier.Finished, 0);
+var leaves = LeavesAt(0)..LeavesAt(earlier.Finished);
         return Finished >= earlier.Finished
             && _values[splits].SequenceEqual(earlier._values[splits])
             && _values[leaves].SequenceEqual(earlier._values[leaves]);

@@ -75,7 +75,11 @@ internal static class TreePlan
         var taken = 0;
         for (var feature = 0; feature < chances.Length && rest >= 0; feature++)
         {
-            taken = chances[feature] > 0 ? feature : taken;
+            if (chances[feature] > 0)
+{
+taken = feature;
+}
+
             rest -= chances[feature];
         }
 

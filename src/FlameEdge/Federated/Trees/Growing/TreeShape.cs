@@ -60,7 +60,8 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
     /// <exception cref="ModelMismatchException">Trees of these sizes cannot work.</exception>
     public static TreeShape Of(ModelSpec spec, IReadOnlyList<int> sampleShape, int outputs)
     {
-        var (trees, depth) = (spec.Trees ?? TreeSettings.UsualTrees, spec.Depth ?? TreeSettings.UsualDepth);
+        var trees = spec.Trees ?? TreeSettings.UsualTrees;
+var depth = spec.Depth ?? TreeSettings.UsualDepth;
         if (trees is < 1 or > TreeSettings.MostTrees || depth is < TreeSettings.LeastDepth or > TreeSettings.MostDepth)
         {
             throw new ModelMismatchException(

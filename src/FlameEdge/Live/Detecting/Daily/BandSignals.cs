@@ -40,13 +40,25 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         {
             var number = values[value];
             var before = double.IsNaN(_means[value]) ? number : _means[value];
-            _calm[value] = moment.IsCalm && !double.IsNaN(_means[value]) ? before : _calm[value];
+            if (moment.IsCalm && !double.IsNaN(_means[value]))
+{
+_calm[value] = before;
+}
+
             var isBack = EndsFault(number, records[value], before, _calm[value], moment.IsLearned ? part : 0);
-            before = isBack ? _calm[value] : before;
+            if (isBack)
+{
+before = _calm[value];
+}
+
 
             // The window in which a fault ends may still hold a part of it.
             var after = isBack ? before : before + (part * (number - before));
-            _means[value] = float.IsNaN(number) ? _means[value] : after;
+            if (!float.IsNaN(number))
+{
+_means[value] = after;
+}
+
             records[value] = number;
             jumps[value] = (float)(number - before);
             clocks[value] = number - clocks[value];

@@ -33,7 +33,10 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         for (var value = 0; value < count; value++)
         {
             var score = ScoreOf(signals, value);
-            highest = score > highest ? score : highest;
+            if (score > highest)
+{
+highest = score;
+}
         }
 
         return highest < 0 ? double.NaN : Math.Min(highest, MostScore);

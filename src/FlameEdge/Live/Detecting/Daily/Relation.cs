@@ -172,7 +172,11 @@ internal sealed class Relation
         _model.Fit(least);
         for (var value = 0; value < _sums.Length; value++)
         {
-            _sums[value] = areMissesNew ? MissSum.Of(_model.Moments.Count, _model.MissVariance(value)) : _sums[value];
+            if (areMissesNew)
+{
+_sums[value] = MissSum.Of(_model.Moments.Count, _model.MissVariance(value));
+}
+
             _sums[value].EndDay(_model.Moments.Deviation(value), least[value]);
         }
 

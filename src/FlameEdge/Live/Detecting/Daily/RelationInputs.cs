@@ -34,7 +34,8 @@ internal sealed class RelationInputs(int own, int count)
     /// <param name="isFitted">False before a relation is learned. Then each input needs half of the windows.</param>
     public (bool HasLost, bool HasGained) EndDay(bool isFitted)
     {
-        var (hasLost, hasGained) = (false, false);
+        var hasLost = false;
+var hasGained = false;
         for (var input = 0; _windows > 0 && input < count; input++)
         {
             _missedDays[input] = _seen[input] == 0 ? _missedDays[input] + 1 : 0;

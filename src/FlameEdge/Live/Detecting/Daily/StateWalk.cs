@@ -106,7 +106,10 @@ internal sealed class StateWalk
             for (var value = 0; value < _places.Length; value++)
             {
                 ref var number = ref numbers[(row * _places.Length) + value];
-                number = _places[value] < 0 ? number : stored[_places[value]];
+                if (!(_places[value] < 0))
+{
+number = stored[_places[value]];
+}
             }
         }
     }

@@ -44,13 +44,21 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
             var isSame = means[value] == _last[value];
             _last[value] = means[value];
             _runs[value] = isSame ? _runs[value] + moment.Passed.TotalSeconds : 0;
-            _accepted[value] = isSame ? _accepted[value] : default;
+            if (!isSame)
+{
+_accepted[value] = default;
+}
+
             if (_accepted[value] == 1)
             {
                 CountRun(value);
             }
 
-            _today[value] = moment.IsLearned ? float.MaxNumber(_today[value], (float)_runs[value]) : _today[value];
+            if (moment.IsLearned)
+{
+_today[value] = float.MaxNumber(_today[value], (float)_runs[value]);
+}
+
             highest = double.MaxNumber(highest, _runs[value] / _limits[value]);
         }
 
@@ -62,7 +70,10 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     {
         for (var value = 0; value < names.Length; value++)
         {
-            _today[value] = _today[value] > _limits[value] ? 0 : _today[value];
+            if (_today[value] > _limits[value])
+{
+_today[value] = 0;
+}
         }
 
         if (!Array.TrueForAll(_today, float.IsNaN))
@@ -74,7 +85,10 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
 
         for (var value = 0; value < names.Length; value++)
         {
-            _limits[value] = _runs[value] > _limits[value] ? _limits[value] : LimitOf(value);
+            if (!(_runs[value] > _limits[value]))
+{
+_limits[value] = LimitOf(value);
+}
         }
 
         NoteLimits();

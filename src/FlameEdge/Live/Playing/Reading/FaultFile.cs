@@ -30,7 +30,8 @@ internal static class FaultFile
             return [];
         }
 
-        var (starts, ends) = (TimesOf(table, From, zone, notes), TimesOf(table, To, zone, notes));
+        var starts = TimesOf(table, From, zone, notes);
+var ends = TimesOf(table, To, zone, notes);
         var faults = new List<KnownFault>();
         for (var row = 0; row < table.Count; row++)
         {

@@ -20,7 +20,10 @@ internal sealed partial class LocalTimes(TimeZoneInfo zone)
         {
             // When summer time ends, an hour comes twice: it is the first one until the times step back.
             var first = shown - zone.GetAmbiguousTimeOffsets(wall).Max();
-            time = first <= _last ? time : first;
+            if (!(first <= _last))
+{
+time = first;
+}
         }
 
         _last = time;

@@ -62,7 +62,11 @@ internal sealed class RecordedDevice(string name, int fields)
 
     private void AddStep(TimeSpan step)
     {
-        LongestGap = step > LongestGap.Length ? (step, Last) : LongestGap;
+        if (step > LongestGap.Length)
+{
+LongestGap = (step, Last);
+}
+
         if (_stepCount++ % _keptEvery != 0)
         {
             return;

@@ -14,9 +14,11 @@ internal sealed class RecordedRows : IDisposable
     private RecordedRows(
         RecordingOptions options, RecordingFile[] files, string[] fields, SortedRows sorted, CancellationToken cancellation)
     {
-        (Files, _sorted) = (files, sorted);
+        Files = files;
+_sorted = sorted;
         var reader = new RecordingReader(options, fields);
-        var (read, all) = (0L, files.Sum(static file => file.Rows));
+        var read = 0L;
+var all = files.Sum(static file => file.Rows);
         foreach (var file in files)
         {
             Notes.AddRange(file.Notes);

@@ -28,7 +28,8 @@ internal sealed class RecordingFile
     /// <exception cref="DatasetException">It is missing or broken, or lacks a column.</exception>
     public RecordingFile(string path, RecordingOptions options, CancellationToken cancellationToken)
     {
-        (Path, _options) = (path, options);
+        Path = path;
+_options = options;
         var first = CsvTable.FormOf(DataFolder.Everywhere, path, options.Csv);
         _rowsOfPart = Math.Max(FewestRows, CellsOfPart / Math.Max(FewestRows / 4, first.Names.Count));
         var none = new CsvColumns([], [], [], FindNumbers: false);

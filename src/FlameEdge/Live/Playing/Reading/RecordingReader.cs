@@ -22,7 +22,8 @@ internal sealed class RecordingReader
     /// <param name="fields">The fields of all files.</param>
     public RecordingReader(RecordingOptions options, IReadOnlyList<string> fields)
     {
-        (_options, _fields) = (options, fields);
+        _options = options;
+_fields = fields;
         Labels.PlaceOf(string.Empty);
     }
 
@@ -95,7 +96,11 @@ internal sealed class RecordingReader
             {
                 var device = Devices.PlaceOf(name) ?? throw SourceFile.Fault(part.Place(row),
                     $"a replay has at most {DeviceLimit.Default} devices; check --device, or play fewer devices at a time");
-                time = file.Times.IsLocal ? ToUtc(device, time) : time;
+                if (file.Times.IsLocal)
+{
+time = ToUtc(device, time);
+}
+
                 if (time < _last[device])
                 {
                     back.Add([], part.LineOf(row));

@@ -26,7 +26,9 @@ internal sealed class AveragePrecision
     /// <summary>The mean, over all faulty windows, of the faulty share among those that score as high; null without one.</summary>
     public double? Value()
     {
-        var (all, faulty, sum) = (0L, 0L, 0.0);
+        var all = 0L;
+var faulty = 0L;
+var sum = 0.0;
         foreach (var (_, count) in _counts.OrderByDescending(static pair => pair.Key))
         {
             all += count.All;

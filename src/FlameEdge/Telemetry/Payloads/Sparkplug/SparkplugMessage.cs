@@ -41,12 +41,17 @@ internal sealed class SparkplugMessage
 
     private static bool IsOfBadQuality(ReadOnlySpan<byte> properties)
     {
-        var (keys, quality) = (0, -1);
+        var keys = 0;
+var quality = -1;
         for (var reader = new ProtobufReader(properties); reader.Next();)
         {
             if (reader.Field == (1, Wire.Bytes))
             {
-                quality = reader.Bytes.SequenceEqual("Quality"u8) ? keys : quality;
+                if (reader.Bytes.SequenceEqual("Quality"u8))
+{
+quality = keys;
+}
+
                 keys++;
             }
         }
@@ -98,13 +103,16 @@ internal sealed class SparkplugMessage
                 metric.IsMissing |= IsOfBadQuality(reader.Bytes);
                 break;
             case (10 or 11 or 14, Wire.Varint) or (12, Wire.Fixed32) or (13, Wire.Fixed64):
-                (metric.Holder, metric.Bits) = ((SparkplugMetric.Holders)reader.Field.Number, reader.Bits);
+                metric.Holder = (SparkplugMetric.Holders)reader.Field.Number;
+metric.Bits = reader.Bits;
                 break;
             case (15, Wire.Bytes):
-                (metric.Holder, metric.Text) = (SparkplugMetric.Holders.Text, Encoding.UTF8.GetString(reader.Bytes));
+                metric.Holder = SparkplugMetric.Holders.Text;
+metric.Text = Encoding.UTF8.GetString(reader.Bytes);
                 break;
             case (16, Wire.Bytes):
-                (metric.Holder, metric.Bytes) = (SparkplugMetric.Holders.Bytes, reader.Bytes.ToArray());
+                metric.Holder = SparkplugMetric.Holders.Bytes;
+metric.Bytes = reader.Bytes.ToArray();
                 break;
             case (17 or 18 or 19, Wire.Bytes):
                 metric.Holder = SparkplugMetric.Holders.Other;
@@ -117,8 +125,16 @@ internal sealed class SparkplugMessage
         var reader = new ProtobufReader(payload);
         while (reader.Next())
         {
-            Time = reader.Field == (1, Wire.Varint) ? reader.Bits : Time;
-            Sequence = reader.Field == (3, Wire.Varint) ? reader.Bits : Sequence;
+            if (reader.Field == (1, Wire.Varint))
+{
+Time = reader.Bits;
+}
+
+            if (reader.Field == (3, Wire.Varint))
+{
+Sequence = reader.Bits;
+}
+
             IsCompressed |= reader.Field == (4, Wire.Bytes) && reader.Bytes.SequenceEqual("SPBV1.0_COMPRESSED"u8);
             if (reader.Field == (2, Wire.Bytes) && !TryAddMetric(reader.Bytes, Metrics, DeepestTemplate))
             {

@@ -178,7 +178,11 @@ internal sealed class SparkplugPayload : IPayloadFormat
         // Data has only the metrics that have changed. If the birth lacked the fields, that was the fault.
         if (parts.Count == 0 && !isBirth && sender.IsBorn)
         {
-            faults.Reason = sender.HasWanted ? DropReason.OtherMetrics : faults.Reason;
+            if (sender.HasWanted)
+{
+faults.Reason = DropReason.OtherMetrics;
+}
+
             faults.WithoutSamples.Add((_maker.Devices.Of(sender.Topic.Data), default));
             return [];
         }

@@ -34,7 +34,11 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
         IsBorn = true;
         foreach (var (name, metric) in Named(birth.Metrics))
         {
-            _aliases = metric.Alias is { } any ? (Math.Min(_aliases.Least, any), Math.Max(_aliases.Most, any)) : _aliases;
+            if (metric.Alias is { } any)
+{
+_aliases = (Math.Min(_aliases.Least, any), Math.Max(_aliases.Most, any));
+}
+
             Keep(name, new(metric.Alias, metric.Type, metric.Holder));
         }
     }
@@ -121,7 +125,11 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
             yield return (name, metric);
             foreach (var member in metric.Members is { } members ? Named(members, name is null ? null : $"{name}/") : [])
             {
-                member.Metric.Time = member.Metric.Time == 0 ? metric.Time : member.Metric.Time;
+                if (member.Metric.Time == 0)
+{
+member.Metric.Time = metric.Time;
+}
+
                 yield return member;
             }
         }

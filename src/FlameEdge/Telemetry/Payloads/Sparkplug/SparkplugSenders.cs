@@ -76,7 +76,11 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
             var sender = Of(SparkplugTopic.Of(reader.ReadString()) ?? throw new InvalidDataException("a topic is none of Sparkplug"));
             sender.Session.Restore(reader);
             sender.Restore(reader);
-            sender.Label = isSameLabel ? sender.Label : null;
+            if (!isSameLabel)
+{
+sender.Label = null;
+}
+
 
             // It may have the added field, so its aliases must count as unknown.
             if (added is not null && !sender.HasWanted)

@@ -16,8 +16,10 @@ internal sealed class SparkplugSession
     /// <summary>Takes the node's birth.</summary>
     public void Begin(SparkplugMessage birth)
     {
-        (_number, _sequence) = (NumberOf(birth), birth.Sequence);
-        (HasMissed, _isRestored) = (false, false);
+        _number = NumberOf(birth);
+_sequence = birth.Sequence;
+        HasMissed = false;
+_isRestored = false;
     }
 
     /// <summary>Takes any other message of the node or its devices; null for one that cannot be read.</summary>
@@ -47,7 +49,8 @@ internal sealed class SparkplugSession
     public void Restore(BinaryReader reader)
     {
         _sequence = reader.ReadOptional();
-        (HasMissed, _isRestored) = (_sequence is null, true);
+        HasMissed = _sequence is null;
+_isRestored = true;
     }
 
     private static ulong? NumberOf(SparkplugMessage message) => message.Metrics.Find(static metric => metric.Name == "bdSeq")?.Bits;

@@ -141,7 +141,8 @@ public sealed class PagedRecordTests
         await Task.WhenAll(agents.Select(agent => bench.ReportAsync(agent, WorkPhase.Running)));
 
         // The first commit is its epoch. The second follows the pages with the reports.
-        (bench.State.StopAt, bench.State.IsAfter) = (bench.State.Commits + 2, isAfterCommit);
+        bench.State.StopAt = bench.State.Commits + 2;
+bench.State.IsAfter = isAfterCommit;
         bench.Start();
         await Assert.ThrowsAsync<StateException>(() => bench.Running);
         await bench.StopAsync();

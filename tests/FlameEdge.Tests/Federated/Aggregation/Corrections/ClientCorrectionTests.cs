@@ -14,7 +14,8 @@ public class ClientCorrectionTests
     public void Buffers_are_sent_as_they_changed_and_leave_no_trace_in_the_state(string name)
     {
         var client = Make(name);
-        var (change, second) = (new float[4], client.SendsSecond ? new float[4] : []);
+        var change = new float[4];
+var second = client.SendsSecond ? new float[4] : [];
         client.Begin(new float[4], new float[4]);
 
         client.Complete(new LocalWork { Received = [1, 1, 1, 1], Trained = [3, 3, 3, 3], Steps = 4 }, change, second);

@@ -12,7 +12,8 @@ public class CorrectedGoldenTests
     [MemberData(nameof(CorrectedCases))]
     public void Clients_and_server_follow_the_trace_on_quadratics(string name, int index)
     {
-        var (file, trace) = (File(name), Case(name, index));
+        var file = File(name);
+var trace = Case(name, index);
         var start = file.Floats("x0");
         Gradient[] gradients = [.. file.GetProperty("a").EnumerateArray().Zip(file.GetProperty("b").EnumerateArray(), (a, b) => Quadratic(a.Doubles(), b.Doubles()))];
         var run = new CorrectedRun(trace.GetProperty("algorithm").GetString()!, trace.GetProperty("parameters"), Vector(start.Length), start, gradients, file.Wholes("sample_counts"));

@@ -15,7 +15,11 @@ internal sealed class CorrectedRun
 
     public CorrectedRun(string algorithm, JsonElement settings, ParameterLayout layout, float[] start, IReadOnlyList<Gradient> gradients, IReadOnlyList<int> samples)
     {
-        (this.algorithm, this.settings, this.gradients, this.samples, Model) = (algorithm, settings, gradients, samples, start);
+        this.algorithm = algorithm;
+this.settings = settings;
+this.gradients = gradients;
+this.samples = samples;
+Model = start;
         Server = ServerOptimizers.Make(algorithm, settings, layout);
         Clients = [.. gradients.Select(_ => Client(layout))];
     }
@@ -31,8 +35,10 @@ internal sealed class CorrectedRun
     /// <summary>A round of these clients; gives their models and what they sent.</summary>
     public List<(float[] Model, float[] Change, float[] Second, double Work)> Round(IReadOnlyList<int> participants)
     {
-        var (mean, second) = (new RunningMean(Model.Length), new RunningMean(Model.Length));
-        var (work, total) = (0.0, 0L);
+        var mean = new RunningMean(Model.Length);
+var second = new RunningMean(Model.Length);
+        var work = 0.0;
+var total = 0L;
         var results = new List<(float[] Model, float[] Change, float[] Second, double Work)>();
         foreach (var i in participants)
         {
@@ -44,7 +50,8 @@ internal sealed class CorrectedRun
                 second.Fold(result.Second, weight);
             }
 
-            (work, total) = (work + (weight * result.Work), total + weight);
+            work = work + (weight * result.Work);
+total = total + weight;
             results.Add(result);
         }
 

@@ -10,7 +10,9 @@ internal static class LocalSteps
 {
     public static float[] Run(Gradient gradient, ReadOnlySpan<float> received, double proximal, ReadOnlySpan<float> correction, int steps, double learningRate, double momentum = 0)
     {
-        var (model, g, velocity) = (received.ToArray(), new double[received.Length], new double[received.Length]);
+        var model = received.ToArray();
+var g = new double[received.Length];
+var velocity = new double[received.Length];
         for (var step = 0; step < steps; step++)
         {
             gradient(model, g);
@@ -31,7 +33,8 @@ internal static class LocalSteps
         var correction = new float[received.Length];
         var corrects = client.Begin(shared, correction);
         var model = Run(gradient, received, client.Proximal, corrects ? correction : default, steps, learningRate, momentum);
-        var (change, second) = (new float[received.Length], client.SendsSecond ? new float[received.Length] : []);
+        var change = new float[received.Length];
+var second = client.SendsSecond ? new float[received.Length] : [];
         var work = client.Complete(new LocalWork { Received = received, Trained = model, Steps = steps }, change, second);
         return (model, change, second, work);
     }

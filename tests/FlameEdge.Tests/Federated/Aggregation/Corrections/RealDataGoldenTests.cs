@@ -22,7 +22,8 @@ public class RealDataGoldenTests
     [MemberData(nameof(Runs))]
     public void An_algorithm_follows_its_curve(string name, int index)
     {
-        var (file, trace) = (File(name), Case(name, index, "runs"));
+        var file = File(name);
+var trace = Case(name, index, "runs");
         var (clients, test) = Fleet(file.GetProperty("data").GetString()!);
         Assert.Equal(file.Wholes("client_train_rows"), clients.Select(client => client.Count));
         var layout = test.Layout;
@@ -51,7 +52,8 @@ public class RealDataGoldenTests
         var (clients, test) = Fleet(file.GetProperty("data").GetString()!);
         var layout = test.Layout;
         var model = new float[layout.Length];
-        var (held, versions) = (clients.Select(_ => model.ToArray()).ToList(), new long[clients.Count]);
+        var held = clients.Select(_ => model.ToArray()).ToList();
+var versions = new long[clients.Count];
         var buffer = new FedBuff(layout, new FedAvg(layout), file.Whole("goal_K"));
         foreach (var arrival in file.GetProperty("events").EnumerateArray().Select(row => row.Wholes()))
         {
@@ -66,7 +68,8 @@ public class RealDataGoldenTests
                 AssertPoint(file.GetProperty("curve")[(int)buffer.Version - 1], model, test);
             }
 
-            (held[client], versions[client]) = (model.ToArray(), buffer.Version);
+            held[client] = model.ToArray();
+versions[client] = buffer.Version;
         }
 
         Assert.Equal(file.GetProperty("curve").GetArrayLength(), buffer.Version);
@@ -79,8 +82,11 @@ public class RealDataGoldenTests
         var file = File(name);
         var (clients, test) = Fleet(file.GetProperty("data").GetString()!);
         var tests = Users.Select(user => new SoftmaxClient(Loader.Load(Dataset(Wisdm("test"), Of(user), Pooled)))).ToList();
-        var (layout, steps, learningRate) = (test.Layout, file.Whole("local_steps"), file.Number("lr"));
-        var (model, correction) = (new float[layout.Length], new float[layout.Length]);
+        var layout = test.Layout;
+var steps = file.Whole("local_steps");
+var learningRate = file.Number("lr");
+        var model = new float[layout.Length];
+var correction = new float[layout.Length];
         var dittos = clients.Select(_ => new Ditto(layout, file.Number("lambda"), model)).ToList();
         foreach (var expected in file.GetProperty("curve").EnumerateArray())
         {

@@ -16,7 +16,8 @@ internal sealed class SoftmaxClient
 
     public SoftmaxClient(Dataset data)
     {
-        (this.data, this.classes) = (data, data.ClassCount);
+        this.data = data;
+this.classes = data.ClassCount;
         columns = [.. Enumerable.Range(0, data.FeatureCount).Select(Column), [.. Enumerable.Repeat(1.0, data.Count)]];
         scores = [.. Enumerable.Range(0, this.classes).Select(_ => new double[data.Count])];
     }
@@ -46,13 +47,18 @@ internal sealed class SoftmaxClient
     public (double Accuracy, double Loss) Score(ReadOnlySpan<float> parameters)
     {
         Probabilities(parameters);
-        var (right, loss) = (0, 0.0);
+        var right = 0;
+var loss = 0.0;
         for (var row = 0; row < Count; row++)
         {
-            var (best, label) = (0, this.data.Labels.Span[row]);
+            var best = 0;
+var label = this.data.Labels.Span[row];
             for (var c = 1; c < this.classes; c++)
             {
-                best = scores[c][row] > scores[best][row] ? c : best;
+                if (scores[c][row] > scores[best][row])
+{
+best = c;
+}
             }
 
             right += best == label ? 1 : 0;
@@ -64,7 +70,8 @@ internal sealed class SoftmaxClient
 
     private void Probabilities(ReadOnlySpan<float> parameters)
     {
-        var (largest, sum) = (new double[Count], new double[Count]);
+        var largest = new double[Count];
+var sum = new double[Count];
         Array.Fill(largest, double.NegativeInfinity);
         for (var c = 0; c < this.classes; c++)
         {

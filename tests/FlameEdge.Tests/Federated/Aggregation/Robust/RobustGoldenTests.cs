@@ -25,7 +25,9 @@ public class RobustGoldenTests
     public void Krum_and_its_kin_pick_the_same_updates(string name, int index)
     {
         var item = Case(name, index);
-        var (rows, attackers, krum) = (Rows(item), item.Whole("f"), item.GetProperty("krum"));
+        var rows = Rows(item);
+var attackers = item.Whole("f");
+var krum = item.GetProperty("krum");
         Assert.Equal(krum.Wholes("order_by_score"), new MultiKrum(attackers, rows.Count).Select(rows));
         AssertRule(krum.Doubles("result"), new MultiKrum(attackers), item);
         AssertClose(krum.Doubles("scores"), [.. Scores(rows, attackers)], 1e-5);

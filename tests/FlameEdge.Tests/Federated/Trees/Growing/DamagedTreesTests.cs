@@ -27,7 +27,8 @@ public sealed class DamagedTreesTests
     public void A_damaged_model_is_refused_and_the_former_one_stays(string tensor, int place, float value, string message)
     {
         using var run = new GrowingRun(3, 2, 1, MadeRows.Classes(100, 4, 2, 1));
-        var (damaged, kept) = (run.Grow(3).Model.ToArray(), new float[run.Model.Length]);
+        var damaged = run.Grow(3).Model.ToArray();
+var kept = new float[run.Model.Length];
         damaged[run.Shape.Model.Entries.Single(entry => entry.Name == tensor).Offset + place] = value;
 
         Assert.Contains(message, Assert.Throws<PayloadException>(() => run.Trainer.Load(damaged)).Message, StringComparison.Ordinal);
@@ -43,7 +44,8 @@ public sealed class DamagedTreesTests
         var rows = MadeRows.Classes(100, 4, 3, 1);
         using var run = new GrowingRun(6, 3, 1, rows);
         var update = new float[run.Grow(6).Shape.Sums.Length];
-        var (token, accepted) = (TestContext.Current.CancellationToken, 0);
+        var token = TestContext.Current.CancellationToken;
+var accepted = 0;
         var values = Gen.OneOf(Finite, AnyOf(float.NaN, float.PositiveInfinity, 1e6f, -1e6f));
 
         Gen.Select(Gen.Int[0, run.Model.Length - 1], values).Array[1, 3].Sample(
@@ -74,7 +76,8 @@ public sealed class DamagedTreesTests
         Gen.Select(Finite.Array[shape.Sums.Length], AnyOf(1, 100, 9e18), AnyOf(0.2, 1e300)).Sample(
             (mean, rows, rate) =>
             {
-                var (grower, model) = (new TreeGrower(shape, rate, 1), new float[shape.Model.Length]);
+                var grower = new TreeGrower(shape, rate, 1);
+var model = new float[shape.Model.Length];
                 for (var round = 0; round < shape.Rounds; round++)
                 {
                     grower.Step(new RoundChange(mean) { Rows = rows }, model);
@@ -94,7 +97,8 @@ public sealed class DamagedTreesTests
     public void A_round_that_is_no_mean_of_sums_changes_nothing(int extraValues, float first, double rows)
     {
         var shape = new TreeShape(2, 2, 3, 2);
-        var (mean, model) = (new float[shape.Sums.Length + extraValues], new float[shape.Model.Length]);
+        var mean = new float[shape.Sums.Length + extraValues];
+var model = new float[shape.Model.Length];
         mean[0] = first;
 
         Assert.Throws<ArgumentException>(() => new TreeGrower(shape, 0.2, 1).Step(new RoundChange(mean) { Rows = rows }, model));

@@ -19,7 +19,8 @@ public sealed class TreeGrowerTests
 
         Assert.InRange(model.Split(0, 0).Bin, TreeBins.Of(-3), TreeBins.Of(3) - 1);
         Assert.Equal((TreeBins.NoSplit, TreeBins.NoSplit), (model.Split(0, 1).Bin, model.Split(0, 2).Bin));
-        var (left, right) = (0.2 * 2.5 / 2.25, 0.2 * 3.5 / 2.75);
+        var left = 0.2 * 2.5 / 2.25;
+var right = 0.2 * 3.5 / 2.75;
         Assert.Equal([left, -left, 0, 0, -right, right, 0, 0], model.Leaves(0).ToArray().Select(leaf => (double)leaf), IsNear);
         Assert.Equal((2 * 2.5 * 2.5 / 2.25) + (2 * 3.5 * 3.5 / 2.75) - (2 * 1.0 / 4), run.Grower.Gains[0], 1e-4);
 
@@ -65,7 +66,8 @@ public sealed class TreeGrowerTests
     public void A_full_model_stays_as_it_is()
     {
         using var run = new GrowingRun(3, 2, 1, MadeRows.Classes(100, 4, 2, 1));
-        var (model, gains) = (run.Grow(5).Model.ToArray(), run.Grower.Gains.ToArray());
+        var model = run.Grow(5).Model.ToArray();
+var gains = run.Grower.Gains.ToArray();
 
         Assert.Equal(5, model[^1]);
         Assert.Equal(model, run.Grow(2).Model);
@@ -114,7 +116,8 @@ public sealed class TreeGrowerTests
     public void A_plan_tries_as_many_features_as_it_can_and_nothing_twice(int features)
     {
         var shape = new TreeShape(1, 8, features, 1);
-        var (values, gains) = (new float[shape.Model.Length], new float[features]);
+        var values = new float[shape.Model.Length];
+var gains = new float[features];
         gains[0] = 1e30f;
 
         TreePlan.Draw(shape, 1, gains, values);

@@ -72,7 +72,8 @@ public sealed class TreeTrainerTests
         using var first = new GrowingRun(12, 3, 1, rows);
         using var second = new GrowingRun(12, 3, 2, rows);
         var models = Enumerable.Range(0, 15).SelectMany(_ => new[] { first.Grow(1).Model.ToArray(), [.. second.Grow(1).Model] }).ToArray();
-        var (cached, fresh) = (new float[first.Shape.Sums.Length], new float[first.Shape.Sums.Length]);
+        var cached = new float[first.Shape.Sums.Length];
+var fresh = new float[first.Shape.Sums.Length];
 
         // Even places are the first run: a repeated round, the next, missed ones, an older one. Then the other run, later and as late.
         foreach (var place in new[] { 8, 8, 10, 20, 12, 15, 14, 0, 29, 28 })

@@ -59,7 +59,11 @@ public class ReaderPropertyTests
         Gen.Select(Gen.Long[-999_999_999_999, 999_999_999_999], Gen.Int[0, 4], Gen.Bool, Gen.OneOf("", "%", " \u00b0C", " mm/s"), Gen.OneOf("-{0}", "\u2212{0}", "({0})", "{0}-")).Sample(
             (digits, decimals, hasComma, unit, sign) =>
             {
-                sign = decimals == 0 && sign == "{0}-" ? "-{0}" : sign; // 2- may be a grade.
+                if (decimals == 0 && sign == "{0}-")
+{
+sign = "-{0}";
+}
+ // 2- may be a grade.
                 var value = digits / (decimal)Math.Pow(10, decimals);
                 var format = new NumberFormatInfo { NumberDecimalSeparator = hasComma ? "," : ".", NumberGroupSeparator = hasComma ? "." : "," };
                 var size = Math.Abs(value).ToString($"N{decimals}", format);
