@@ -6,7 +6,7 @@ namespace CanoeLive;
 /// <summary>Prints alarms, confirmed answers and the job's log, as any MQTT client could.</summary>
 internal sealed class Story
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
     private readonly ConcurrentQueue<string> _lines = [];
     private readonly Dictionary<string, string> _answers = new(StringComparer.Ordinal);
 
@@ -46,9 +46,9 @@ internal sealed class Story
         var began = TimeProvider.System.GetTimestamp();
         while (!_lines.Any(line => line.StartsWith(start, StringComparison.Ordinal)))
         {
-            if (TimeProvider.System.GetElapsedTime(began) > Patience)
+            if (TimeProvider.System.GetElapsedTime(began) > s_patience)
             {
-                await Console.Error.WriteLineAsync($"'{start}' did not come within {Patience.TotalMinutes} minutes.");
+                await Console.Error.WriteLineAsync($"'{start}' did not come within {s_patience.TotalMinutes} minutes.");
                 return false;
             }
 

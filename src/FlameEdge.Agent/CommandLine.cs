@@ -13,13 +13,13 @@ namespace FlameEdge.Agent;
 internal sealed class CommandLine
 {
     // An agent stops its workers, writes its state and says good-bye, maybe on a busy disk. The service manager waits for a minute.
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(30);
-    private readonly Command verbs;
+    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(30);
+    private readonly Command _verbs;
 
     public CommandLine(RootCommand verbs, IReadOnlyList<IEngine> engines)
     {
         verbs.Options.OfType<VersionOption>().Single().Action = new VersionAction(engines);
-        this.verbs = verbs.Subcommands.Any(verb => verb.Name == verbs.Name) ? Renamed(verbs) : verbs;
+        _verbs = verbs.Subcommands.Any(verb => verb.Name == verbs.Name) ? Renamed(verbs) : verbs;
     }
 
     /// <summary>The process's exit code (<see cref="ExitCode"/>).</summary>
@@ -33,13 +33,13 @@ internal sealed class CommandLine
     private async Task<int> InvokeAsync(string[] args, TextWriter output, TextWriter error, CancellationToken cancellationToken)
     {
         var written = args.Select(WithHome).ToList();
-        var parsed = verbs.Parse(written);
+        var parsed = _verbs.Parse(written);
         try
         {
             var settings = IsAsked(parsed) ? ClientSettings.Missing(parsed) : [];
             if (settings.Count != 0)
 {
-parsed = verbs.Parse(Completed(written, settings));
+parsed = _verbs.Parse(Completed(written, settings));
 }
 
             if (parsed.Action is ParseErrorAction)
@@ -53,7 +53,7 @@ parsed = verbs.Parse(Completed(written, settings));
                 return ExitCode.BadJob;
             }
 
-            var streams = new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = Farewell };
+            var streams = new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = s_farewell };
             await using var returning = FreedMemory.GiveBackRegularly(TimeProvider.System);
             return await parsed.InvokeAsync(streams, cancellationToken);
         }

@@ -14,12 +14,12 @@ internal sealed class DatabaseFile : IDisposable
     private const int LongLogBytes = 32 * DatabaseStream.PageBytes;
 
     // After this time a commit waits in LiteDB's own way, with a checkpoint.
-    private static readonly TimeSpan SlowWrite = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_slowWrite = TimeSpan.FromSeconds(10);
 
-    private readonly WriteFault fault = new();
-    private readonly DatabaseStream data;
-    private readonly LogStream log;
-    private long? cutAt;
+    private readonly WriteFault _fault = new();
+    private readonly DatabaseStream _data;
+    private readonly LogStream _log;
+    private long? _cutAt;
 
     /// <summary>Opens or creates a database.</summary>
     /// <param name="path">Its data.</param>
@@ -28,26 +28,26 @@ internal sealed class DatabaseFile : IDisposable
     public DatabaseFile(string path, Action<SafeFileHandle>? flush = null)
     {
         flush ??= RandomAccess.FlushToDisk;
-        data = new DatabaseStream(path, fault, flush);
+        _data = new DatabaseStream(path, _fault, flush);
         try
         {
-            log = new LogStream(LogOf(path), fault, flush);
+            _log = new LogStream(LogOf(path), _fault, flush);
         }
         catch
         {
-            data.Dispose();
+            _data.Dispose();
             throw;
         }
 
         try
         {
-            if (data.Length == 0 && log.Length > 0)
+            if (_data.Length == 0 && _log.Length > 0)
             {
                 throw new InvalidDataException("it is empty, and only its log is left");
             }
 
             // Keys differ by letter case too. A file keeps the collation that it was made with.
-            Database = new LiteDatabase(new LiteEngine(new EngineSettings { DataStream = data, LogStream = log, Collation = data.Length == 0 ? Collation.Binary : null }));
+            Database = new LiteDatabase(new LiteEngine(new EngineSettings { DataStream = _data, LogStream = _log, Collation = _data.Length == 0 ? Collation.Binary : null }));
             ThrowFault();
         }
         catch
@@ -62,10 +62,10 @@ internal sealed class DatabaseFile : IDisposable
     public LiteDatabase Database { get; }
 
     /// <summary>True after a failed commit or write: then it must be closed and opened anew.</summary>
-    public bool IsBroken => cutAt is not null || fault.First is not null;
+    public bool IsBroken => _cutAt is not null || _fault.First is not null;
 
     /// <summary>True after a failed commit if the log holds earlier ones. To fold them in may free the space that was missing.</summary>
-    public bool MayFreeSpace => cutAt > 0;
+    public bool MayFreeSpace => _cutAt > 0;
 
     /// <summary>The log of a database.</summary>
     public static string LogOf(string path) => Path.ChangeExtension(path, null) + "-log.db";
@@ -75,7 +75,7 @@ internal sealed class DatabaseFile : IDisposable
     /// <exception cref="IOException">The disk is full or fails; nothing was changed.</exception>
     public void Commit(Func<LiteDatabase, bool> change)
     {
-        var before = log.Length;
+        var before = _log.Length;
         Exception? failure = null;
         try
         {
@@ -87,14 +87,14 @@ internal sealed class DatabaseFile : IDisposable
         }
 
         // The log is written whole before the data: with it the changes are durable, though the data may have found no room.
-        var cause = fault.First?.File == data ? null : fault.First?.Cause ?? failure;
+        var cause = _fault.First?.File == _data ? null : _fault.First?.Cause ?? failure;
         if (cause is not null)
         {
-            cutAt = before;
+            _cutAt = before;
             throw new IOException(cause.Message, cause);
         }
 
-        if (!IsBroken && log.Length >= (data.Length <= SmallDataBytes ? ShortLogBytes : LongLogBytes))
+        if (!IsBroken && _log.Length >= (_data.Length <= SmallDataBytes ? ShortLogBytes : LongLogBytes))
         {
             Fold();
         }
@@ -109,7 +109,7 @@ internal sealed class DatabaseFile : IDisposable
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            fault.First ??= (data, error);
+            _fault.First ??= (_data, error);
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed class DatabaseFile : IDisposable
 
     private void WriteToLog(Func<LiteDatabase, bool> change)
     {
-        log.Begin();
+        _log.Begin();
         Database.BeginTrans();
         if (!change(Database))
         {
@@ -140,7 +140,7 @@ internal sealed class DatabaseFile : IDisposable
 
         // It may return before its pages are written.
         Database.Commit();
-        if (!log.WaitForEnd(SlowWrite))
+        if (!_log.WaitForEnd(s_slowWrite))
         {
             Database.Checkpoint();
         }
@@ -150,18 +150,18 @@ internal sealed class DatabaseFile : IDisposable
     {
         if (IsBroken)
         {
-            data.Cut();
-            log.Cut(cutAt ?? long.MaxValue);
+            _data.Cut();
+            _log.Cut(_cutAt ?? long.MaxValue);
         }
 
-        data.Dispose();
-        log.Dispose();
+        _data.Dispose();
+        _log.Dispose();
     }
 
     // LiteDB answers a write that is missing with whatever it trips over next.
     private void ThrowFault()
     {
-        if (fault.First is var (_, cause))
+        if (_fault.First is var (_, cause))
         {
             throw new IOException(cause.Message, cause);
         }

@@ -13,7 +13,7 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
     /// <summary>Of LiteDB's pages: a file that ends within one is not opened again.</summary>
     public const int PageBytes = 8192;
 
-    private readonly SafeFileHandle file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
+    private readonly SafeFileHandle _file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
 
     public override bool CanRead => true;
 
@@ -21,7 +21,7 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
 
     public override bool CanWrite => true;
 
-    public override long Length => RandomAccess.GetLength(file);
+    public override long Length => RandomAccess.GetLength(_file);
 
     public override long Position { get; set; }
 
@@ -29,7 +29,7 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
 
     public override int Read(Span<byte> buffer)
     {
-        var read = RandomAccess.Read(file, buffer, Position);
+        var read = RandomAccess.Read(_file, buffer, Position);
         Position += read;
         return read;
     }
@@ -38,12 +38,12 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
     {
         var place = Position;
         Position += count;
-        Try(() => RandomAccess.Write(file, buffer.AsSpan(offset, count), place));
+        Try(() => RandomAccess.Write(_file, buffer.AsSpan(offset, count), place));
     }
 
-    public override void Flush() => Try(() => flush(file));
+    public override void Flush() => Try(() => flush(_file));
 
-    public override void SetLength(long value) => Try(() => RandomAccess.SetLength(file, value));
+    public override void SetLength(long value) => Try(() => RandomAccess.SetLength(_file, value));
 
     public override long Seek(long offset, SeekOrigin origin) =>
         Position = origin switch { SeekOrigin.Begin => offset, SeekOrigin.Current => Position + offset, _ => Length + offset };
@@ -54,8 +54,8 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
         try
         {
             var present = Length;
-            RandomAccess.SetLength(file, Math.Min(length, present - (present % PageBytes)));
-            flush(file);
+            RandomAccess.SetLength(_file, Math.Min(length, present - (present % PageBytes)));
+            flush(_file);
         }
         catch (IOException)
         {
@@ -65,7 +65,7 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
 
     protected override void Dispose(bool disposing)
     {
-        file.Dispose();
+        _file.Dispose();
         base.Dispose(disposing);
     }
 

@@ -16,28 +16,28 @@ namespace FlameEdge.LiteDb;
 /// </remarks>
 public sealed partial class LiteDbStateStore : IStateStore
 {
-    private readonly AsyncLock writer = new();
-    private readonly FileStream lockFile;
-    private readonly ManifestFolder manifests;
-    private readonly DatabaseContents contents;
-    private readonly string path;
-    private DatabaseFile? database;
-    private bool isDisposed;
-    private readonly string folder;
-    private readonly ConcurrentDictionary<WorkerId, FileBlobStore> blobs = new();
+    private readonly AsyncLock _writer = new();
+    private readonly FileStream _lockFile;
+    private readonly ManifestFolder _manifests;
+    private readonly DatabaseContents _contents;
+    private readonly string _path;
+    private DatabaseFile? _database;
+    private bool _isDisposed;
+    private readonly string _folder;
+    private readonly ConcurrentDictionary<WorkerId, FileBlobStore> _blobs = new();
 
     private LiteDbStateStore(FileStream lockFile, ManifestFolder manifests, DatabaseFile database, string folder)
     {
-        this.lockFile = lockFile;
-        this.manifests = manifests;
-        this.database = database;
-        this.folder = folder;
-        path = PathIn(folder);
-        contents = new(folder);
+        _lockFile = lockFile;
+        _manifests = manifests;
+        _database = database;
+        _folder = folder;
+        _path = PathIn(folder);
+        _contents = new(folder);
     }
 
     /// <inheritdoc/>
-    public IBlobStore BlobsOf(WorkerId worker) => blobs.GetOrAdd(worker, static (name, folder) => new FileBlobStore(Path.Combine(folder, "blobs", name.Value)), folder);
+    public IBlobStore BlobsOf(WorkerId worker) => _blobs.GetOrAdd(worker, static (name, folder) => new FileBlobStore(Path.Combine(folder, "blobs", name.Value)), _folder);
 
     /// <summary>Opens or creates the state in <paramref name="folder"/>. A damaged database is set aside as <c>state.db.broken-n</c> and built again.</summary>
     /// <exception cref="StateException">The folder cannot be written, or another process holds it.</exception>
@@ -76,16 +76,16 @@ public sealed partial class LiteDbStateStore : IStateStore
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken)
     {
-        using var held = await writer.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(isDisposed, this);
+        using var held = await _writer.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
         return Opened().Database.GetCollection(collection).FindById(key) is { } row ? DocumentRow.Json(row) : null;
     }
 
     /// <inheritdoc/>
     public async ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken)
     {
-        using var held = await writer.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(isDisposed, this);
+        using var held = await _writer.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
         var rows = Opened().Database.GetCollection(collection).FindAll();
         return [.. rows.Select(row => KeyValuePair.Create(DocumentRow.Key(row), DocumentRow.Json(row)))];
     }
@@ -93,42 +93,42 @@ public sealed partial class LiteDbStateStore : IStateStore
     /// <inheritdoc/>
     public async ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
     {
-        using var held = await writer.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(isDisposed, this);
+        using var held = await _writer.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
         try
         {
             // A manifest may be older than its row, never newer, and never of a row that is gone: what it lacks is what the database tells.
-            manifests.Remove(changes.Where(change => change is { IsManifest: true, Document: null }));
+            _manifests.Remove(changes.Where(change => change is { IsManifest: true, Document: null }));
             CrashPoint.Reach("state-before-commit");
             Write(changes);
             CrashPoint.Reach("state-after-commit");
-            manifests.Keep(changes.Where(change => change is { IsManifest: true, Document: not null }));
-            contents.Add(changes.Where(static change => change is { IsManifest: false, Document: not null })
+            _manifests.Keep(changes.Where(change => change is { IsManifest: true, Document: not null }));
+            _contents.Add(changes.Where(static change => change is { IsManifest: false, Document: not null })
                 .Select(static change => change.Collection));
         }
         catch (IOException error)
         {
-            throw new StateException($"the state in {folder} cannot be written: {CauseOf(error)}. Free space or give the process write access to the folder; a run goes on with --resume.", error);
+            throw new StateException($"the state in {_folder} cannot be written: {CauseOf(error)}. Free space or give the process write access to the folder; a run goes on with --resume.", error);
         }
     }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        using var held = await writer.EnterAsync(CancellationToken.None);
-        if (isDisposed)
+        using var held = await _writer.EnterAsync(CancellationToken.None);
+        if (_isDisposed)
         {
             return;
         }
 
-        isDisposed = true;
+        _isDisposed = true;
         try
         {
-            database?.Dispose();
+            _database?.Dispose();
         }
         finally
         {
-            await lockFile.DisposeAsync();
+            await _lockFile.DisposeAsync();
         }
     }
 
@@ -142,13 +142,13 @@ public sealed partial class LiteDbStateStore : IStateStore
         var names = file.Database.GetCollectionNames().ToList();
         if (names.Contains(PeoplesRows.Collection))
         {
-            manifests.Keep(file.Database.GetCollection(PeoplesRows.Collection).FindAll()
+            _manifests.Keep(file.Database.GetCollection(PeoplesRows.Collection).FindAll()
                 .Select(static row => new StateChange(PeoplesRows.Collection, DocumentRow.Key(row), DocumentRow.Json(row)))
-                .Where(answers => !manifests.IsCurrent(answers)));
+                .Where(answers => !_manifests.IsCurrent(answers)));
         }
 
-        contents.Set(names.Where(name =>
-            file.Database.GetCollection(name).FindAll().Any(row => !manifests.Has(name, DocumentRow.Key(row)))));
+        _contents.Set(names.Where(name =>
+            file.Database.GetCollection(name).FindAll().Any(row => !_manifests.Has(name, DocumentRow.Key(row)))));
     }
 
     private void Write(IReadOnlyList<StateChange> changes)
@@ -168,20 +168,20 @@ public sealed partial class LiteDbStateStore : IStateStore
     // After a failed write the files are opened anew: what was committed is in them.
     private DatabaseFile Opened()
     {
-        if (database is { IsBroken: false })
+        if (_database is { IsBroken: false })
         {
-            return database;
+            return _database;
         }
 
-        database?.Dispose();
-        database = null;
+        _database?.Dispose();
+        _database = null;
         try
         {
-            return database = OpenAndVerify(path, []);
+            return _database = OpenAndVerify(_path, []);
         }
         catch (Exception error) when (error is not StateException)
         {
-            throw new StateException($"{path} cannot be opened again: {CauseOf(error)}. Free space or give the process write access to the folder; then it goes on.", error);
+            throw new StateException($"{_path} cannot be opened again: {CauseOf(error)}. Free space or give the process write access to the folder; then it goes on.", error);
         }
     }
 

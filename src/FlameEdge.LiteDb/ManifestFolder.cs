@@ -8,7 +8,7 @@ namespace FlameEdge.LiteDb;
 internal sealed class ManifestFolder(string folder)
 {
     private const string Extension = ".json";
-    private readonly Dictionary<string, StateChange> late = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, StateChange> _late = new(StringComparer.Ordinal);
 
     /// <summary>Removes what interrupted writes left.</summary>
     public void Sweep()
@@ -27,7 +27,7 @@ internal sealed class ManifestFolder(string folder)
     {
         foreach (var path in changes.Select(PathOf))
         {
-            late.Remove(path);
+            _late.Remove(path);
             DurableFile.TryDelete(path);
         }
     }
@@ -37,15 +37,15 @@ internal sealed class ManifestFolder(string folder)
     {
         foreach (var change in changes)
         {
-            late[PathOf(change)] = change;
+            _late[PathOf(change)] = change;
         }
 
         try
         {
-            foreach (var (path, change) in late.ToList())
+            foreach (var (path, change) in _late.ToList())
             {
                 Write(path, change);
-                late.Remove(path);
+                _late.Remove(path);
             }
         }
         catch (Exception error) when (error is StateException or IOException or UnauthorizedAccessException)

@@ -7,7 +7,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>Judges the certificate a broker shows. There is no way around it: whoever wants no verification wants no TLS.</summary>
 internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttOptions options, TimeProvider time)
 {
-    private static readonly Oid ServerAuthentication = new("1.3.6.1.5.5.7.3.1");
+    private static readonly Oid s_serverAuthentication = new("1.3.6.1.5.5.7.3.1");
 
     /// <summary>Why the certificate was refused; null while it was not.</summary>
     public string? Refusal { get; private set; }
@@ -51,7 +51,7 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
 
         // A private authority publishes no list; its certificates are short-lived instead.
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.ApplicationPolicy.Add(ServerAuthentication);
+        chain.ChainPolicy.ApplicationPolicy.Add(s_serverAuthentication);
         chain.ChainPolicy.VerificationTime = time.GetUtcNow().UtcDateTime;
         return chain.Build(certificate) ? null : Fault(certificate, chain.ChainStatus);
     }

@@ -11,12 +11,12 @@ namespace FlameEdge.Mqtt;
 internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, TimeProvider time)
 {
     // ConnectionWatch keeps connections alive. The longest period keeps the library from doing so too.
-    private static readonly TimeSpan LibraryKeepAlive = TimeSpan.FromSeconds(ushort.MaxValue);
+    private static readonly TimeSpan s_libraryKeepAlive = TimeSpan.FromSeconds(ushort.MaxValue);
 
-    private readonly Credentials credentials = new(options, time);
+    private readonly Credentials _credentials = new(options, time);
 
     /// <summary>The files this agent shows and trusts.</summary>
-    public Credentials Credentials => credentials;
+    public Credentials Credentials => _credentials;
 
     /// <summary>The life of the broker's certificate at the last connect; null unless it has the issuer of this agent's.</summary>
     public CertificateLife? BrokerLife { get; private set; }
@@ -66,7 +66,7 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
         var builder = new MqttClientOptionsBuilder()
             .WithProtocolVersion(version)
             .WithClientId(clientId)
-            .WithKeepAlivePeriod(LibraryKeepAlive)
+            .WithKeepAlivePeriod(s_libraryKeepAlive)
             .WithTimeout(options.ConnectTimeout);
         var address = options.Address;
         _ = BrokerAddress.WebSocketOf(address) is { } socket
@@ -84,8 +84,8 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
 
     private BrokerTrust AddTls(MqttClientOptionsBuilder builder, string host)
     {
-        var trust = new BrokerTrust(credentials.Authorities(), options, time);
-        var certificate = credentials.Certificate();
+        var trust = new BrokerTrust(_credentials.Authorities(), options, time);
+        var certificate = _credentials.Certificate();
         var issuer = certificate?.Issuer;
         builder.WithTlsOptions(tls =>
         {
@@ -106,7 +106,7 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
 
     private void AddUser(MqttClientOptionsBuilder builder)
     {
-        if (credentials.Password() is { } password)
+        if (_credentials.Password() is { } password)
         {
             builder.WithCredentials(options.User ?? agent.Value, password);
         }

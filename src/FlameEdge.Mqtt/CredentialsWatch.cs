@@ -7,18 +7,18 @@ namespace FlameEdge.Mqtt;
 /// <summary>Looks after the files an agent shows the broker: when they change, its connections are renewed one after the other and its session is kept.</summary>
 internal sealed partial class CredentialsWatch(Credentials credentials, MqttOptions options, Func<CancellationToken, Task> renew, TimeProvider time, ILogger logger)
 {
-    private static readonly TimeSpan BetweenWarnings = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_betweenWarnings = TimeSpan.FromDays(1);
 
-    private (string File, CertificateLife Life, string? Skipped)? used;
-    private DateTimeOffset nextWarning;
-    private string? seen;
+    private (string File, CertificateLife Life, string? Skipped)? _used;
+    private DateTimeOffset _nextWarning;
+    private string? _seen;
 
     /// <summary>Watches until the group stops.</summary>
     public void Start(TaskGroup tasks) => tasks.Add(stopping => RunAsync(tasks, stopping));
 
     private async Task RunAsync(TaskGroup tasks, CancellationToken stopping)
     {
-        seen = credentials.Stamp();
+        _seen = credentials.Stamp();
         Look();
         while (true)
         {
@@ -32,11 +32,11 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
 
     private async Task RenewIfChangedAsync(CancellationToken stopping)
     {
-        if (credentials.Stamp() is var found && found != seen && AreUsable())
+        if (credentials.Stamp() is var found && found != _seen && AreUsable())
         {
-            seen = found;
+            _seen = found;
             Look();
-            nextWarning = default;
+            _nextWarning = default;
             LogRenewing(options.Host, options.Port);
             await renew(stopping);
         }
@@ -44,8 +44,8 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
 
     private void Look()
     {
-        used = credentials.InUse();
-        if (used is { Skipped: { } cause, File: var file })
+        _used = credentials.InUse();
+        if (_used is { Skipped: { } cause, File: var file })
         {
             LogSkipped(cause, file);
         }
@@ -54,9 +54,9 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
     private void WarnOfEnd()
     {
         var now = time.GetUtcNow();
-        if (used is var (file, life, _) && now >= nextWarning && now < life.Until && life.EndsSoon(now))
+        if (_used is var (file, life, _) && now >= _nextWarning && now < life.Until && life.EndsSoon(now))
         {
-            nextWarning = now + BetweenWarnings;
+            _nextWarning = now + s_betweenWarnings;
             LogEnding(file, life.Until.UtcDateTime);
         }
     }

@@ -16,20 +16,20 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     // A free port found by asking the system may be taken before we listen on it; then another is tried.
     private const int PortAttempts = 8;
 
-    private readonly MqttServer server;
-    private readonly EmbeddedBrokerOptions options;
-    private readonly ILogger logger;
-    private readonly IndexedRoutes? routes;
-    private long published;
-    private long delivered;
-    private long dropped;
-    private int isStopped;
+    private readonly MqttServer _server;
+    private readonly EmbeddedBrokerOptions _options;
+    private readonly ILogger _logger;
+    private readonly IndexedRoutes? _routes;
+    private long _published;
+    private long _delivered;
+    private long _dropped;
+    private int _isStopped;
 
     private EmbeddedBroker(MqttServer server, EmbeddedBrokerOptions options, int port, ILogger logger)
     {
-        this.server = server;
-        this.options = options;
-        this.logger = logger;
+        _server = server;
+        _options = options;
+        _logger = logger;
         Port = port;
         server.ValidatingConnectionAsync += OnConnectingAsync;
         if (options is { Access: not null } or { PasswordFile: not null })
@@ -38,7 +38,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         }
         else if (options.IndexedTopics is not null)
         {
-            routes = new(server);
+            _routes = new(server);
         }
 
         server.InterceptingPublishAsync += OnPublishAsync;
@@ -50,10 +50,10 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     public int Port { get; }
 
     /// <summary>The address for clients on this machine.</summary>
-    public Uri Uri => new($"{(options.IsTls ? "mqtts" : "mqtt")}://{(options.Address.Equals(IPAddress.Any) ? IPAddress.Loopback : options.Address)}:{Port}");
+    public Uri Uri => new($"{(_options.IsTls ? "mqtts" : "mqtt")}://{(_options.Address.Equals(IPAddress.Any) ? IPAddress.Loopback : _options.Address)}:{Port}");
 
     /// <summary>What it has carried so far.</summary>
-    public BrokerTraffic Traffic => new(Interlocked.Read(ref published), Interlocked.Read(ref delivered), Interlocked.Read(ref dropped));
+    public BrokerTraffic Traffic => new(Interlocked.Read(ref _published), Interlocked.Read(ref _delivered), Interlocked.Read(ref _dropped));
 
     /// <summary>Raised when a packet was dropped because a client's queue was full. Has the client's id.</summary>
     public event EventHandler<PacketDroppedEventArgs>? PacketDropped;
@@ -72,12 +72,12 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
             var broker = new EmbeddedBroker(ServerOf(Configure(options, port)), options, port, logger ?? NullLogger<EmbeddedBroker>.Instance);
             try
             {
-                await broker.server.StartAsync();
+                await broker._server.StartAsync();
                 return broker;
             }
             catch (SocketException exception)
             {
-                broker.server.Dispose();
+                broker._server.Dispose();
                 if (options.Port == 0 && attempt < PortAttempts)
                 {
                     continue;
@@ -94,7 +94,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     public async Task WaitUntilUnusedAsync(TimeSpan bound)
     {
         using var patience = new CancellationTokenSource(bound);
-        while (!patience.IsCancellationRequested && (await server.GetClientsAsync()).Count > 0)
+        while (!patience.IsCancellationRequested && (await _server.GetClientsAsync()).Count > 0)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, CancellationToken.None);
         }
@@ -103,7 +103,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     /// <summary>Closes all connections and stops the broker, within <see cref="EmbeddedBrokerOptions.StopTimeout"/>.</summary>
     public async Task StopAsync()
     {
-        if (Interlocked.Exchange(ref isStopped, 1) != 0)
+        if (Interlocked.Exchange(ref _isStopped, 1) != 0)
         {
             return;
         }
@@ -111,14 +111,14 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         await CallerThread.LeaveAsync();
         try
         {
-            await server.StopAsync(new MqttServerStopOptions()).WaitAsync(options.StopTimeout);
+            await _server.StopAsync(new MqttServerStopOptions()).WaitAsync(_options.StopTimeout);
         }
         catch (TimeoutException)
         {
             LogStopGivenUp(Port);
         }
 
-        server.Dispose();
+        _server.Dispose();
     }
 
     /// <inheritdoc/>
@@ -194,20 +194,20 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
 
     private Task OnPublishAsync(InterceptingPublishEventArgs publish)
     {
-        if (publish.ApplicationMessage.Payload.Length > options.MaximumPacketBytes)
+        if (publish.ApplicationMessage.Payload.Length > _options.MaximumPacketBytes)
         {
-            LogTooLarge(publish.ClientId, publish.ApplicationMessage.Payload.Length, options.MaximumPacketBytes);
+            LogTooLarge(publish.ClientId, publish.ApplicationMessage.Payload.Length, _options.MaximumPacketBytes);
             publish.ProcessPublish = false;
             publish.CloseConnection = true;
             return Task.CompletedTask;
         }
 
-        Interlocked.Increment(ref published);
-        if (routes is not null && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
-            && topic.StartsWith(options.IndexedTopics!, StringComparison.Ordinal)) // There are routes only for such topics.
+        Interlocked.Increment(ref _published);
+        if (_routes is not null && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
+            && topic.StartsWith(_options.IndexedTopics!, StringComparison.Ordinal)) // There are routes only for such topics.
         {
             publish.ProcessPublish = false;
-            Interlocked.Add(ref delivered, routes.Deliver(publish.ClientId, message));
+            Interlocked.Add(ref _delivered, _routes.Deliver(publish.ClientId, message));
         }
 
         return Task.CompletedTask;
@@ -215,7 +215,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
 
     private Task OnEnqueueAsync(InterceptingClientApplicationMessageEnqueueEventArgs enqueue)
     {
-        Interlocked.Increment(ref delivered);
+        Interlocked.Increment(ref _delivered);
         return Task.CompletedTask;
     }
 
@@ -224,9 +224,9 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         Queues.CountDrop("embedded broker");
 
         // The first is an error an operator should see; thousands more would only hide it.
-        if (Interlocked.Increment(ref dropped) == 1)
+        if (Interlocked.Increment(ref _dropped) == 1)
         {
-            LogDropped(overwritten.ReceiverClientId, options.QueueLimit);
+            LogDropped(overwritten.ReceiverClientId, _options.QueueLimit);
         }
 
         PacketDropped?.Invoke(this, new PacketDroppedEventArgs(overwritten.ReceiverClientId));

@@ -14,8 +14,8 @@ namespace FlameEdge.Mqtt;
 /// <param name="told">Told why the passwords cannot be read.</param>
 internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, Action<string> told)
 {
-    private static readonly UserAccess Everything = new(string.Empty, ["#"], ["#"]);
-    private readonly ConcurrentDictionary<string, UserAccess> clients = new(StringComparer.Ordinal);
+    private static readonly UserAccess s_everything = new(string.Empty, ["#"], ["#"]);
+    private readonly ConcurrentDictionary<string, UserAccess> _clients = new(StringComparer.Ordinal);
 
     /// <summary>Has a server ask here.</summary>
     public void Guard(MqttServer server)
@@ -31,10 +31,10 @@ internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, 
     private Task OnConnectingAsync(ValidatingConnectionEventArgs connecting)
     {
         if (UserOf(connecting) is { } user
-            && (access is null ? Everything : access.Find(user)) is { } rights
+            && (access is null ? s_everything : access.Find(user)) is { } rights
             && (connecting.ClientId == user || connecting.ClientId.StartsWith($"{user}_", StringComparison.Ordinal)))
         {
-            clients[connecting.ClientId] = rights;
+            _clients[connecting.ClientId] = rights;
         }
         else
         {
@@ -90,5 +90,5 @@ internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, 
         return Task.CompletedTask;
     }
 
-    private UserAccess? Find(string client) => clients.GetValueOrDefault(client);
+    private UserAccess? Find(string client) => _clients.GetValueOrDefault(client);
 }

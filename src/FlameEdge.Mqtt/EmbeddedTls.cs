@@ -9,7 +9,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>The embedded broker's TLS listener: it shows a certificate and asks every client for one of the same authority. Where there are passwords, a client may do without.</summary>
 internal static class EmbeddedTls
 {
-    private static readonly Oid ClientAuthentication = new("1.3.6.1.5.5.7.3.2");
+    private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
     /// <summary>Puts a TLS listener in the place of the plain one.</summary>
     /// <exception cref="CredentialsException">A file cannot be used.</exception>
@@ -39,7 +39,7 @@ var certificate = files.Certificate();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.ApplicationPolicy.Add(ClientAuthentication);
+        chain.ChainPolicy.ApplicationPolicy.Add(s_clientAuthentication);
         return chain.Build(client);
     }
 }

@@ -14,9 +14,9 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     // After one and three seconds, for what was retained in the instant of the subscription.
     private const int Looks = 2;
 
-    private readonly Lock gate = new();
-    private readonly List<Watcher> watchers = [];
-    private readonly ConcurrentDictionary<BulletinTopic, ReadOnlyMemory<byte>> signed = [];
+    private readonly Lock _gate = new();
+    private readonly List<Watcher> _watchers = [];
+    private readonly ConcurrentDictionary<BulletinTopic, ReadOnlyMemory<byte>> _signed = [];
 
     public Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken)
     {
@@ -30,7 +30,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
         if (!message.Equals(json))
         {
-            signed[topic] = json;
+            _signed[topic] = json;
         }
 
         return session.RetainAsync(session.Topics.Notice(topic), message.ToArray(), cancellationToken);
@@ -38,14 +38,14 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken)
     {
-        signed.TryRemove(topic, out _);
+        _signed.TryRemove(topic, out _);
         return session.ClearAsync(session.Topics.Notice(topic), cancellationToken);
     }
 
     /// <summary>Signs again what stands retained: the certificate is a new one, and the old one expires.</summary>
     public async Task SignAgainAsync(CancellationToken cancellationToken)
     {
-        foreach (var (topic, json) in signed)
+        foreach (var (topic, json) in _signed)
         {
             await PostAsync(topic, json, cancellationToken);
         }
@@ -54,9 +54,9 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(topic.MostWaiting, "notices"));
-        lock (gate)
+        lock (_gate)
         {
-            watchers.Add(watcher);
+            _watchers.Add(watcher);
         }
 
         string[] filter = [session.Topics.Notice(topic)];
@@ -73,9 +73,9 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         }
         finally
         {
-            lock (gate)
+            lock (_gate)
             {
-                watchers.Remove(watcher);
+                _watchers.Remove(watcher);
             }
 
             await session.Control.UnsubscribeAsync(filter, CancellationToken.None);
@@ -90,9 +90,9 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     /// <summary>Passes a notice to who watches its topic.</summary>
     internal void Tell(Bulletin notice)
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var watcher in watchers)
+            foreach (var watcher in _watchers)
             {
                 if (watcher.Topic.Covers(notice.Topic) && watcher.IsNews(notice))
                 {
@@ -105,9 +105,9 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     /// <summary>Ends all watches.</summary>
     internal void Close()
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var watcher in watchers)
+            foreach (var watcher in _watchers)
             {
                 watcher.Notices.Writer.TryComplete();
             }
@@ -116,7 +116,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     private sealed record Watcher(BulletinTopic Topic, Channel<Bulletin> Notices)
     {
-        private readonly Dictionary<BulletinTopic, Bulletin> last = [];
+        private readonly Dictionary<BulletinTopic, Bulletin> _last = [];
 
         public int Looks { get; set; }
 
@@ -127,12 +127,12 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
                 return true;
             }
 
-            if (last.TryGetValue(notice.Topic, out var known) && known.Json.Span.SequenceEqual(notice.Json.Span) && known.Signature == notice.Signature)
+            if (_last.TryGetValue(notice.Topic, out var known) && known.Json.Span.SequenceEqual(notice.Json.Span) && known.Signature == notice.Signature)
             {
                 return false;
             }
 
-            last[notice.Topic] = notice;
+            _last[notice.Topic] = notice;
             return true;
         }
     }

@@ -22,104 +22,104 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     // What a topic of up to 256 bytes and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
 
-    private readonly MqttSession session;
-    private readonly Exchange exchange;
-    private readonly PresenceTable presence;
-    private readonly AsyncLock membership = new();
-    private readonly string hereTopic;
-    private readonly string[] dataFilters;
-    private readonly PlacementDictionary placement;
-    private readonly RetainedRecheck look;
-    private readonly DirectSender? direct;
-    private readonly PresenceFilters filters;
-    private readonly ConcurrentDictionary<WorkerId, long> unseen = new();
-    private volatile string[] presenceFilters = [];
-    private volatile bool isJoined;
-    private int isDisposed;
+    private readonly MqttSession _session;
+    private readonly Exchange _exchange;
+    private readonly PresenceTable _presence;
+    private readonly AsyncLock _membership = new();
+    private readonly string _hereTopic;
+    private readonly string[] _dataFilters;
+    private readonly PlacementDictionary _placement;
+    private readonly RetainedRecheck _look;
+    private readonly DirectSender? _direct;
+    private readonly PresenceFilters _filters;
+    private readonly ConcurrentDictionary<WorkerId, long> _unseen = new();
+    private volatile string[] _presenceFilters = [];
+    private volatile bool _isJoined;
+    private int _isDisposed;
 
     /// <param name="session">The agent's.</param>
     /// <param name="endpoint">Who stands here.</param>
     /// <param name="isDirect">True where packets go to the peers' agents themselves, and over the broker only to those who are not reached.</param>
     public MqttChannel(MqttSession session, ChannelEndpoint endpoint, bool isDirect = false)
     {
-        this.session = session;
-        endpoint = endpoint with { Placement = placement = new PlacementDictionary(endpoint.Placement) };
+        _session = session;
+        endpoint = endpoint with { Placement = _placement = new PlacementDictionary(endpoint.Placement) };
         var logger = session.Loggers.CreateLogger<Exchange>();
-        exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger) { UnseenRun = NoteUnseen };
-        presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, exchange.Arrived, exchange.Departed);
-        direct = isDirect ? new DirectSender(session, endpoint, presence, () => exchange.Peers) : null;
-        hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
-        dataFilters = session.Topics.DataFilters(endpoint);
-        filters = new PresenceFilters(session, endpoint);
-        look = new RetainedRecheck(
+        _exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger) { UnseenRun = NoteUnseen };
+        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, _exchange.Arrived, _exchange.Departed);
+        _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Peers) : null;
+        _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
+        _dataFilters = session.Topics.DataFilters(endpoint);
+        _filters = new PresenceFilters(session, endpoint);
+        _look = new RetainedRecheck(
             token => AskAsync(MissingFilters(), token),
-            () => exchange.Peers.Count < placement.Count,
+            () => _exchange.Peers.Count < _placement.Count,
             session.Time,
             session.Logger);
-        look.Start();
+        _look.Start();
     }
 
-    public ChannelEndpoint Endpoint => exchange.Endpoint;
+    public ChannelEndpoint Endpoint => _exchange.Endpoint;
 
-    public IReadOnlyList<Peer> Peers => exchange.Peers;
+    public IReadOnlyList<Peer> Peers => _exchange.Peers;
 
     /// <summary>True where packets go to the peers' agents themselves.</summary>
-    public bool IsDirect => direct is not null;
+    public bool IsDirect => _direct is not null;
 
-    public ChannelTraffic Traffic => exchange.Traffic;
+    public ChannelTraffic Traffic => _exchange.Traffic;
 
-    public ChannelDrops Drops => exchange.Drops;
+    public ChannelDrops Drops => _exchange.Drops;
 
-    public long PeakAssemblyBytes => exchange.PeakAssemblyBytes;
+    public long PeakAssemblyBytes => _exchange.PeakAssemblyBytes;
 
     // The broker's bound holds for direct channels too: it may have to step in at any time.
-    int IPacketPort.MaximumPacketBytes => Math.Min(Math.Min(session.Control.MaximumPacketBytes, session.Bulk.MaximumPacketBytes) - PacketOverhead, IsDirect ? PeerFrame.LongestPacket : int.MaxValue);
+    int IPacketPort.MaximumPacketBytes => Math.Min(Math.Min(_session.Control.MaximumPacketBytes, _session.Bulk.MaximumPacketBytes) - PacketOverhead, IsDirect ? PeerFrame.LongestPacket : int.MaxValue);
 
-    int IPacketPort.RefusedPacketBytes => Math.Min(session.Control.RefusedPacketBytes, session.Bulk.RefusedPacketBytes);
+    int IPacketPort.RefusedPacketBytes => Math.Min(_session.Control.RefusedPacketBytes, _session.Bulk.RefusedPacketBytes);
 
-    int IPacketPort.QuickPacketBytes => IsDirect ? int.MaxValue : session.Bulk.Speed.PacketBytes;
+    int IPacketPort.QuickPacketBytes => IsDirect ? int.MaxValue : _session.Bulk.Speed.PacketBytes;
 
-    TimeSpan IPacketPort.Pace => IsDirect ? TimeSpan.Zero : session.Control.Speed.RoundTrip + session.Bulk.PacketTime;
+    TimeSpan IPacketPort.Pace => IsDirect ? TimeSpan.Zero : _session.Control.Speed.RoundTrip + _session.Bulk.PacketTime;
 
-    bool IPacketPort.IsReceiving => !IsDirect && session.Bulk.IsReceiving;
+    bool IPacketPort.IsReceiving => !IsDirect && _session.Bulk.IsReceiving;
 
-    TimeSpan IPacketPort.Silence => IsDirect ? TimeSpan.MaxValue : session.Bulk.Silence;
+    TimeSpan IPacketPort.Silence => IsDirect ? TimeSpan.MaxValue : _session.Bulk.Silence;
 
     // Half of what the broker keeps for us, which all our channels share: what was granted before another sender came, and answers, are on their way too.
     (int Packets, long Bytes) IPacketPort.Room
     {
         get
         {
-            var profile = session.Options.Profile;
-var share = 2 * Math.Max(1, session.ListeningCount);
-            var bytes = Math.Min(profile.QueuedBytes ?? long.MaxValue, IsDirect ? session.Options.Direct.QueueBytes : long.MaxValue);
+            var profile = _session.Options.Profile;
+var share = 2 * Math.Max(1, _session.ListeningCount);
+            var bytes = Math.Min(profile.QueuedBytes ?? long.MaxValue, IsDirect ? _session.Options.Direct.QueueBytes : long.MaxValue);
             return (Math.Max(1, (profile.QueuedPackets ?? int.MaxValue) / share), Math.Max(1, bytes / share));
         }
     }
 
     public async Task JoinAsync(PeerCard card, CancellationToken cancellationToken)
     {
-        using var held = await membership.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(isDisposed != 0, this);
-        if (!isJoined)
+        using var held = await _membership.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_isDisposed != 0, this);
+        if (!_isJoined)
         {
             // Subscribe before announcing, so that no packet is sent to a worker that cannot receive it.
             await ListenAsync(cancellationToken);
         }
 
-        var note = new HereNote(session.SessionId, Endpoint.Incarnation, card.Samples)
+        var note = new HereNote(_session.SessionId, Endpoint.Incarnation, card.Samples)
         {
-            Peer = IsDirect ? await session.Direct.ListenAsync(cancellationToken) : null,
+            Peer = IsDirect ? await _session.Direct.ListenAsync(cancellationToken) : null,
             Replica = card.Replica,
             Data = card.Data,
         };
-        await session.RetainAsync(hereTopic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote), cancellationToken);
+        await _session.RetainAsync(_hereTopic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote), cancellationToken);
     }
 
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        using var held = await membership.EnterAsync(cancellationToken);
-        if (!isJoined)
+        using var held = await _membership.EnterAsync(cancellationToken);
+        if (!_isJoined)
         {
             return;
         }
@@ -127,54 +127,54 @@ var share = 2 * Math.Max(1, session.ListeningCount);
         Unlisten();
         try
         {
-            await session.ClearAsync(hereTopic, cancellationToken);
+            await _session.ClearAsync(_hereTopic, cancellationToken);
         }
         finally
         {
-            await ReleaseAsync(presenceFilters, cancellationToken);
+            await ReleaseAsync(_presenceFilters, cancellationToken);
         }
     }
 
     public async Task PlaceAsync(IReadOnlyDictionary<WorkerId, AgentId> placement, CancellationToken cancellationToken)
     {
-        using var held = await membership.EnterAsync(cancellationToken);
-        var added = placement.Where(peer => !this.placement.TryGetValue(peer.Key, out var agent) || agent != peer.Value).ToList();
-        presence.Moved(this.placement.Replace(placement));
-        if (!isJoined)
+        using var held = await _membership.EnterAsync(cancellationToken);
+        var added = placement.Where(peer => !_placement.TryGetValue(peer.Key, out var agent) || agent != peer.Value).ToList();
+        _presence.Moved(_placement.Replace(placement));
+        if (!_isJoined)
         {
             return;
         }
 
-        var former = presenceFilters;
-        presenceFilters = filters.Choose();
-        string[] fresh = [.. presenceFilters.Except(former, StringComparer.Ordinal)];
+        var former = _presenceFilters;
+        _presenceFilters = _filters.Choose();
+        string[] fresh = [.. _presenceFilters.Except(former, StringComparer.Ordinal)];
         try
         {
-            await session.Control.SubscribeOrRetryAsync(fresh, cancellationToken);
+            await _session.Control.SubscribeOrRetryAsync(fresh, cancellationToken);
         }
         finally
         {
-            await session.Control.UnsubscribeAsync([.. former.Except(presenceFilters, StringComparer.Ordinal)], cancellationToken);
+            await _session.Control.UnsubscribeAsync([.. former.Except(_presenceFilters, StringComparer.Ordinal)], cancellationToken);
         }
 
         // A note that came through a wildcard was ignored while its worker had no place.
-        await AskAsync(filters.Of(added, presenceFilters).Except(fresh, StringComparer.Ordinal), cancellationToken);
+        await AskAsync(_filters.Of(added, _presenceFilters).Except(fresh, StringComparer.Ordinal), cancellationToken);
     }
 
-    public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => exchange.SendAsync(to, message, cancellationToken);
+    public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => _exchange.SendAsync(to, message, cancellationToken);
 
-    public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => exchange.BroadcastAsync(message, quorum, cancellationToken);
+    public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => _exchange.BroadcastAsync(message, quorum, cancellationToken);
 
-    public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => exchange.ReceiveAsync(cancellationToken);
+    public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => _exchange.ReceiveAsync(cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref isDisposed, 1) != 0)
+        if (Interlocked.Exchange(ref _isDisposed, 1) != 0)
         {
             return;
         }
 
-        using var bound = new CancellationTokenSource(session.Options.ConnectTimeout, session.Time);
+        using var bound = new CancellationTokenSource(_session.Options.ConnectTimeout, _session.Time);
         try
         {
             await LeaveAsync(bound.Token);
@@ -184,27 +184,27 @@ var share = 2 * Math.Max(1, session.ListeningCount);
             // Without a broker nobody can be told; the agent's life sign will show it.
         }
 
-        await look.DisposeAsync();
-        presence.Dispose();
-        await exchange.DisposeAsync();
+        await _look.DisposeAsync();
+        _presence.Dispose();
+        await _exchange.DisposeAsync();
     }
 
     async ValueTask IPacketPort.SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken)
     {
-        foreach (var addressee in direct?.Send(to, packet, isBulk) ?? [to])
+        foreach (var addressee in _direct?.Send(to, packet, isBulk) ?? [to])
         {
-            await session.LinkFor(isBulk).PublishOnceAsync(session.Topics.Data(Endpoint, addressee), packet, cancellationToken);
+            await _session.LinkFor(isBulk).PublishOnceAsync(_session.Topics.Data(Endpoint, addressee), packet, cancellationToken);
         }
     }
 
     /// <summary>True if packets or presence come through this filter.</summary>
-    internal bool Needs(string filter) => dataFilters.Concat(presenceFilters).Contains(filter, StringComparer.Ordinal);
+    internal bool Needs(string filter) => _dataFilters.Concat(_presenceFilters).Contains(filter, StringComparer.Ordinal);
 
     /// <summary>True where the plan puts a worker that may be met here on this agent.</summary>
-    internal bool Places(AgentId agent) => placement.Values.Contains(agent);
+    internal bool Places(AgentId agent) => _placement.Values.Contains(agent);
 
     /// <summary>What the workers of an agent that are present here have posted.</summary>
-    internal IReadOnlyList<HereNote> NotesOf(AgentId agent) => presence.NotesOf(agent);
+    internal IReadOnlyList<HereNote> NotesOf(AgentId agent) => _presence.NotesOf(agent);
 
     /// <summary>Takes a packet if it is meant for this worker or its role.</summary>
     internal void Take(DataTopic topic, ReadOnlySequence<byte> packet)
@@ -214,7 +214,7 @@ var share = 2 * Math.Max(1, session.ListeningCount);
         var isOwn = topic.Worker == Endpoint.Self && topic.Agent == Endpoint.Agent;
         if (isMine && !isOwn)
         {
-            exchange.Take(topic.Agent, topic.Worker, packet);
+            _exchange.Take(topic.Agent, topic.Worker, packet);
         }
     }
 
@@ -229,7 +229,7 @@ var share = 2 * Math.Max(1, session.ListeningCount);
         var read = PresenceJson.ReadHere(note);
         if (read is not null || note.Length == 0)
         {
-            presence.Here(topic.Agent, topic.Worker, read);
+            _presence.Here(topic.Agent, topic.Worker, read);
             ToldOfPresence();
         }
     }
@@ -237,28 +237,28 @@ var share = 2 * Math.Max(1, session.ListeningCount);
     /// <summary>Takes an agent's life sign.</summary>
     internal void Alive(AgentId agent, AliveNote note)
     {
-        presence.Alive(agent, note);
+        _presence.Alive(agent, note);
         ToldOfPresence();
     }
 
     /// <summary>The control connection is new: presence is about to be told again.</summary>
-    internal void Connecting() => presence.Reconnected();
+    internal void Connecting() => _presence.Reconnected();
 
     /// <summary>One of the connections may be used again.</summary>
-    internal void Reconnected() => exchange.Reconnected();
+    internal void Reconnected() => _exchange.Reconnected();
 
     // A link holds its filters from the call on, also if the broker refuses one. After a failure the channel can join again.
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
-        session.Listen(this);
-        presenceFilters = filters.Choose();
-        isJoined = true;
+        _session.Listen(this);
+        _presenceFilters = _filters.Choose();
+        _isJoined = true;
         string[] held = [];
         try
         {
-            await session.Bulk.SubscribeAsync(dataFilters, cancellationToken);
-            held = presenceFilters;
-            await session.Control.SubscribeAsync(held, cancellationToken);
+            await _session.Bulk.SubscribeAsync(_dataFilters, cancellationToken);
+            held = _presenceFilters;
+            await _session.Control.SubscribeAsync(held, cancellationToken);
         }
         catch
         {
@@ -270,49 +270,49 @@ var share = 2 * Math.Max(1, session.ListeningCount);
 
     private void Unlisten()
     {
-        isJoined = false;
-        filters.Release();
-        session.Unlisten(this);
-        presence.Clear();
-        exchange.Leave();
+        _isJoined = false;
+        _filters.Release();
+        _session.Unlisten(this);
+        _presence.Clear();
+        _exchange.Leave();
     }
 
     private Task ReleaseAsync(string[] ofPresence, CancellationToken cancellationToken) => Task.WhenAll(
-        session.Control.UnsubscribeAsync(ofPresence, cancellationToken), session.Bulk.UnsubscribeAsync(dataFilters, cancellationToken));
+        _session.Control.UnsubscribeAsync(ofPresence, cancellationToken), _session.Bulk.UnsubscribeAsync(_dataFilters, cancellationToken));
 
     private void ToldOfPresence()
     {
         if (IsDirect)
         {
-            session.Direct.PresenceChanged();
+            _session.Direct.PresenceChanged();
         }
     }
 
     private void NoteUnseen(WorkerId worker, long incarnation)
     {
-        unseen[worker] = incarnation;
-        look.Hurry();
+        _unseen[worker] = incarnation;
+        _look.Hurry();
     }
 
     // A peer is missing too if a newer run of it has sent packets.
     private string[] MissingFilters()
     {
-        var here = exchange.Peers
-            .Where(peer => peer.Incarnation >= unseen.GetValueOrDefault(peer.Worker))
+        var here = _exchange.Peers
+            .Where(peer => peer.Incarnation >= _unseen.GetValueOrDefault(peer.Worker))
             .Select(peer => peer.Worker)
             .ToHashSet();
-        unseen.Clear();
-        return filters.Of([.. placement.Where(peer => !here.Contains(peer.Key))], presenceFilters);
+        _unseen.Clear();
+        return _filters.Of([.. _placement.Where(peer => !here.Contains(peer.Key))], _presenceFilters);
     }
 
     // A subscription brings the retained messages again. One that the channel holds outlasts this.
     private async Task AskAsync(IEnumerable<string> wanted, CancellationToken cancellationToken)
     {
-        foreach (var batch in wanted.Chunk(AskedAtOnce).TakeWhile(_ => isJoined))
+        foreach (var batch in wanted.Chunk(AskedAtOnce).TakeWhile(_ => _isJoined))
         {
             try
             {
-                await session.Control.SubscribeAsync(batch, cancellationToken);
+                await _session.Control.SubscribeAsync(batch, cancellationToken);
             }
             catch (ChannelException)
             {
@@ -321,7 +321,7 @@ var share = 2 * Math.Max(1, session.ListeningCount);
             }
             finally
             {
-                await session.Control.UnsubscribeAsync(batch, cancellationToken);
+                await _session.Control.UnsubscribeAsync(batch, cancellationToken);
             }
         }
     }

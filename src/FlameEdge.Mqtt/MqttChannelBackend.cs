@@ -7,8 +7,8 @@ namespace FlameEdge.Mqtt;
 /// <param name="isDirect">True for the backend <c>tcp</c>.</param>
 public sealed class MqttChannelBackend(MqttSession session, bool isDirect = false) : IChannelBackend, IIncarnationMemory
 {
-    private readonly Lock gate = new();
-    private readonly List<MqttChannel> opened = [];
+    private readonly Lock _gate = new();
+    private readonly List<MqttChannel> _opened = [];
 
     /// <summary>The name of the backend that goes straight from agent to agent.</summary>
     public const string DirectName = "tcp";
@@ -27,9 +27,9 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
         }
 
         var channel = new MqttChannel(session, endpoint, isDirect);
-        lock (gate)
+        lock (_gate)
         {
-            opened.Add(channel);
+            _opened.Add(channel);
         }
 
         return ValueTask.FromResult<IChannel>(channel);
@@ -42,10 +42,10 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
     public async ValueTask DisposeAsync()
     {
         MqttChannel[] channels;
-        lock (gate)
+        lock (_gate)
         {
-            channels = [.. opened];
-            opened.Clear();
+            channels = [.. _opened];
+            _opened.Clear();
         }
 
         foreach (var channel in channels)

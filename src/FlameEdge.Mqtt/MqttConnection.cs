@@ -18,25 +18,25 @@ internal sealed class MqttConnection : IAsyncDisposable
     private const int MaximumUnderWay = 32;
 
     // An answer that was read before the connection ended is on its way to who asked.
-    private static readonly TimeSpan LastWord = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_lastWord = TimeSpan.FromMilliseconds(200);
 
-    private static readonly TimeSpan OverRefusal = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_overRefusal = TimeSpan.FromSeconds(2);
 
-    private readonly IMqttClient client;
-    private readonly WireAdapterFactory wire;
-    private readonly ConnectionWatch watch;
-    private readonly CancellationTokenSource lost = new();
-    private readonly MqttTrafficCounter traffic;
-    private readonly TimeProvider time;
-    private readonly RefusedTopics refused;
-    private readonly LineSpeed speed;
-    private readonly TaskGroup tasks;
-    private SemaphoreSlim underWay = new(1);
-    private MqttQualityOfServiceLevel subscribedQos = MqttQualityOfServiceLevel.AtLeastOnce;
-    private Task asking = Task.CompletedTask;
-    private ConnectionEnd? end;
-    private long? refusedAt;
-    private long largestSent;
+    private readonly IMqttClient _client;
+    private readonly WireAdapterFactory _wire;
+    private readonly ConnectionWatch _watch;
+    private readonly CancellationTokenSource _lost = new();
+    private readonly MqttTrafficCounter _traffic;
+    private readonly TimeProvider _time;
+    private readonly RefusedTopics _refused;
+    private readonly LineSpeed _speed;
+    private readonly TaskGroup _tasks;
+    private SemaphoreSlim _underWay = new(1);
+    private MqttQualityOfServiceLevel _subscribedQos = MqttQualityOfServiceLevel.AtLeastOnce;
+    private Task _asking = Task.CompletedTask;
+    private ConnectionEnd? _end;
+    private long? _refusedAt;
+    private long _largestSent;
 
     /// <param name="number">Counts the connections of a link from 1.</param>
     /// <param name="received">Told every message where it was read: must be quick, and copy what it keeps.</param>
@@ -50,20 +50,20 @@ internal sealed class MqttConnection : IAsyncDisposable
         int number, Action<MqttApplicationMessage> received, Action heard, MqttTrafficCounter traffic, TimeProvider? time = null, Action<string, int>? skipped = null, RefusedTopics? refused = null, LineSpeed? speed = null)
     {
         Number = number;
-        this.traffic = traffic;
-        this.time = time ?? TimeProvider.System;
-        this.refused = refused ?? new RefusedTopics(this.time);
-        this.speed = speed ?? new LineSpeed(this.time);
-        tasks = new TaskGroup(OnWatchFailed, Lost);
-        Opened = this.time.GetTimestamp();
-        watch = new ConnectionWatch(heard, this.time);
-        wire = new WireAdapterFactory(message =>
+        _traffic = traffic;
+        _time = time ?? TimeProvider.System;
+        _refused = refused ?? new RefusedTopics(_time);
+        _speed = speed ?? new LineSpeed(_time);
+        _tasks = new TaskGroup(OnWatchFailed, Lost);
+        Opened = _time.GetTimestamp();
+        _watch = new ConnectionWatch(heard, _time);
+        _wire = new WireAdapterFactory(message =>
         {
             traffic.Comes(message);
             received(message);
-        }, skipped ?? (static (_, _) => { }), watch);
-        client = new MqttClientFactory().CreateMqttClient(wire);
-        client.DisconnectedAsync += OnDisconnectedAsync;
+        }, skipped ?? (static (_, _) => { }), _watch);
+        _client = new MqttClientFactory().CreateMqttClient(_wire);
+        _client.DisconnectedAsync += OnDisconnectedAsync;
     }
 
     /// <summary>Gets the sizes that the broker refuses.</summary>
@@ -73,25 +73,25 @@ internal sealed class MqttConnection : IAsyncDisposable
     public int Number { get; }
 
     /// <summary>Cancelled when the connection is lost.</summary>
-    public CancellationToken Lost => lost.Token;
+    public CancellationToken Lost => _lost.Token;
 
     /// <summary>True while a large packet is half-way here.</summary>
-    public bool IsReceiving => watch.IsReceiving;
+    public bool IsReceiving => _watch.IsReceiving;
 
     /// <summary>How long the last large packet took to come, once it had begun.</summary>
-    public TimeSpan PacketTime => watch.PacketTime;
+    public TimeSpan PacketTime => _watch.PacketTime;
 
     /// <inheritdoc cref="ConnectionWatch.HeardAt"/>
-    public long HeardAt => watch.HeardAt;
+    public long HeardAt => _watch.HeardAt;
 
     /// <summary>When it was begun, on the clock.</summary>
     public long Opened { get; }
 
     /// <summary>Why it was lost.</summary>
-    public ConnectionEnd End => end ?? new(LossKind.Line, "a request failed");
+    public ConnectionEnd End => _end ?? new(LossKind.Line, "a request failed");
 
     /// <summary>True where the broker ended it over a message that it refused, as mosquitto 2.0.11 does. It then accepts us again at once.</summary>
-    public bool HasEndedOverRefusal => refusedAt is { } at && end?.Kind == LossKind.Broker && time.GetElapsedTime(at) < OverRefusal;
+    public bool HasEndedOverRefusal => _refusedAt is { } at && _end?.Kind == LossKind.Broker && _time.GetElapsedTime(at) < s_overRefusal;
 
     /// <summary>True where it uses MQTT 3.1.1, in which the broker gives no reasons.</summary>
     public bool IsOldVersion { get; private set; }
@@ -111,15 +111,15 @@ internal sealed class MqttConnection : IAsyncDisposable
     public async Task ConnectAsync(ConnectAttempt attempt, MqttOptions options, CancellationToken cancellationToken)
     {
         IsOldVersion = attempt.Version != MqttProtocolVersion.V500;
-        watch.KeepAlive = options.KeepAlive;
-        wire.OpenTimeout = attempt.OpenTimeout;
+        _watch.KeepAlive = options.KeepAlive;
+        _wire.OpenTimeout = attempt.OpenTimeout;
 
         // A cluster replicates each subscription with QoS 1, and cannot make one while a node is away.
-        subscribedQos = options.IsCluster ? MqttQualityOfServiceLevel.AtMostOnce : MqttQualityOfServiceLevel.AtLeastOnce;
+        _subscribedQos = options.IsCluster ? MqttQualityOfServiceLevel.AtMostOnce : MqttQualityOfServiceLevel.AtLeastOnce;
         MqttClientConnectResult answer;
         try
         {
-            answer = await client.ConnectAsync(attempt.Options, cancellationToken);
+            answer = await _client.ConnectAsync(attempt.Options, cancellationToken);
         }
         catch (Exception exception) when (ConnectFault.OfTrust(exception, attempt, options) is { } mistrust)
         {
@@ -142,15 +142,15 @@ internal sealed class MqttConnection : IAsyncDisposable
         // The library says 0 where the broker said nothing, as those of 3.1.1 always do: a profile may know.
         var profile = options.Profile;
         MaximumPacketBytes = Math.Min(answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : int.MaxValue, profile.MaximumPacketBytes ?? int.MaxValue);
-        underWay = new SemaphoreSlim(Math.Min(answer.ReceiveMaximum is > 0 and < MaximumUnderWay and var count ? count : MaximumUnderWay, profile.Window ?? MaximumUnderWay));
+        _underWay = new SemaphoreSlim(Math.Min(answer.ReceiveMaximum is > 0 and < MaximumUnderWay and var count ? count : MaximumUnderWay, profile.Window ?? MaximumUnderWay));
 
         // The broker may ask for more frequent signs of life than we want to give; fewer would only mean that we notice its loss later.
-        if (answer.ServerKeepAlive > 0 && TimeSpan.FromSeconds(answer.ServerKeepAlive) is var wanted && (wanted < watch.KeepAlive || watch.KeepAlive == TimeSpan.Zero))
+        if (answer.ServerKeepAlive > 0 && TimeSpan.FromSeconds(answer.ServerKeepAlive) is var wanted && (wanted < _watch.KeepAlive || _watch.KeepAlive == TimeSpan.Zero))
         {
-            watch.KeepAlive = wanted;
+            _watch.KeepAlive = wanted;
         }
 
-        tasks.Add(WatchAsync);
+        _tasks.Add(WatchAsync);
     }
 
     /// <summary>Subscribes; retained messages come again even where the filter was subscribed before.</summary>
@@ -172,10 +172,10 @@ internal sealed class MqttConnection : IAsyncDisposable
             var subscribe = new MqttClientSubscribeOptionsBuilder();
             foreach (var filter in batch)
             {
-                subscribe.WithTopicFilter(filter, subscribedQos);
+                subscribe.WithTopicFilter(filter, _subscribedQos);
             }
 
-            var answer = await AnswerAsync(client.SubscribeAsync(subscribe.Build(), cancellationToken));
+            var answer = await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken));
             refused.AddRange(answer.Items
                 .Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2)
                 .Select(item => new RefusedFilter(item.TopicFilter.Topic, item.ResultCode)));
@@ -187,7 +187,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>Subscribes with a quality of service and says which one is granted.</summary>
     public async Task<MqttClientSubscribeResultCode> GrantedAsync(string filter, MqttQualityOfServiceLevel wanted, CancellationToken cancellationToken)
     {
-        var answer = await AnswerAsync(client.SubscribeAsync(new MqttClientSubscribeOptionsBuilder().WithTopicFilter(filter, wanted).Build(), cancellationToken));
+        var answer = await AnswerAsync(_client.SubscribeAsync(new MqttClientSubscribeOptionsBuilder().WithTopicFilter(filter, wanted).Build(), cancellationToken));
         return answer.Items.Single().ResultCode;
     }
 
@@ -202,7 +202,7 @@ internal sealed class MqttConnection : IAsyncDisposable
                 unsubscribe.WithTopicFilter(filter);
             }
 
-            await AnswerAsync(client.UnsubscribeAsync(unsubscribe.Build(), cancellationToken));
+            await AnswerAsync(_client.UnsubscribeAsync(unsubscribe.Build(), cancellationToken));
         }
     }
 
@@ -210,21 +210,21 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <exception cref="MqttRefusedException">The broker refuses it, or has lately refused another on the same topic.</exception>
     public async Task PublishAsync(MqttApplicationMessage message)
     {
-        if (refused.Find(message.Topic) is { } known)
+        if (_refused.Find(message.Topic) is { } known)
         {
             throw new MqttRefusedException(known) { IsKnown = true };
         }
 
-        await underWay.WaitAsync(Lost);
-        speed.Sends();
+        await _underWay.WaitAsync(Lost);
+        _speed.Sends();
         long acknowledged = 0;
         try
         {
-            traffic.Leaves(message);
+            _traffic.Leaves(message);
             NoteSize(message.Payload.Length);
 
             // Not cancelled: a packet cut off in the middle would spoil the stream.
-            var answer = await AnswerAsync(client.PublishAsync(message, CancellationToken.None));
+            var answer = await AnswerAsync(_client.PublishAsync(message, CancellationToken.None));
             acknowledged = message.Payload.Length;
             if (answer.ReasonCode is not (MqttClientPublishReasonCode.Success or MqttClientPublishReasonCode.NoMatchingSubscribers))
             {
@@ -235,16 +235,16 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
         finally
         {
-            speed.Done(acknowledged);
-            underWay.Release();
+            _speed.Done(acknowledged);
+            _underWay.Release();
         }
     }
 
     /// <summary>Asks the broker for a sign of life. It does not wait: on a stalled line the ping is behind other packets.</summary>
     public void Ping() {
-if (asking.IsCompleted)
+if (_asking.IsCompleted)
 {
-asking = tasks.Start(AskAsync);
+_asking = _tasks.Start(AskAsync);
 }
 }
 
@@ -255,7 +255,7 @@ asking = tasks.Start(AskAsync);
         using var timeout = new CancellationTokenSource(bound);
         try
         {
-            await client.DisconnectAsync(new MqttClientDisconnectOptions(), timeout.Token);
+            await _client.DisconnectAsync(new MqttClientDisconnectOptions(), timeout.Token);
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
@@ -266,15 +266,15 @@ asking = tasks.Start(AskAsync);
     /// <summary>Gives the connection up after a failure.</summary>
     public async ValueTask GiveUpAsync(Exception cause)
     {
-        Interlocked.CompareExchange(ref end, ConnectionEnd.Of(cause), null);
+        Interlocked.CompareExchange(ref _end, ConnectionEnd.Of(cause), null);
         await DisposeAsync();
     }
 
     public async ValueTask DisposeAsync()
     {
-        client.Dispose();
-        await lost.CancelAsync();
-        await tasks.DisposeAsync();
+        _client.Dispose();
+        await _lost.CancelAsync();
+        await _tasks.DisposeAsync();
     }
 
     // Of these a broker says itself that they pass. 3 is what one of MQTT 3.1.1 says when it is unavailable.
@@ -286,19 +286,19 @@ asking = tasks.Start(AskAsync);
     {
         // Brokers also answer with codes that the standard has only for the end of a connection.
         var refusal = $"a packet on {topic} ({(Enum.IsDefined(code) ? code.ToString() : ((MqttClientDisconnectReason)code).ToString())})";
-        refusedAt = time.GetTimestamp();
+        _refusedAt = _time.GetTimestamp();
         if (code is not (MqttClientPublishReasonCode.NotAuthorized or MqttClientPublishReasonCode.TopicNameInvalid))
         {
             return new(refusal) { IsTemporary = true };
         }
 
-        refused.Add(topic, refusal);
+        _refused.Add(topic, refusal);
         return new(refusal);
     }
 
     private MqttRefusedException TooLarge(MqttApplicationMessage message)
     {
-        refusedAt = time.GetTimestamp();
+        _refusedAt = _time.GetTimestamp();
         Limit?.Refuse(message.Payload.Length);
         return new($"a message of {message.Payload.Length} bytes on {message.Topic} (packet too large)") { IsTooLarge = true };
     }
@@ -307,7 +307,7 @@ asking = tasks.Start(AskAsync);
     {
         for (var known = 0L; known < bytes;)
         {
-            var found = Interlocked.CompareExchange(ref largestSent, bytes, known);
+            var found = Interlocked.CompareExchange(ref _largestSent, bytes, known);
             known = found == known ? bytes : found;
         }
     }
@@ -317,8 +317,8 @@ asking = tasks.Start(AskAsync);
         // The broker does not name the packet. Had it accepted the largest, it would have accepted all.
         if (disconnected.Reason == MqttClientDisconnectReason.PacketTooLarge)
         {
-            refusedAt = time.GetTimestamp();
-            Limit?.Refuse(Interlocked.Read(ref largestSent));
+            _refusedAt = _time.GetTimestamp();
+            Limit?.Refuse(Interlocked.Read(ref _largestSent));
         }
 
         return EndAsync(ConnectionEnd.Of(disconnected));
@@ -326,24 +326,24 @@ asking = tasks.Start(AskAsync);
 
     private Task EndAsync(ConnectionEnd why)
     {
-        Interlocked.CompareExchange(ref end, why, null);
-        return lost.CancelAsync();
+        Interlocked.CompareExchange(ref _end, why, null);
+        return _lost.CancelAsync();
     }
 
     // Without its watch, a connection could stall unnoticed. So it ends, and its owner logs the reason and connects again.
     private void OnWatchFailed(Exception error)
     {
-        Interlocked.CompareExchange(ref end, ConnectionEnd.Of(error), null);
-        lost.Cancel();
+        Interlocked.CompareExchange(ref _end, ConnectionEnd.Of(error), null);
+        _lost.Cancel();
     }
 
     /// <summary>Looks after the connection until it is lost: the client library knows neither the broker's keep-alive nor other signs of life than its own.</summary>
     private async Task WatchAsync(CancellationToken stopping)
     {
-        using var looks = new PeriodicTimer(watch.LookEvery, time);
+        using var looks = new PeriodicTimer(_watch.LookEvery, _time);
         while (await looks.WaitForNextTickAsync(stopping))
         {
-            if (watch.Look(out var mustAsk) is { } fault)
+            if (_watch.Look(out var mustAsk) is { } fault)
             {
                 await EndAsync(new(LossKind.Line, fault));
             }
@@ -358,7 +358,7 @@ asking = tasks.Start(AskAsync);
     {
         try
         {
-            await wire.SendAsync(MqttPingReqPacket.Instance, stopping);
+            await _wire.SendAsync(MqttPingReqPacket.Instance, stopping);
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
@@ -375,7 +375,7 @@ asking = tasks.Start(AskAsync);
         }
         catch (OperationCanceledException) when (Lost.IsCancellationRequested)
         {
-            await Task.WhenAny(asked, Task.Delay(LastWord, TimeProvider.System, CancellationToken.None));
+            await Task.WhenAny(asked, Task.Delay(s_lastWord, TimeProvider.System, CancellationToken.None));
             if (asked.IsCompletedSuccessfully)
             {
                 return await asked;

@@ -9,9 +9,9 @@ namespace FlameEdge.Mqtt;
 /// <summary>The channels of several agents in one process, for runs on one machine. Each agent connects when its first channel opens.</summary>
 public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFactory loggers) : IChannelBackend, IIncarnationMemory
 {
-    private readonly AsyncLock gate = new();
-    private readonly Dictionary<AgentId, AgentEnd> agents = [];
-    private bool isDisposed;
+    private readonly AsyncLock _gate = new();
+    private readonly Dictionary<AgentId, AgentEnd> _agents = [];
+    private bool _isDisposed;
 
     /// <inheritdoc/>
     public string Name => "mqtt";
@@ -37,25 +37,25 @@ public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFac
     public async ValueTask DisposeAsync()
     {
         await CallerThread.LeaveAsync();
-        foreach (var agent in agents.Values)
+        foreach (var agent in _agents.Values)
         {
             await agent.Backend.DisposeAsync();
             await agent.Direct.DisposeAsync();
             await agent.Session.DisposeAsync();
         }
 
-        agents.Clear();
-        isDisposed = true;
+        _agents.Clear();
+        _isDisposed = true;
     }
 
     private async Task<AgentEnd> ConnectAsync(AgentId agent, CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();
-        using var held = await gate.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(isDisposed, this);
-        if (!agents.TryGetValue(agent, out var known))
+        using var held = await _gate.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        if (!_agents.TryGetValue(agent, out var known))
         {
-            agents[agent] = known = new AgentEnd(await MqttSession.ConnectAsync(options, agent, time, loggers, cancellationToken));
+            _agents[agent] = known = new AgentEnd(await MqttSession.ConnectAsync(options, agent, time, loggers, cancellationToken));
         }
 
         return known;

@@ -19,27 +19,27 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private const int MostSkipped = 100;
 
     // A refused message may wait for a quota.
-    private static readonly TimeSpan MessageAgain = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan MessageAtMost = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_messageAgain = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_messageAtMost = TimeSpan.FromMinutes(5);
 
-    private readonly string clientId;
-    private readonly MqttOptions options;
-    private readonly Action connecting;
-    private readonly Func<MqttConnection, Task> connectedFirst;
-    private readonly Action connected;
-    private readonly ILogger logger;
-    private readonly TimeProvider time;
-    private readonly CurrentConnection current;
-    private readonly Subscriptions subscriptions;
-    private readonly ConnectionKeeper keeper;
-    private readonly MqttTrafficCounter traffic = new();
-    private readonly Lock gate = new();
-    private readonly HashSet<string> skipped = [];
-    private readonly TaskGroup tasks;
-    private readonly PacketLimit limit;
-    private int announcedBytes = int.MaxValue;
-    private long lastWord;
-    private int hasToldOfRefusal;
+    private readonly string _clientId;
+    private readonly MqttOptions _options;
+    private readonly Action _connecting;
+    private readonly Func<MqttConnection, Task> _connectedFirst;
+    private readonly Action _connected;
+    private readonly ILogger _logger;
+    private readonly TimeProvider _time;
+    private readonly CurrentConnection _current;
+    private readonly Subscriptions _subscriptions;
+    private readonly ConnectionKeeper _keeper;
+    private readonly MqttTrafficCounter _traffic = new();
+    private readonly Lock _gate = new();
+    private readonly HashSet<string> _skipped = [];
+    private readonly TaskGroup _tasks;
+    private readonly PacketLimit _limit;
+    private int _announcedBytes = int.MaxValue;
+    private long _lastWord;
+    private int _hasToldOfRefusal;
 
     /// <param name="clientId">The MQTT client id.</param>
     /// <param name="options">Where and how.</param>
@@ -65,82 +65,82 @@ internal sealed partial class MqttLink : IAsyncDisposable
         ILogger logger,
         bool leads = true)
     {
-        this.clientId = clientId;
-        this.options = options;
-        this.connecting = connecting;
-        this.connectedFirst = connectedFirst;
-        this.connected = connected;
-        this.time = time;
-        this.logger = logger;
-        current = new(time);
-        lastWord = time.GetTimestamp();
+        _clientId = clientId;
+        _options = options;
+        _connecting = connecting;
+        _connectedFirst = connectedFirst;
+        _connected = connected;
+        _time = time;
+        _logger = logger;
+        _current = new(time);
+        _lastWord = time.GetTimestamp();
         Speed = new LineSpeed(time);
-        tasks = new TaskGroup(FailureLog.Of(logger, $"The broker connection {clientId}"));
-        subscriptions = new Subscriptions(clientId, current, time, logger, tasks);
+        _tasks = new TaskGroup(FailureLog.Of(logger, $"The broker connection {clientId}"));
+        _subscriptions = new Subscriptions(clientId, _current, time, logger, _tasks);
         var refusedTopics = new RefusedTopics(time);
-        limit = new PacketLimit((refused, most) => LogSmallerParts(clientId, refused, most));
+        _limit = new PacketLimit((refused, most) => LogSmallerParts(clientId, refused, most));
         var connector = new Connector(
             clientId,
             options,
             configure,
-            number => new MqttConnection(number, received, Heard, traffic, time, Skipped, refusedTopics, Speed) { Limit = limit },
+            number => new MqttConnection(number, received, Heard, _traffic, time, Skipped, refusedTopics, Speed) { Limit = _limit },
             PrepareAsync,
             logger)
         {
             Leads = leads,
         };
-        keeper = new ConnectionKeeper(clientId, options, name, connector, current, refusedTopics, time, logger, tasks);
+        _keeper = new ConnectionKeeper(clientId, options, name, connector, _current, refusedTopics, time, logger, _tasks);
     }
 
     /// <summary>The last time a connection was lost; null for never.</summary>
-    public ConnectionLoss? LastLoss => keeper.LastLoss;
+    public ConnectionLoss? LastLoss => _keeper.LastLoss;
 
     /// <inheritdoc cref="ConnectionKeeper.LastFailure"/>
-    public string? LastFailure => keeper.LastFailure;
+    public string? LastFailure => _keeper.LastFailure;
 
     /// <summary>The broker's bound on a packet, as it announced it or showed it by a refusal.</summary>
-    public int MaximumPacketBytes => Math.Min(announcedBytes, limit.Bytes);
+    public int MaximumPacketBytes => Math.Min(_announcedBytes, _limit.Bytes);
 
     /// <inheritdoc cref="PacketLimit.RefusedBytes"/>
-    public int RefusedPacketBytes => limit.RefusedBytes;
+    public int RefusedPacketBytes => _limit.RefusedBytes;
 
     /// <summary>The version of MQTT that the last connection used.</summary>
     public MqttProtocolVersion Version { get; private set; } = MqttProtocolVersion.V500;
 
     /// <summary>True while there is a connection that may be used.</summary>
-    public bool IsConnected => current.Live is not null;
+    public bool IsConnected => _current.Live is not null;
 
     /// <summary>How long there has been a connection, or how long there has been none.</summary>
-    public TimeSpan Lasted => time.GetElapsedTime(current.ChangedAt);
+    public TimeSpan Lasted => _time.GetElapsedTime(_current.ChangedAt);
 
     /// <summary>Time since any byte came from the broker, an answer to a ping included.</summary>
-    public TimeSpan Quiet => current.Last is { } connection ? time.GetElapsedTime(connection.HeardAt) : TimeSpan.Zero;
+    public TimeSpan Quiet => _current.Last is { } connection ? _time.GetElapsedTime(connection.HeardAt) : TimeSpan.Zero;
 
     /// <summary>Bytes of messages so far, over all connections.</summary>
-    public MqttTraffic Traffic => traffic.Total;
+    public MqttTraffic Traffic => _traffic.Total;
 
     /// <summary>How fast the broker accepts what is sent.</summary>
     public LineSpeed Speed { get; }
 
     /// <summary>How long the last large packet took to come, once it had begun.</summary>
-    public TimeSpan PacketTime => current.Live?.PacketTime ?? TimeSpan.Zero;
+    public TimeSpan PacketTime => _current.Live?.PacketTime ?? TimeSpan.Zero;
 
     /// <summary>True while a large packet is half-way here.</summary>
-    public bool IsReceiving => current.Live?.IsReceiving == true;
+    public bool IsReceiving => _current.Live?.IsReceiving == true;
 
     /// <summary>Time since the broker last said anything.</summary>
-    public TimeSpan Silence => time.GetElapsedTime(Interlocked.Read(ref lastWord));
+    public TimeSpan Silence => _time.GetElapsedTime(Interlocked.Read(ref _lastWord));
 
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached within the start's bound, or refuses this client.</exception>
-    public Task StartAsync(CancellationToken cancellationToken) => keeper.StartAsync(cancellationToken);
+    public Task StartAsync(CancellationToken cancellationToken) => _keeper.StartAsync(cancellationToken);
 
     /// <summary>Subscribes now and after every reconnect; completes when the broker has confirmed.</summary>
     public async Task SubscribeAsync(IReadOnlyCollection<string> added, CancellationToken cancellationToken)
     {
-        subscriptions.Hold(added);
+        _subscriptions.Hold(added);
         await UntilDoneAsync(connection => connection.SubscribeAsync(added, cancellationToken), cancellationToken);
-        subscriptions.EndRetries(added);
+        _subscriptions.EndRetries(added);
     }
 
     /// <summary>The same, but a program that stays connected retries in the background what the broker refuses for now.</summary>
@@ -150,37 +150,37 @@ internal sealed partial class MqttLink : IAsyncDisposable
         {
             await SubscribeAsync(added, cancellationToken);
         }
-        catch (ChannelException exception) when (exception.IsTemporary && !options.IsVisit && options.SessionExpiry > TimeSpan.Zero)
+        catch (ChannelException exception) when (exception.IsTemporary && !_options.IsVisit && _options.SessionExpiry > TimeSpan.Zero)
         {
-            await UntilDoneAsync(connection => subscriptions.SubscribeAsync(connection, added, cancellationToken), cancellationToken);
+            await UntilDoneAsync(connection => _subscriptions.SubscribeAsync(connection, added, cancellationToken), cancellationToken);
         }
     }
 
     /// <summary>Why no messages come for some held filter, and what to do; null if the broker has refused none for so long.</summary>
     public string? RefusalOf(TimeSpan lasting, Func<string, bool> matters) =>
-        subscriptions.FindRefused(lasting, matters) is { } refusal ? ErrorOf(refusal.ToException()).Message : null;
+        _subscriptions.FindRefused(lasting, matters) is { } refusal ? ErrorOf(refusal.ToException()).Message : null;
 
     /// <summary>Reports each held filter that the broker begins to refuse after a reconnect.</summary>
     public void OnRefusal(Action<string, ChannelException> report) =>
-        subscriptions.Refused = refusal => report(refusal.Filter, ErrorOf(refusal.ToException()));
+        _subscriptions.Refused = refusal => report(refusal.Filter, ErrorOf(refusal.ToException()));
 
     /// <inheritdoc cref="MqttConnection.Ping"/>
-    public void Ping() => current.Live?.Ping();
+    public void Ping() => _current.Live?.Ping();
 
     /// <summary>Subscribes again to those of <paramref name="held"/> that are still held, so that the messages retained there come again.</summary>
     public Task RenewAsync(IReadOnlyCollection<string> held, CancellationToken cancellationToken)
     {
-        var still = subscriptions.StillHeld(held);
+        var still = _subscriptions.StillHeld(held);
         return UntilDoneAsync(connection => connection.SubscribeAsync(still, cancellationToken), cancellationToken);
     }
 
     /// <summary>Gives subscriptions up; those that others still hold stay.</summary>
     public async Task UnsubscribeAsync(IReadOnlyCollection<string> removed, CancellationToken cancellationToken)
     {
-        var unused = subscriptions.Release(removed);
+        var unused = _subscriptions.Release(removed);
 
         // While disconnected there is nothing to give up: what is not in the list is not renewed (and a persistent session's surplus is harmless).
-        if (current.Live is { } connection)
+        if (_current.Live is { } connection)
         {
             try
             {
@@ -196,9 +196,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Publishes until the broker has the message, across reconnects and refusals that pass.</summary>
     public async Task PublishAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken)
     {
-        for (var pause = MessageAgain; !await TryPublishAsync(topic, payload, retain, cancellationToken); pause = pause * 2 < MessageAtMost ? pause * 2 : MessageAtMost)
+        for (var pause = s_messageAgain; !await TryPublishAsync(topic, payload, retain, cancellationToken); pause = pause * 2 < s_messageAtMost ? pause * 2 : s_messageAtMost)
         {
-            await Task.Delay(pause, time, cancellationToken);
+            await Task.Delay(pause, _time, cancellationToken);
         }
     }
 
@@ -219,7 +219,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Waits for a connection and publishes once; a packet that is lost with the connection is lost.</summary>
     public async Task PublishOnceAsync(string topic, System.Buffers.ReadOnlySequence<byte> payload, CancellationToken cancellationToken)
     {
-        var connection = await current.WaitAsync(cancellationToken);
+        var connection = await _current.WaitAsync(cancellationToken);
         try
         {
             await connection.PublishAsync(ToMessage(topic, payload, retain: false)).WaitAsync(cancellationToken);
@@ -251,38 +251,38 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Closes the present connection in peace and returns when the next may be used: who it is and what it shows are read anew.</summary>
     public async Task RenewAsync(CancellationToken cancellationToken)
     {
-        if (current.Live is { } old)
+        if (_current.Live is { } old)
         {
             // Nobody new may use it; what is under way fails and is repeated on the next.
-            current.Forget(old);
-            await old.CloseAsync(options.ConnectTimeout);
+            _current.Forget(old);
+            await old.CloseAsync(_options.ConnectTimeout);
             await old.DisposeAsync();
         }
 
-        await current.WaitAsync(cancellationToken);
+        await _current.WaitAsync(cancellationToken);
     }
 
-    public ValueTask DisposeAsync() => tasks.DisposeAsync();
+    public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 
-    private void Heard() => Interlocked.Exchange(ref lastWord, time.GetTimestamp());
+    private void Heard() => Interlocked.Exchange(ref _lastWord, _time.GetTimestamp());
 
     private async Task PrepareAsync(MqttConnection connection, CancellationToken cancellationToken)
     {
         Version = connection.IsOldVersion ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
-        connecting();
-        var renewed = await subscriptions.RenewAsync(connection, cancellationToken);
-        await connectedFirst(connection).WaitAsync(cancellationToken);
-        await subscriptions.CompleteAsync(connection, renewed, cancellationToken);
-        announcedBytes = connection.MaximumPacketBytes;
-        connected();
+        _connecting();
+        var renewed = await _subscriptions.RenewAsync(connection, cancellationToken);
+        await _connectedFirst(connection).WaitAsync(cancellationToken);
+        await _subscriptions.CompleteAsync(connection, renewed, cancellationToken);
+        _announcedBytes = connection.MaximumPacketBytes;
+        _connected();
     }
 
     private async Task UntilDoneAsync(Func<MqttConnection, Task> action, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, tasks.Stopping);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _tasks.Stopping);
         for (var attempt = 1; ; attempt++)
         {
-            var connection = await current.WaitAsync(either.Token);
+            var connection = await _current.WaitAsync(either.Token);
             try
             {
                 await action(connection).WaitAsync(either.Token);
@@ -290,7 +290,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             }
             catch (Exception exception) when (attempt == HangUpsThatRefuse && connection.IsOldVersion && !either.IsCancellationRequested && ConnectionTrouble.Is(exception))
             {
-                throw new ChannelException($"the broker at {options.Host}:{options.Port} closed the connection of client {clientId} {attempt} times in a row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights", exception);
+                throw new ChannelException($"the broker at {_options.Host}:{_options.Port} closed the connection of client {_clientId} {attempt} times in a row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights", exception);
             }
             catch (MqttRefusedException exception)
             {
@@ -314,7 +314,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     }
 
     private ChannelException ErrorOf(MqttRefusedException refusal) =>
-        new($"the broker at {options.Host}:{options.Port} refuses client {clientId} {refusal.Message}; {refusal.Remedy}", refusal)
+        new($"the broker at {_options.Host}:{_options.Port} refuses client {_clientId} {refusal.Message}; {refusal.Remedy}", refusal)
         {
             IsTemporary = refusal.IsTemporary,
         };
@@ -322,17 +322,17 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Once: an agent that has lost its rights goes on trying for days.</summary>
     private void TellOfRefusal(MqttRefusedException exception)
     {
-        if (Interlocked.Exchange(ref hasToldOfRefusal, 1) == 0)
+        if (Interlocked.Exchange(ref _hasToldOfRefusal, 1) == 0)
         {
-            LogRefused(clientId, exception.Message, $"{char.ToUpperInvariant(exception.Remedy[0])}{exception.Remedy[1..]}");
+            LogRefused(_clientId, exception.Message, $"{char.ToUpperInvariant(exception.Remedy[0])}{exception.Remedy[1..]}");
         }
     }
 
     /// <summary>After a failure the connection is taken for dead: whoever needs one waits for the next.</summary>
     private async Task LetGoAsync(MqttConnection connection, Exception cause)
     {
-        LogFailed(clientId, cause.Message);
-        current.Forget(connection);
+        LogFailed(_clientId, cause.Message);
+        _current.Forget(connection);
         await connection.GiveUpAsync(cause);
     }
 
@@ -340,9 +340,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     {
         FlameEdgeMeter.Drop("too large");
         bool isNew;
-        lock (gate)
+        lock (_gate)
         {
-            isNew = skipped.Count < MostSkipped && skipped.Add(topic);
+            isNew = _skipped.Count < MostSkipped && _skipped.Add(topic);
         }
 
         if (isNew)

@@ -15,22 +15,22 @@ internal sealed class MqttLiveBoard : ILiveBoard
 {
     // The retained messages of all devices come at once after a subscription.
     private const int Capacity = 65_536;
-    private static readonly LiveKind[] Requests = [LiveKind.Answer, LiveKind.Command];
-    private readonly Lock gate = new();
-    private readonly List<Reader> readers = [];
-    private readonly MqttSession session;
-    private readonly HeldRequests held;
-    private readonly StoredRequests? stored;
+    private static readonly LiveKind[] s_requests = [LiveKind.Answer, LiveKind.Command];
+    private readonly Lock _gate = new();
+    private readonly List<Reader> _readers = [];
+    private readonly MqttSession _session;
+    private readonly HeldRequests _held;
+    private readonly StoredRequests? _stored;
 
     /// <summary>Begins with the requests that the agent's last run has left.</summary>
     public MqttLiveBoard(MqttSession session)
     {
-        this.session = session;
-        held = new(session.Logger);
-        stored = session.Options.RequestFolder is { } folder ? new(folder, session.Logger) : null;
-        foreach (var request in stored?.Load(session.Agent) ?? [])
+        _session = session;
+        _held = new(session.Logger);
+        _stored = session.Options.RequestFolder is { } folder ? new(folder, session.Logger) : null;
+        foreach (var request in _stored?.Load(session.Agent) ?? [])
         {
-            held.Add(request);
+            _held.Add(request);
         }
     }
 
@@ -39,12 +39,12 @@ internal sealed class MqttLiveBoard : ILiveBoard
     {
         topic.RequirePostable(payload);
         return topic.IsRetained
-            ? session.RetainAsync(TextOf(topic), payload.ToArray(), cancellationToken)
-            : session.Control.PublishAsync(TextOf(topic), payload, retain: false, cancellationToken);
+            ? _session.RetainAsync(TextOf(topic), payload.ToArray(), cancellationToken)
+            : _session.Control.PublishAsync(TextOf(topic), payload, retain: false, cancellationToken);
     }
 
     /// <inheritdoc/>
-    public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken) => session.ClearAsync(TextOf(topic), cancellationToken);
+    public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken) => _session.ClearAsync(TextOf(topic), cancellationToken);
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<LiveMessage> WatchAsync(
@@ -56,7 +56,7 @@ internal sealed class MqttLiveBoard : ILiveBoard
         {
             try
             {
-                await session.Control.SubscribeAsync(FiltersOf(agent, kinds), cancellationToken);
+                await _session.Control.SubscribeAsync(FiltersOf(agent, kinds), cancellationToken);
             }
             catch (ChannelException)
             {
@@ -75,15 +75,15 @@ internal sealed class MqttLiveBoard : ILiveBoard
 
             // The broker keeps requests for an agent that is away only while it is subscribed to them.
             var ended = isRefused ? kinds : kinds.Where(kind => !IsRequest(agent, kind));
-            await session.Control.UnsubscribeAsync(FiltersOf(agent, ended), CancellationToken.None);
+            await _session.Control.UnsubscribeAsync(FiltersOf(agent, ended), CancellationToken.None);
         }
     }
 
     /// <inheritdoc/>
-    public string TextOf(LiveTopic topic) => session.Topics.Live(topic);
+    public string TextOf(LiveTopic topic) => _session.Topics.Live(topic);
 
     /// <inheritdoc/>
-    public string AliveTextOf(AgentId agent) => session.Topics.Alive(agent);
+    public string AliveTextOf(AgentId agent) => _session.Topics.Alive(agent);
 
     /// <summary>Gives a message to those who watch its kind. A request for this agent waits until there is such a reader.</summary>
     public void Take(LiveTopic topic, MqttApplicationMessage message)
@@ -93,11 +93,11 @@ internal sealed class MqttLiveBoard : ILiveBoard
         // Copied: the client reuses its buffer.
         LiveMessage Copy() => new(topic, message.Payload.ToArray()) { IsRetained = message.Retain };
 
-        lock (gate)
+        lock (_gate)
         {
             // The connection acknowledges a message after this call, so a request is at the broker or on disk.
-            var taken = isRequest ? stored?.Add(Copy()) : null;
-            var wanting = readers.FindAll(reader => reader.Wants(topic));
+            var taken = isRequest ? _stored?.Add(Copy()) : null;
+            var wanting = _readers.FindAll(reader => reader.Wants(topic));
             foreach (var reader in wanting)
             {
                 reader.Messages.Writer.TryWrite(taken ??= Copy());
@@ -105,23 +105,23 @@ internal sealed class MqttLiveBoard : ILiveBoard
 
             if (isRequest && wanting.Count == 0)
             {
-                held.Add(taken ?? Copy());
+                _held.Add(taken ?? Copy());
             }
         }
     }
 
-    private bool IsRequest(AgentId? agent, LiveKind kind) => agent == session.Agent && Requests.Contains(kind);
+    private bool IsRequest(AgentId? agent, LiveKind kind) => agent == _session.Agent && s_requests.Contains(kind);
 
     private string[] FiltersOf(AgentId? agent, IEnumerable<LiveKind> kinds) =>
-        [.. kinds.Select(kind => session.Topics.AnyLive(agent, kind))];
+        [.. kinds.Select(kind => _session.Topics.AnyLive(agent, kind))];
 
     private Reader Add(AgentId? agent, IReadOnlyList<LiveKind> kinds)
     {
         var reader = new Reader(agent, kinds, Queues.DropOldest<LiveMessage>(Capacity, "monitors"));
-        lock (gate)
+        lock (_gate)
         {
-            readers.Add(reader);
-            foreach (var request in agent == session.Agent ? held.Take(kinds) : [])
+            _readers.Add(reader);
+            foreach (var request in agent == _session.Agent ? _held.Take(kinds) : [])
             {
                 reader.Messages.Writer.TryWrite(request);
             }
@@ -132,14 +132,14 @@ internal sealed class MqttLiveBoard : ILiveBoard
 
     private void Remove(Reader reader)
     {
-        lock (gate)
+        lock (_gate)
         {
-            readers.Remove(reader);
+            _readers.Remove(reader);
             while (reader.Messages.Reader.TryRead(out var unread))
             {
-                if (!unread.IsRetained && IsRequest(reader.Agent, unread.Topic.Kind) && !readers.Exists(other => other.Wants(unread.Topic)))
+                if (!unread.IsRetained && IsRequest(reader.Agent, unread.Topic.Kind) && !_readers.Exists(other => other.Wants(unread.Topic)))
                 {
-                    held.Add(unread);
+                    _held.Add(unread);
                 }
             }
         }

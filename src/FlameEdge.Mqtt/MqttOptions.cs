@@ -24,9 +24,9 @@ public sealed class MqttOptions
     private const int AttemptsAtBalancer = 10;
     private const int QuickPasses = 2;
 
-    private BrokerProfile? profile;
-    private TimeSpan? keepAlive;
-    private bool isReconnectSet;
+    private BrokerProfile? _profile;
+    private TimeSpan? _keepAlive;
+    private bool _isReconnectSet;
 
     /// <summary>Where these stand in a configuration.</summary>
     public const string SectionName = "FlameEdge:Mqtt";
@@ -80,8 +80,8 @@ public sealed class MqttOptions
     /// <remarks>The default is 10 s, and 4 s in a cluster.</remarks>
     public TimeSpan KeepAlive
     {
-        get => keepAlive ?? TimeSpan.FromSeconds(IsCluster ? ClusterKeepAliveSeconds : UsualKeepAliveSeconds);
-        set => keepAlive = value;
+        get => _keepAlive ?? TimeSpan.FromSeconds(IsCluster ? ClusterKeepAliveSeconds : UsualKeepAliveSeconds);
+        set => _keepAlive = value;
     }
 
     /// <summary>Longest time for one attempt to connect.</summary>
@@ -94,14 +94,14 @@ public sealed class MqttOptions
     public TimeSpan ReconnectAfter
     {
         get;
-        set => (field, isReconnectSet) = (value, true);
+        set => (field, _isReconnectSet) = (value, true);
     } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Longest pause between two attempts.</summary>
     public TimeSpan ReconnectAtMost
     {
         get;
-        set => (field, isReconnectSet) = (value, true);
+        set => (field, _isReconnectSet) = (value, true);
     } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long the broker keeps messages for an agent that is away. A cluster keeps none.</summary>
@@ -129,7 +129,7 @@ public sealed class MqttOptions
     public PresenceOptions Presence { get; set; } = new();
 
     /// <summary>What the file says; read once, before the first connect.</summary>
-    internal BrokerProfile Profile => profile ??= BrokerProfile is { } file ? Mqtt.BrokerProfile.Read(file) : new();
+    internal BrokerProfile Profile => _profile ??= BrokerProfile is { } file ? Mqtt.BrokerProfile.Read(file) : new();
 
     /// <summary>The version to speak: ours where it says one, else the profile's.</summary>
     internal string ProtocolWanted => Protocol == "auto" ? Profile.Protocol : Protocol;
@@ -142,7 +142,7 @@ public sealed class MqttOptions
 
     /// <summary>When one connection is tried again. Visitors are few, and a person waits for them.</summary>
     internal ReconnectPolicy NewReconnectPolicy() =>
-        new(ReconnectAfter, ReconnectAtMost, isReconnectSet || IsVisit, new Random(RandomNumberGenerator.GetInt32(int.MaxValue)))
+        new(ReconnectAfter, ReconnectAtMost, _isReconnectSet || IsVisit, new Random(RandomNumberGenerator.GetInt32(int.MaxValue)))
         {
             Addresses = OtherBrokers.Count + 1,
             QuickAttempts = OtherBrokers.Count > 0 ? QuickPasses * (OtherBrokers.Count + 1) : IsCluster ? AttemptsAtBalancer : 0,

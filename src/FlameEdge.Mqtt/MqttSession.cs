@@ -21,48 +21,48 @@ namespace FlameEdge.Mqtt;
 /// come back by themselves; what is retained is repeated after every reconnect, and whenever somebody else's value is read in its place.</remarks>
 public sealed class MqttSession : IContact, IAsyncDisposable
 {
-    private readonly MqttOptions options;
-    private readonly TimeProvider time;
-    private readonly RetainedOriginals book = new();
-    private readonly RetainedPoster poster;
-    private readonly ListeningChannels channels = new();
-    private readonly OwnPresence presence;
-    private readonly FormerRuns former;
-    private readonly MessageRouter router;
-    private readonly Lock gate = new();
-    private readonly TaskGroup tasks;
-    private readonly string aliveTopic;
-    private readonly NameClaim name;
-    private readonly StateWill? stateWill;
-    private readonly RetainedRefresh refresh;
-    private readonly CredentialsWatch watch;
-    private readonly MqttTopicFeed feed;
-    private readonly SessionObstacles obstacles;
-    private readonly MqttLiveBoard live;
-    private readonly NoticeSigner signer;
-    private PeerNode? direct;
-    private ulong messageCount;
-    private int isDisposed;
+    private readonly MqttOptions _options;
+    private readonly TimeProvider _time;
+    private readonly RetainedOriginals _book = new();
+    private readonly RetainedPoster _poster;
+    private readonly ListeningChannels _channels = new();
+    private readonly OwnPresence _presence;
+    private readonly FormerRuns _former;
+    private readonly MessageRouter _router;
+    private readonly Lock _gate = new();
+    private readonly TaskGroup _tasks;
+    private readonly string _aliveTopic;
+    private readonly NameClaim _name;
+    private readonly StateWill? _stateWill;
+    private readonly RetainedRefresh _refresh;
+    private readonly CredentialsWatch _watch;
+    private readonly MqttTopicFeed _feed;
+    private readonly SessionObstacles _obstacles;
+    private readonly MqttLiveBoard _live;
+    private readonly NoticeSigner _signer;
+    private PeerNode? _direct;
+    private ulong _messageCount;
+    private int _isDisposed;
 
     private MqttSession(MqttOptions options, AgentId agent, TimeProvider time, ILoggerFactory loggers)
     {
-        this.options = options;
-        this.time = time;
+        _options = options;
+        _time = time;
         var logger = loggers.CreateLogger<MqttSession>();
         Agent = agent;
         Loggers = loggers;
         Logger = logger;
-        tasks = new TaskGroup(FailureLog.Of(logger, $"The broker session of {agent}"));
+        _tasks = new TaskGroup(FailureLog.Of(logger, $"The broker session of {agent}"));
         Topics = new TopicScheme(options.Prefix);
-        aliveTopic = Topics.Alive(agent);
+        _aliveTopic = Topics.Alive(agent);
         SessionId = Guid.NewGuid().ToString("N")[..12];
         var connects = Connects = new ClientOptionsBuilder(options, agent, time);
-        name = new NameClaim(time);
+        _name = new NameClaim(time);
         var runs = new RunSigns(options.Run);
-        poster = new RetainedPoster(
-            book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time, logger, tasks);
-        refresh = new(book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
-        presence = new OwnPresence(aliveTopic, SessionId, options, name, runs, book, poster, logger);
+        _poster = new RetainedPoster(
+            _book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time, logger, _tasks);
+        _refresh = new(_book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
+        _presence = new OwnPresence(_aliveTopic, SessionId, options, _name, runs, _book, _poster, logger);
 
         // Brokers that bind client ids to users take the user's name and what follows an underscore.
         var controlId = options.Run is { } run ? $"{agent.Value}_{run}" : agent.Value;
@@ -71,24 +71,24 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         Control = new MqttLink(
             controlId,
             options,
-            name,
+            _name,
             (connection, version) => connects.Lasting(
-                controlId, version, isFirst: connection == 1 && !KeepsRequests, aliveTopic, presence.SignOf(connection, AliveNote.Lost)),
+                controlId, version, isFirst: connection == 1 && !KeepsRequests, _aliveTopic, _presence.SignOf(connection, AliveNote.Lost)),
             OnControlConnecting,
-            presence.AnnounceAsync,
+            _presence.AnnounceAsync,
             OnControlConnected,
             Dispatch,
             time,
             logger);
         var stateTopic = Topics.Notice(BulletinTopic.OfFleet(agent, BulletinKind.State));
         Task PostStateAsync(CancellationToken token) =>
-            book.Find(stateTopic) is { } state ? poster.PostAsync(stateTopic, state, token) : Task.CompletedTask;
-        stateWill = options.PostsState ? new StateWill(agent, PostStateAsync, time, tasks) : null;
+            _book.Find(stateTopic) is { } state ? _poster.PostAsync(stateTopic, state, token) : Task.CompletedTask;
+        _stateWill = options.PostsState ? new StateWill(agent, PostStateAsync, time, _tasks) : null;
         Bulk = new MqttLink(
             bulkId,
             options,
-            name,
-            (_, version) => connects.Passing(bulkId, version, stateWill is { } will ? (stateTopic, will.Message) : null),
+            _name,
+            (_, version) => connects.Passing(bulkId, version, _stateWill is { } will ? (stateTopic, will.Message) : null),
             static () => { },
             static _ => Task.CompletedTask,
             OnBulkConnected,
@@ -98,17 +98,17 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             leads: false);
 
         // A node that was silent for a while posts the last wills long after the agent has left it.
-        presence.FoundOwnWill = options.IsCluster && stateWill is not null ? stateWill.PostAgain : null;
-        watch = new CredentialsWatch(connects.Credentials, options, RenewAsync, time, logger);
-        signer = new NoticeSigner(connects.Credentials, time, logger);
-        Board = new MqttBulletin(this, signer, time);
-        feed = new MqttTopicFeed(Bulk);
-        Bulk.OnRefusal(feed.Fail);
-        obstacles = new(Control, Bulk, channels);
+        _presence.FoundOwnWill = options.IsCluster && _stateWill is not null ? _stateWill.PostAgain : null;
+        _watch = new CredentialsWatch(connects.Credentials, options, RenewAsync, time, logger);
+        _signer = new NoticeSigner(connects.Credentials, time, logger);
+        Board = new MqttBulletin(this, _signer, time);
+        _feed = new MqttTopicFeed(Bulk);
+        Bulk.OnRefusal(_feed.Fail);
+        _obstacles = new(Control, Bulk, _channels);
         Own = new MqttTopicFeed(Bulk, "notices");
-        live = new MqttLiveBoard(this);
-        former = new FormerRuns(Control, Topics, aliveTopic, book, options, time);
-        router = new MessageRouter(agent, Topics, channels, presence, runs, former, Board, live, Own, feed);
+        _live = new MqttLiveBoard(this);
+        _former = new FormerRuns(Control, Topics, _aliveTopic, _book, options, time);
+        _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own, _feed);
     }
 
     /// <summary>The name of the agent.</summary>
@@ -121,10 +121,10 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     public IBulletin Bulletin => Board;
 
     /// <summary>Messages about live data.</summary>
-    public ILiveBoard Live => live;
+    public ILiveBoard Live => _live;
 
     /// <summary>Messages of others, such as sensors.</summary>
-    public ITopicFeed Feed => feed;
+    public ITopicFeed Feed => _feed;
 
     /// <summary>Publishes on a topic of others, as a sensor would. Completes when the broker has the message.</summary>
     /// <exception cref="ChannelException">The broker refuses it.</exception>
@@ -147,18 +147,18 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     /// <inheritdoc/>
     /// <summary>What a person must do, such as renaming one of two agents; null for nothing.</summary>
-    public string? Alert => name.IsDisputed
+    public string? Alert => _name.IsDisputed
         ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one"
-        : obstacles.Any;
+        : _obstacles.Any;
 
     /// <inheritdoc/>
-    public string? Obstacle => obstacles.OfWorkers;
+    public string? Obstacle => _obstacles.OfWorkers;
 
     /// <summary>Bytes over the broker since the session began.</summary>
     public MqttTraffic Traffic => new(Control.Traffic.Sent + Bulk.Traffic.Sent, Control.Traffic.Received + Bulk.Traffic.Received);
 
     /// <summary>Bytes to and from other agents without the broker, since the session began.</summary>
-    public MqttTraffic DirectTraffic => direct?.Traffic ?? default;
+    public MqttTraffic DirectTraffic => _direct?.Traffic ?? default;
 
     /// <summary>FlameEdge's own topics as they are, for who looks after what stands there.</summary>
     internal MqttTopicFeed Own { get; }
@@ -180,26 +180,26 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return direct ??= new PeerNode(this);
+                return _direct ??= new PeerNode(this);
             }
         }
     }
 
     /// <summary>The channels on which peers are met directly.</summary>
-    internal IEnumerable<MqttChannel> DirectChannels => channels.All.Where(channel => channel.IsDirect);
+    internal IEnumerable<MqttChannel> DirectChannels => _channels.All.Where(channel => channel.IsDirect);
 
-    internal MqttOptions Options => options;
+    internal MqttOptions Options => _options;
 
-    internal TimeProvider Time => time;
+    internal TimeProvider Time => _time;
 
     internal ILoggerFactory Loggers { get; }
 
     internal ILogger Logger { get; }
 
     // The broker keeps answers and commands for an agent of a fleet while it restarts.
-    private bool KeepsRequests => options.PostsState && options.KeepsSession;
+    private bool KeepsRequests => _options.PostsState && _options.KeepsSession;
 
     /// <summary>Connects an agent.</summary>
     /// <param name="options">Which broker, and how patiently.</param>
@@ -237,14 +237,14 @@ options = options.Copy();
 
             await session.Control.StartAsync(cancellationToken);
             await session.Bulk.StartAsync(cancellationToken);
-            session.poster.Start();
+            session._poster.Start();
             if (options.IsCluster)
             {
-                session.tasks.Add(session.refresh.RunAsync);
+                session._tasks.Add(session._refresh.RunAsync);
             }
 
-            session.watch.Start(session.tasks);
-            await session.Control.SubscribeOrRetryAsync([session.aliveTopic], cancellationToken);
+            session._watch.Start(session._tasks);
+            await session.Control.SubscribeOrRetryAsync([session._aliveTopic], cancellationToken);
             session.StartRenewal();
             return session;
         }
@@ -258,7 +258,7 @@ options = options.Copy();
     /// <summary>Leaves all channels and disconnects.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref isDisposed, 1) != 0)
+        if (Interlocked.Exchange(ref _isDisposed, 1) != 0)
         {
             return;
         }
@@ -266,28 +266,28 @@ options = options.Copy();
         await CallerThread.LeaveAsync();
 
         // Together: where the broker is gone, each waits for it as long as the next.
-        await Task.WhenAll(channels.All.Select(channel => channel.DisposeAsync().AsTask()));
-        if (direct is not null)
+        await Task.WhenAll(_channels.All.Select(channel => channel.DisposeAsync().AsTask()));
+        if (_direct is not null)
         {
-            await direct.DisposeAsync();
+            await _direct.DisposeAsync();
         }
 
-        await presence.SayGoodByeAsync(Control, time);
-        await tasks.DisposeAsync();
+        await _presence.SayGoodByeAsync(Control, _time);
+        await _tasks.DisposeAsync();
         Board.Close();
         await Bulk.DisposeAsync();
         await Control.DisposeAsync();
-        signer.Dispose();
+        _signer.Dispose();
     }
 
     /// <summary>Counts messages across all channels: they share their worker's incarnation.</summary>
-    internal ulong NextMessageId() => Interlocked.Increment(ref messageCount);
+    internal ulong NextMessageId() => Interlocked.Increment(ref _messageCount);
 
     /// <summary>The newest run of a worker whose presence is still posted on any of its ends; 0 for none, or where the broker does not answer in time. One question for all of them.</summary>
-    internal Task<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) => former.NewestAsync(ends, cancellationToken);
+    internal Task<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) => _former.NewestAsync(ends, cancellationToken);
 
     /// <summary>Channels that share the connections.</summary>
-    internal int ListeningCount => channels.All.Length;
+    internal int ListeningCount => _channels.All.Length;
 
     /// <summary>The life signs that its channels subscribe to by name.</summary>
     internal NamedSigns NamedSigns { get; } = new();
@@ -304,17 +304,17 @@ options = options.Copy();
         }
     }
 
-    internal void Listen(MqttChannel channel) => channels.Add(channel);
+    internal void Listen(MqttChannel channel) => _channels.Add(channel);
 
-    internal void Unlisten(MqttChannel channel) => channels.Remove(channel);
+    internal void Unlisten(MqttChannel channel) => _channels.Remove(channel);
 
     /// <summary>Posts a retained message and repeats it after every reconnect.</summary>
-    internal Task RetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) => poster.PostAsync(topic, payload, cancellationToken);
+    internal Task RetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) => _poster.PostAsync(topic, payload, cancellationToken);
 
     /// <summary>Takes a retained message down.</summary>
     internal Task ClearAsync(string topic, CancellationToken cancellationToken)
     {
-        book.Drop(topic);
+        _book.Drop(topic);
         return Control.PublishAsync(topic, ReadOnlyMemory<byte>.Empty, retain: true, cancellationToken);
     }
 
@@ -322,8 +322,8 @@ options = options.Copy();
     {
         if (Connects.Credentials.Renewed is { } files)
         {
-            var renewal = new CertificateRenewal(this, Connects.Credentials, signer, files);
-            tasks.StartAndRestart(options.CredentialsCheck, time, renewal.RunAsync);
+            var renewal = new CertificateRenewal(this, Connects.Credentials, _signer, files);
+            _tasks.StartAndRestart(_options.CredentialsCheck, _time, renewal.RunAsync);
         }
     }
 
@@ -337,7 +337,7 @@ options = options.Copy();
 
     private void OnControlConnecting()
     {
-        foreach (var channel in channels.All)
+        foreach (var channel in _channels.All)
         {
             channel.Connecting();
         }
@@ -345,19 +345,19 @@ options = options.Copy();
 
     private void OnControlConnected()
     {
-        refresh.Connected();
+        _refresh.Connected();
         OnConnected();
     }
 
     private void OnBulkConnected()
     {
-        stateWill?.Connected();
+        _stateWill?.Connected();
         OnConnected();
     }
 
     private void OnConnected()
     {
-        foreach (var channel in channels.All)
+        foreach (var channel in _channels.All)
         {
             channel.Reconnected();
         }
@@ -367,9 +367,9 @@ options = options.Copy();
     {
         if (Topics.Read(message.Topic) is LiveDataTopic data)
         {
-            live.Take(data.Topic, message);
+            _live.Take(data.Topic, message);
         }
     }
 
-    private void Dispatch(MqttApplicationMessage message) => router.Take(message);
+    private void Dispatch(MqttApplicationMessage message) => _router.Take(message);
 }

@@ -11,8 +11,8 @@ namespace FlameEdge.Mqtt;
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
 internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : ITopicFeed
 {
-    private readonly Lock gate = new();
-    private (string[] Filters, FeedQueue Queue)[] readers = [];
+    private readonly Lock _gate = new();
+    private (string[] Filters, FeedQueue Queue)[] _readers = [];
 
     /// <inheritdoc/>
     public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
@@ -24,9 +24,9 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
     {
         var queue = new FeedQueue(queueName);
         var reader = (filters.ToArray(), queue);
-        lock (gate)
+        lock (_gate)
         {
-            readers = [.. readers, reader];
+            _readers = [.. _readers, reader];
         }
 
         try
@@ -40,9 +40,9 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         }
         finally
         {
-            lock (gate)
+            lock (_gate)
             {
-                readers = [.. readers.Where(other => other.Queue != queue)];
+                _readers = [.. _readers.Where(other => other.Queue != queue)];
             }
 
             await bulk.UnsubscribeAsync([.. filters], CancellationToken.None);
@@ -53,7 +53,7 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
     public void Take(MqttApplicationMessage message)
     {
         ReadOnlyMemory<byte>? payload = null;
-        foreach (var (filters, queue) in readers)
+        foreach (var (filters, queue) in _readers)
         {
             if (MatchesAny(filters, message.Topic))
             {
@@ -66,7 +66,7 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
     /// <summary>Ends the readers of a filter with an error, so that they do not take a refusal for silence.</summary>
     public void Fail(string filter, Exception error)
     {
-        foreach (var (_, queue) in readers.Where(reader => reader.Filters.Contains(filter, StringComparer.Ordinal)))
+        foreach (var (_, queue) in _readers.Where(reader => reader.Filters.Contains(filter, StringComparer.Ordinal)))
         {
             queue.Fail(error);
         }

@@ -17,17 +17,17 @@ internal sealed class MqttTrafficCounter
 {
     // Fixed header with a length of three bytes, topic length, packet id, and the empty property list of MQTT 5.
     private const int HeaderBytes = 4 + 2 + 2 + 1;
-    private long sent;
-    private long received;
+    private long _sent;
+    private long _received;
 
     /// <summary>What was counted so far.</summary>
-    public MqttTraffic Total => new(Interlocked.Read(ref sent), Interlocked.Read(ref received));
+    public MqttTraffic Total => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     /// <summary>A message leaves.</summary>
     public void Leaves(MqttApplicationMessage message)
     {
         var bytes = BytesOf(message);
-        Interlocked.Add(ref sent, bytes);
+        Interlocked.Add(ref _sent, bytes);
         NetworkMetrics.Sent(bytes, isDirect: false);
     }
 
@@ -35,7 +35,7 @@ internal sealed class MqttTrafficCounter
     public void Comes(MqttApplicationMessage message)
     {
         var bytes = BytesOf(message);
-        Interlocked.Add(ref received, bytes);
+        Interlocked.Add(ref _received, bytes);
         NetworkMetrics.Received(bytes, isDirect: false);
     }
 

@@ -10,11 +10,11 @@ internal sealed class ProtocolChoice
     // A connection may end before its answer for other reasons too: one such end proves nothing about the version.
     private const int DoubtsThatProve = 2;
 
-    private int doubts;
+    private int _doubts;
 
     /// <summary>The version to try first.</summary>
     public MqttProtocolVersion First(string wanted) =>
-        wanted == "3.1.1" || (wanted == "auto" && Volatile.Read(ref doubts) >= DoubtsThatProve) ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
+        wanted == "3.1.1" || (wanted == "auto" && Volatile.Read(ref _doubts) >= DoubtsThatProve) ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
 
     /// <summary>True where this end of an attempt may be meant for the version: brokers of 3.1.1 say so (NATS) or hang up without a word (RabbitMQ).</summary>
     public static bool MayBeOfVersion(Exception failure, string wanted, MqttProtocolVersion tried) =>
@@ -23,18 +23,18 @@ internal sealed class ProtocolChoice
             or MqttConnectingFailedException { InnerException: MqttCommunicationException and not MqttCommunicationTimedOutException };
 
     /// <summary>The broker took the newer version.</summary>
-    public void TookNew() => Volatile.Write(ref doubts, 0);
+    public void TookNew() => Volatile.Write(ref _doubts, 0);
 
     /// <summary>The broker took the older version after the newer one had failed so.</summary>
     public void TookOldAfter(Exception failure)
     {
         if (failure is MqttRefusedException)
         {
-            Volatile.Write(ref doubts, DoubtsThatProve);
+            Volatile.Write(ref _doubts, DoubtsThatProve);
         }
         else
         {
-            Interlocked.Increment(ref doubts);
+            Interlocked.Increment(ref _doubts);
         }
     }
 }

@@ -14,32 +14,32 @@ internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bo
     : IAsyncDisposable
 {
     // Who is not there at all must not cost a subscription a second.
-    private static readonly TimeSpan Soonest = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Seldom = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_seldom = TimeSpan.FromMinutes(1);
 
-    private readonly TaskGroup tasks = new(FailureLog.Of(logger, "Asking for retained messages"));
-    private readonly Wakeup hurry = new();
+    private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "Asking for retained messages"));
+    private readonly Wakeup _hurry = new();
 
     /// <summary>Begins; once.</summary>
-    public void Start() => tasks.Add(RunAsync);
+    public void Start() => _tasks.Add(RunAsync);
 
     /// <summary>There is proof that something is missing: look within a second.</summary>
-    public void Hurry() => hurry.Send();
+    public void Hurry() => _hurry.Send();
 
-    public ValueTask DisposeAsync() => tasks.DisposeAsync();
+    public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 
     private async Task RunAsync(CancellationToken stopping)
     {
-        var pause = Soonest;
+        var pause = s_soonest;
         while (true)
         {
-            await Task.Delay(Soonest, time, stopping);
-            var isProven = await hurry.WaitAsync(pause - Soonest, time, stopping);
-            pause = isProven ? Soonest : pause < Seldom ? pause * 2 : Seldom;
+            await Task.Delay(s_soonest, time, stopping);
+            var isProven = await _hurry.WaitAsync(pause - s_soonest, time, stopping);
+            pause = isProven ? s_soonest : pause < s_seldom ? pause * 2 : s_seldom;
             if (isProven || isMissing())
             {
                 // The group logs a failure, and the loop continues.
-                await tasks.Start(AskAsync);
+                await _tasks.Start(AskAsync);
             }
         }
     }

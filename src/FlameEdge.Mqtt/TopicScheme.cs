@@ -20,7 +20,7 @@ public sealed class TopicScheme
 {
     private const string Any = "+";
     private const string HomeAssistant = "homeassistant";
-    private readonly string prefix;
+    private readonly string _prefix;
 
     /// <param name="prefix">The first level: <c>[a-z0-9-]{1,36}</c>.</param>
     /// <exception cref="ChannelException">The prefix is not one level of those characters.</exception>
@@ -31,7 +31,7 @@ public sealed class TopicScheme
             throw new ChannelException($"the topic prefix '{prefix}' is not one level of 1 to 36 lower-case letters, digits and hyphens; choose another, such as 'flameedge'");
         }
 
-        this.prefix = prefix;
+        _prefix = prefix;
     }
 
     /// <summary>What a worker publishes on: to one worker, or to all of the other role.</summary>
@@ -47,18 +47,18 @@ public sealed class TopicScheme
     public string AnyHere(ChannelEndpoint at) => Here(at, Any, Any);
 
     /// <summary>Where an agent's life sign, and its last will, stand.</summary>
-    public string Alive(AgentId agent) => $"{prefix}/fleet/{agent.Value}/alive";
+    public string Alive(AgentId agent) => $"{_prefix}/fleet/{agent.Value}/alive";
 
     /// <summary>The life signs of the whole fleet.</summary>
-    public string AnyAlive() => $"{prefix}/fleet/{Any}/alive";
+    public string AnyAlive() => $"{_prefix}/fleet/{Any}/alive";
 
     /// <summary>Where a notice stands, or a filter for the notices of all agents.</summary>
     public string Notice(BulletinTopic topic) => topic.Job is { } job
-        ? $"{prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"
-        : $"{prefix}/fleet/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}";
+        ? $"{_prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"
+        : $"{_prefix}/fleet/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}";
 
     /// <summary>The same without the prefix, which a bridge may change.</summary>
-    public string Place(BulletinTopic topic) => Notice(topic)[(prefix.Length + 1)..];
+    public string Place(BulletinTopic topic) => Notice(topic)[(_prefix.Length + 1)..];
 
     /// <summary>Where a message about live data stands.</summary>
     public string Live(LiveTopic topic) => topic.Kind == LiveKind.Discovery
@@ -72,24 +72,24 @@ public sealed class TopicScheme
     /// <summary>Takes a topic apart; null where it is none of ours.</summary>
     /// <remarks>Most messages are those of sensors. Their topics are not split.</remarks>
     public ReceivedTopic? Read(string topic) =>
-        topic.StartsWith(prefix, StringComparison.Ordinal) || topic.StartsWith(HomeAssistant, StringComparison.Ordinal)
+        topic.StartsWith(_prefix, StringComparison.Ordinal) || topic.StartsWith(HomeAssistant, StringComparison.Ordinal)
             ? ReadLevels(topic)
             : null;
 
     private ReceivedTopic? ReadLevels(string topic) => topic.Split('/') switch
     {
-        [var first, "data", var job, var channel, var group, var agent, var worker, var to] when first == prefix =>
+        [var first, "data", var job, var channel, var group, var agent, var worker, var to] when first == _prefix =>
             new DataTopic(new JobId(job), new ChannelName(channel), new GroupName(group), new AgentId(agent), new WorkerId(worker), to),
-        [var first, "here", var job, var channel, var group, var agent, var worker] when first == prefix =>
+        [var first, "here", var job, var channel, var group, var agent, var worker] when first == _prefix =>
             new HereTopic(new JobId(job), new ChannelName(channel), new GroupName(group), new AgentId(agent), new WorkerId(worker)),
-        [var first, "fleet", var agent, "alive"] when first == prefix => new AliveTopic(new AgentId(agent)),
-        [var first, "fleet", var agent, var level] when first == prefix && KindOf(level) is { } kind => new NoticeTopic(new BulletinTopic(null, new AgentId(agent), kind)),
-        [var first, "job", var job, var agent, var level] when first == prefix && KindOf(level) is { } kind =>
+        [var first, "fleet", var agent, "alive"] when first == _prefix => new AliveTopic(new AgentId(agent)),
+        [var first, "fleet", var agent, var level] when first == _prefix && KindOf(level) is { } kind => new NoticeTopic(new BulletinTopic(null, new AgentId(agent), kind)),
+        [var first, "job", var job, var agent, var level] when first == _prefix && KindOf(level) is { } kind =>
             new NoticeTopic(new BulletinTopic(new JobId(job), new AgentId(agent), kind)),
-        [var first, "live", var agent, "devices"] when first == prefix =>
+        [var first, "live", var agent, "devices"] when first == _prefix =>
             new LiveDataTopic(new(new AgentId(agent), string.Empty, string.Empty, LiveKind.Devices)),
-        [var first, "live", var agent, var dataset, "model"] when first == prefix => new LiveDataTopic(new(new AgentId(agent), dataset, string.Empty, LiveKind.Model)),
-        [var first, "live", var agent, var dataset, var device, var level] when first == prefix && LiveKindOf(level) is { } kind => new LiveDataTopic(new(new AgentId(agent), dataset, device, kind)),
+        [var first, "live", var agent, var dataset, "model"] when first == _prefix => new LiveDataTopic(new(new AgentId(agent), dataset, string.Empty, LiveKind.Model)),
+        [var first, "live", var agent, var dataset, var device, var level] when first == _prefix && LiveKindOf(level) is { } kind => new LiveDataTopic(new(new AgentId(agent), dataset, device, kind)),
         [HomeAssistant, "device", _, _, "config"] when ReadDiscovery(topic) is { } announced => new LiveDataTopic(announced),
         [HomeAssistant, "status"] => new LiveDataTopic(new(new AgentId(HomeAssistant), string.Empty, string.Empty, LiveKind.HomeAssistant)),
         _ => null,
@@ -150,25 +150,25 @@ public sealed class TopicScheme
 
     private string Live(string agent, string dataset, string device, LiveKind kind) => kind switch
     {
-        LiveKind.State => $"{prefix}/live/{agent}/{dataset}/{device}/state",
-        LiveKind.Alarm => $"{prefix}/live/{agent}/{dataset}/{device}/alarm",
-        LiveKind.Question => $"{prefix}/live/{agent}/{dataset}/{device}/question",
-        LiveKind.Answer => $"{prefix}/live/{agent}/{dataset}/{device}/answer",
-        LiveKind.Command => $"{prefix}/live/{agent}/{dataset}/{device}/command",
-        LiveKind.History => $"{prefix}/live/{agent}/{dataset}/{device}/history",
-        LiveKind.Pong => $"{prefix}/live/{agent}/{dataset}/{device}/pong",
-        LiveKind.Model => $"{prefix}/live/{agent}/{dataset}/model",
-        LiveKind.Refusal => $"{prefix}/live/{agent}/{dataset}/{device}/refusal",
-        LiveKind.Devices => $"{prefix}/live/{agent}/devices",
+        LiveKind.State => $"{_prefix}/live/{agent}/{dataset}/{device}/state",
+        LiveKind.Alarm => $"{_prefix}/live/{agent}/{dataset}/{device}/alarm",
+        LiveKind.Question => $"{_prefix}/live/{agent}/{dataset}/{device}/question",
+        LiveKind.Answer => $"{_prefix}/live/{agent}/{dataset}/{device}/answer",
+        LiveKind.Command => $"{_prefix}/live/{agent}/{dataset}/{device}/command",
+        LiveKind.History => $"{_prefix}/live/{agent}/{dataset}/{device}/history",
+        LiveKind.Pong => $"{_prefix}/live/{agent}/{dataset}/{device}/pong",
+        LiveKind.Model => $"{_prefix}/live/{agent}/{dataset}/model",
+        LiveKind.Refusal => $"{_prefix}/live/{agent}/{dataset}/{device}/refusal",
+        LiveKind.Devices => $"{_prefix}/live/{agent}/devices",
         LiveKind.HomeAssistant => $"{HomeAssistant}/status",
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "no such message"),
     };
 
     private string Data(ChannelEndpoint at, string agent, string worker, string to) =>
-        $"{prefix}/data/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}/{to}";
+        $"{_prefix}/data/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}/{to}";
 
     private string Here(ChannelEndpoint at, string agent, string worker) =>
-        $"{prefix}/here/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}";
+        $"{_prefix}/here/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}";
 }
 
 /// <summary>A topic something was received on.</summary>

@@ -28,13 +28,13 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
 
     private const int PublishType = 3;
 
-    private readonly AsyncLock writing = new();
-    private readonly byte[] small = new byte[SmallBytes];
-    private readonly ArrayBufferWriter<byte> acknowledgements = new(256);
-    private byte[] leading = new byte[512];
-    private int start;
-    private int end;
-    private volatile bool isDisposed;
+    private readonly AsyncLock _writing = new();
+    private readonly byte[] _small = new byte[SmallBytes];
+    private readonly ArrayBufferWriter<byte> _acknowledgements = new(256);
+    private byte[] _leading = new byte[512];
+    private int _start;
+    private int _end;
+    private volatile bool _isDisposed;
 
     public long BytesReceived { get; private set; }
 
@@ -75,7 +75,7 @@ BytesSent = 0;
 
     public void Dispose()
     {
-        isDisposed = true;
+        _isDisposed = true;
         channel.Dispose();
     }
 
@@ -84,7 +84,7 @@ BytesSent = 0;
     {
         while (true)
         {
-            if (!FixedHeader.TryRead(small.AsSpan(start, end - start), out var header))
+            if (!FixedHeader.TryRead(_small.AsSpan(_start, _end - _start), out var header))
             {
                 await AcknowledgeAsync(cancellationToken);
                 if (!await FillAsync(cancellationToken))
@@ -105,11 +105,11 @@ BytesSent = 0;
                 continue;
             }
 
-            start += header.Bytes;
-            if (end - start >= header.BodyBytes)
+            _start += header.Bytes;
+            if (_end - _start >= header.BodyBytes)
             {
-                var body = new ArraySegment<byte>(small, start, header.BodyBytes);
-                start += header.BodyBytes;
+                var body = new ArraySegment<byte>(_small, _start, header.BodyBytes);
+                _start += header.BodyBytes;
                 if (Take(header, body) is { } packet)
                 {
                     return packet;
@@ -149,8 +149,8 @@ BytesSent = 0;
         }
 
         var identifier = packet is MqttPublishPacket or MqttSubscribePacket or MqttUnsubscribePacket ? ((MqttPacketWithIdentifier)packet).PacketIdentifier : (ushort)0;
-        using var held = await writing.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(isDisposed, this);
+        using var held = await _writing.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
         var encoded = formatter.Encode(packet);
         watch.Writes(identifier);
         await WriteAsync(encoded, cancellationToken);
@@ -209,23 +209,23 @@ BytesSent = 0;
     private void Note(ReadOnlySpan<byte> identifier)
     {
         ReadOnlySpan<byte> head = [(byte)((int)MqttControlPacketType.PubAck << 4), 2];
-        acknowledgements.Write(head);
-        acknowledgements.Write(identifier);
+        _acknowledgements.Write(head);
+        _acknowledgements.Write(identifier);
     }
 
     /// <summary>Acknowledges what was handed on, all at once, before more is waited for.</summary>
     private async ValueTask AcknowledgeAsync(CancellationToken cancellationToken)
     {
-        if (acknowledgements.WrittenCount == 0)
+        if (_acknowledgements.WrittenCount == 0)
         {
             return;
         }
 
-        using var held = await writing.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(isDisposed, this);
-        BytesSent += acknowledgements.WrittenCount;
-        await channel.WriteAsync(new ReadOnlySequence<byte>(acknowledgements.WrittenMemory), true, cancellationToken);
-        acknowledgements.ResetWrittenCount();
+        using var held = await _writing.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        BytesSent += _acknowledgements.WrittenCount;
+        await channel.WriteAsync(new ReadOnlySequence<byte>(_acknowledgements.WrittenMemory), true, cancellationToken);
+        _acknowledgements.ResetWrittenCount();
     }
 
     /// <summary>Reads past a message that is too large to accept, and acknowledges it: refused, a retained one would come again on every connection.</summary>
@@ -237,9 +237,9 @@ BytesSent = 0;
             throw new MqttProtocolViolationException($"the broker sends a packet of {header.BodyBytes} bytes; at most {LargestPacketBytes} are accepted");
         }
 
-        start += header.Bytes;
+        _start += header.Bytes;
         var topicBytes = 0;
-        while (end - start < 2 || end - start < 4 + (topicBytes = BinaryPrimitives.ReadUInt16BigEndian(small.AsSpan(start))))
+        while (_end - _start < 2 || _end - _start < 4 + (topicBytes = BinaryPrimitives.ReadUInt16BigEndian(_small.AsSpan(_start))))
         {
             if (topicBytes > SmallBytes - 4 || !await FillAsync(cancellationToken))
             {
@@ -247,16 +247,16 @@ BytesSent = 0;
             }
         }
 
-        skipped(Encoding.UTF8.GetString(small, start + 2, topicBytes), header.BodyBytes);
+        skipped(Encoding.UTF8.GetString(_small, _start + 2, topicBytes), header.BodyBytes);
         if ((header.First & 6) != 0)
         {
-            Note(small.AsSpan(start + 2 + topicBytes, 2));
+            Note(_small.AsSpan(_start + 2 + topicBytes, 2));
         }
 
         for (var left = header.BodyBytes; ;)
         {
-            var here = Math.Min(left, end - start);
-            start = start + here;
+            var here = Math.Min(left, _end - _start);
+            _start = _start + here;
 left = left - here;
             if (left == 0)
             {
@@ -272,10 +272,10 @@ left = left - here;
 
     private async ValueTask<bool> FillAsync(CancellationToken cancellationToken)
     {
-        small.AsSpan(start, end - start).CopyTo(small);
-        (start, end) = (0, end - start);
-        var read = await channel.ReadAsync(small, end, small.Length - end, cancellationToken);
-        end += read;
+        _small.AsSpan(_start, _end - _start).CopyTo(_small);
+        (_start, _end) = (0, _end - _start);
+        var read = await channel.ReadAsync(_small, _end, _small.Length - _end, cancellationToken);
+        _end += read;
         BytesReceived += read;
         if (read > 0)
         {
@@ -287,11 +287,11 @@ left = left - here;
 
     private async ValueTask<bool> ReadRestAsync(byte[] large, int bytes, CancellationToken cancellationToken)
     {
-        var have = end - start;
-        small.AsSpan(start, have).CopyTo(large);
-        start = 0;
-end = 0;
-        if (acknowledgements.WrittenCount > 0)
+        var have = _end - _start;
+        _small.AsSpan(_start, have).CopyTo(large);
+        _start = 0;
+_end = 0;
+        if (_acknowledgements.WrittenCount > 0)
         {
             await AcknowledgeAsync(cancellationToken);
         }
@@ -319,13 +319,13 @@ end = 0;
         var parts = encoded.Payload;
         var count = 0;
         Append(encoded.Packet);
-        while (!parts.IsEmpty && parts.First.Length <= leading.Length - count)
+        while (!parts.IsEmpty && parts.First.Length <= _leading.Length - count)
         {
             Append(parts.First.Span);
             parts = parts.Slice(parts.First.Length);
         }
 
-        await channel.WriteAsync(new ReadOnlySequence<byte>(leading, 0, count), parts.IsEmpty, cancellationToken);
+        await channel.WriteAsync(new ReadOnlySequence<byte>(_leading, 0, count), parts.IsEmpty, cancellationToken);
         if (!parts.IsEmpty)
         {
             await channel.WriteAsync(parts, true, cancellationToken);
@@ -333,12 +333,12 @@ end = 0;
 
         void Append(ReadOnlySpan<byte> part)
         {
-            if (part.Length > leading.Length - count)
+            if (part.Length > _leading.Length - count)
             {
-                Array.Resize(ref leading, count + part.Length);
+                Array.Resize(ref _leading, count + part.Length);
             }
 
-            part.CopyTo(leading.AsSpan(count));
+            part.CopyTo(_leading.AsSpan(count));
             count += part.Length;
         }
     }

@@ -20,7 +20,7 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
     private const int WriterBytesAtMost = 65_535;
 
     // The library owns the adapter.
-    private Func<MqttPacket, CancellationToken, Task>? send;
+    private Func<MqttPacket, CancellationToken, Task>? _send;
 
     /// <inheritdoc cref="ConnectAttempt.OpenTimeout"/>
     public TimeSpan? OpenTimeout { get; set; }
@@ -33,10 +33,10 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
         {
             OpenTimeout = OpenTimeout ?? Timeout.InfiniteTimeSpan,
         };
-        send = adapter.SendPacketAsync;
+        _send = adapter.SendPacketAsync;
         return adapter;
     }
 
     /// <summary>Sends a packet past the client library.</summary>
-    public Task SendAsync(MqttPacket packet, CancellationToken cancellationToken) => send?.Invoke(packet, cancellationToken) ?? Task.CompletedTask;
+    public Task SendAsync(MqttPacket packet, CancellationToken cancellationToken) => _send?.Invoke(packet, cancellationToken) ?? Task.CompletedTask;
 }

@@ -16,16 +16,16 @@ namespace FlameEdge;
 /// <summary>Adds agents, a controller or a broker to a host. Methods such as <c>AddRobustRule</c> and <c>AddSelector</c> add kinds of your own. Each method returns the builder.</summary>
 public sealed class FlameEdgeBuilder : IKindOwner
 {
-    private readonly HostedParts parts;
+    private readonly HostedParts _parts;
 
     internal FlameEdgeBuilder(IServiceCollection services, IConfiguration section)
     {
         Services = services;
-        parts = new HostedParts(new HostedConfiguration(section), Roles);
-        services.AddSingleton<IHostedService>(new StartCheck(parts));
+        _parts = new HostedParts(new HostedConfiguration(section), Roles);
+        services.AddSingleton<IHostedService>(new StartCheck(_parts));
         services.AddHealthChecks()
-            .Add(new("flameedge-live", new ServiceHealth(parts, isReady: false), null, ["live"]))
-            .Add(new("flameedge-ready", new ServiceHealth(parts, isReady: true), null, ["ready"]));
+            .Add(new("flameedge-live", new ServiceHealth(_parts, isReady: false), null, ["live"]))
+            .Add(new("flameedge-ready", new ServiceHealth(_parts, isReady: true), null, ["ready"]));
     }
 
     /// <summary>The host's services.</summary>
@@ -43,8 +43,8 @@ public sealed class FlameEdgeBuilder : IKindOwner
     {
         var options = new FlameEdgeAgentOptions();
         configure?.Invoke(options);
-        var agent = new AgentRecipe(parts, options);
-        parts.Checked.Add(agent);
+        var agent = new AgentRecipe(_parts, options);
+        _parts.Checked.Add(agent);
         Services.AddSingleton<IHostedService>(services => new HostedAgent(agent, services));
         return this;
     }
@@ -53,8 +53,8 @@ public sealed class FlameEdgeBuilder : IKindOwner
     /// <param name="configure">Sets what the section <c>FlameEdge:Controller</c> does not.</param>
     public FlameEdgeBuilder AddController(Action<ControllerOptions>? configure = null)
     {
-        var controller = new ControllerRecipe(parts, configure);
-        parts.Checked.Add(controller);
+        var controller = new ControllerRecipe(_parts, configure);
+        _parts.Checked.Add(controller);
         Services.AddSingleton<IHostedService>(services => new HostedController(controller, services));
         return this;
     }
@@ -64,13 +64,13 @@ public sealed class FlameEdgeBuilder : IKindOwner
     /// <exception cref="InvalidOperationException">The host has one already.</exception>
     public FlameEdgeBuilder AddBroker(Action<EmbeddedBrokerOptions>? configure = null)
     {
-        if (parts.Checked.Exists(static service => service is HostedBroker))
+        if (_parts.Checked.Exists(static service => service is HostedBroker))
         {
             throw new InvalidOperationException("a host has one broker; call AddBroker once");
         }
 
-        var broker = new HostedBroker(parts, configure);
-        parts.Checked.Add(broker);
+        var broker = new HostedBroker(_parts, configure);
+        _parts.Checked.Add(broker);
         Services.AddSingleton<IHostedService>(services => broker.With(services));
         return this;
     }
@@ -79,8 +79,8 @@ public sealed class FlameEdgeBuilder : IKindOwner
     /// <param name="configure">Sets what the section <c>FlameEdge:Client</c> does not.</param>
     public FlameEdgeBuilder AddClient(Action<FlameEdgeClientOptions>? configure = null)
     {
-        var client = new ClientRecipe(parts, configure);
-        parts.Checked.Add(client);
+        var client = new ClientRecipe(_parts, configure);
+        _parts.Checked.Add(client);
         Services.AddSingleton(client.Open);
         Services.AddSingleton<IHostedService>(client);
         return this;
@@ -94,7 +94,7 @@ public sealed class FlameEdgeBuilder : IKindOwner
         ArgumentException.ThrowIfNullOrEmpty(dataset);
         var monitor = new MonitorSettings { Dataset = dataset };
         configure?.Invoke(monitor);
-        parts.Monitors.Add(monitor);
+        _parts.Monitors.Add(monitor);
         return this;
     }
 
@@ -102,7 +102,7 @@ public sealed class FlameEdgeBuilder : IKindOwner
     public FlameEdgeBuilder AddEngine(IEngine engine)
     {
         ArgumentNullException.ThrowIfNull(engine);
-        parts.Engines.Add(engine);
+        _parts.Engines.Add(engine);
         return this;
     }
 
@@ -114,7 +114,7 @@ public sealed class FlameEdgeBuilder : IKindOwner
     public FlameEdgeBuilder AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
     {
         ArgumentNullException.ThrowIfNull(rows);
-        parts.AddDataset(name, rows);
+        _parts.AddDataset(name, rows);
         return this;
     }
 
@@ -123,7 +123,7 @@ public sealed class FlameEdgeBuilder : IKindOwner
     public FlameEdgeBuilder AddSite(Func<IServiceProvider, IBatchSource> rows)
     {
         ArgumentNullException.ThrowIfNull(rows);
-        Roles.Add("site", context => new SiteRole(context, (_, _) => Task.FromResult(rows(parts.Services))));
+        Roles.Add("site", context => new SiteRole(context, (_, _) => Task.FromResult(rows(_parts.Services))));
         return this;
     }
 }

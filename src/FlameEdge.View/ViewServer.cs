@@ -19,7 +19,7 @@ internal sealed class ViewServer : IAsyncDisposable
 
     // A browser opens six connections.
     private const int MostConnections = 128;
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(3);
     private readonly WebApplication _app;
 
     private ViewServer(WebApplication app, Uri address) {
@@ -55,7 +55,7 @@ Address = address;
                 }
             });
         });
-        builder.Services.AddRoutingCore().AddSingleton(time).Configure<HostOptions>(static options => options.ShutdownTimeout = Farewell);
+        builder.Services.AddRoutingCore().AddSingleton(time).Configure<HostOptions>(static options => options.ShutdownTimeout = s_farewell);
         builder.Services.AddFlameEdge(settings).AddClient();
         builder.Services.AddSingleton(services => new DeviceBoard(services.GetRequiredService<FlameEdgeClient>(), log, time));
         builder.Services.AddHostedService(static services => services.GetRequiredService<DeviceBoard>());

@@ -25,10 +25,10 @@ public sealed class AnswerKillTests : IDisposable
           "question": { "text": { "id": "w7", "time": "2026-03-01T10:00:00+00:00", "guess": "low", "confidence": 0.55, "classes": ["low", "high"], "because": [] }, "window": [3] } }
         """;
 
-    private static readonly AgentId Edge = new("edge-1");
-    private readonly TemporaryFolder folder = new();
+    private static readonly AgentId s_edge = new("edge-1");
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task An_answer_is_on_disk_before_its_question_is_gone()
@@ -40,9 +40,9 @@ public sealed class AnswerKillTests : IDisposable
 
         await using var broker = await Mosquitto.StartAsync();
         await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") }, new AgentId("operator"), cancellationToken: TestContext.Current.CancellationToken);
-        await session.Bulletin.PostAsync(BulletinTopic.OfFleet(Edge, BulletinKind.Config), Encoding.UTF8.GetBytes(Configuration), TestContext.Current.CancellationToken);
+        await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), Encoding.UTF8.GetBytes(Configuration), TestContext.Current.CancellationToken);
         await using (var agent = RunningProgram.Start(
-            Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"), ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", Edge.Value, "--state", folder["state"]]))
+            Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"), ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]]))
         {
             await AnswerAsync(session);
             Assert.True(await agent.KillAsync());
@@ -56,13 +56,13 @@ public sealed class AnswerKillTests : IDisposable
         Assert.False(device.RootElement.TryGetProperty("question", out _));
     }
 
-    private LiteDbStateStore Open() => LiteDbStateStore.Open(Path.Combine(folder["state"], "agent"), NullLogger.Instance);
+    private LiteDbStateStore Open() => LiteDbStateStore.Open(Path.Combine(_folder["state"], "agent"), NullLogger.Instance);
 
     /// <summary>Answers until the question has disappeared: an agent that has just started may not listen yet.</summary>
     private static async Task AnswerAsync(MqttSession session)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var topic = new LiveTopic(Edge, "press", LiveTopic.All, LiveKind.Answer);
+        var topic = new LiveTopic(s_edge, "press", LiveTopic.All, LiveKind.Answer);
         var gone = GoneAsync(session, cancellationToken);
         await Eventually.RepeatAsync(
             () => session.Live.PostAsync(topic, """{"id":"w7","class":"high"}"""u8.ToArray(), cancellationToken), until: gone);
@@ -71,7 +71,7 @@ public sealed class AnswerKillTests : IDisposable
     private static async Task GoneAsync(MqttSession session, CancellationToken cancellationToken)
     {
         var wasOpen = false;
-        await foreach (var message in session.Live.WatchAsync(Edge, [LiveKind.Question], cancellationToken))
+        await foreach (var message in session.Live.WatchAsync(s_edge, [LiveKind.Question], cancellationToken))
         {
             if (wasOpen && message.Payload.IsEmpty)
             {

@@ -12,17 +12,17 @@ namespace FlameEdge.Agent.Tests;
 /// <summary>Where an agent's settings come from, and what may not come from afar.</summary>
 public sealed class ConfigurationTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public void Each_layer_stands_above_the_one_before_and_says_where_its_value_stands()
     {
-        File.WriteAllText(folder["agent.json"], """{ "name": "file", "prefix": "file", "broker": { "url": "mqtt://file:1", "user": "file" }, "limits": { "threads": 1 } }""");
-        Directory.CreateDirectory(folder["agent.d"]);
-        File.WriteAllText(folder["agent.d", "10-a.json"], """{ "prefix": "first", "broker": { "url": "mqtt://first:1" } }""");
-        File.WriteAllText(folder["agent.d", "20-b.json"], """{ "broker": { "url": "mqtt://second:1" } }""");
+        File.WriteAllText(_folder["agent.json"], """{ "name": "file", "prefix": "file", "broker": { "url": "mqtt://file:1", "user": "file" }, "limits": { "threads": 1 } }""");
+        Directory.CreateDirectory(_folder["agent.d"]);
+        File.WriteAllText(_folder["agent.d", "10-a.json"], """{ "prefix": "first", "broker": { "url": "mqtt://first:1" } }""");
+        File.WriteAllText(_folder["agent.d", "20-b.json"], """{ "broker": { "url": "mqtt://second:1" } }""");
 
         var read = Read([KeyValuePair.Create("FLAMEEDGE_AGENT_BROKER__URL", "mqtt://variable:1"), KeyValuePair.Create("FLAMEEDGE_LIMITS__THREADS", "2")], ("limits.threads", "3", "--set limits.threads"));
         var topic = TopicConfiguration.Of(read, read, new AgentPolicy(), """{ "limits": { "threads": 4 }, "labels": { "site": "north" } }"""u8.ToArray());
@@ -32,7 +32,7 @@ public sealed class ConfigurationTests : IDisposable
 var broker = read.Settings.Broker;
         Assert.Equal(("file", "first", "file", 3), (settings.Name, settings.Prefix, broker.User, settings.Limits.Threads));
         Assert.Equal("mqtt://variable:1", broker.Url.ToString());
-        Assert.Equal(("drop-in", folder["agent.d", "10-a.json"] + ":1:13"), (read.Values["prefix"].Layer, read.Values["prefix"].Place));
+        Assert.Equal(("drop-in", _folder["agent.d", "10-a.json"] + ":1:13"), (read.Values["prefix"].Layer, read.Values["prefix"].Place));
         Assert.Equal(("environment", "FLAMEEDGE_AGENT_BROKER__URL"), (read.Values["broker.url"].Layer, read.Values["broker.url"].Place));
         Assert.Equal((4, "north"), (topic.Configuration.Settings.Limits.Threads, topic.Configuration.Settings.Labels["site"]));
         Assert.Equal(["limits.threads"], topic.Report.NeedsRestart);
@@ -47,7 +47,7 @@ var broker = read.Settings.Broker;
     [InlineData("""{ "broker": { "cluster": true }, "limits": { "isMetered": true } }""", true, 10)]
     public void A_list_or_a_key_makes_a_cluster_whose_loss_is_noticed_sooner(string file, bool isCluster, int keepAlive)
     {
-        File.WriteAllText(folder["agent.json"], file);
+        File.WriteAllText(_folder["agent.json"], file);
         HardwareFacts hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 };
         var read = Read([]);
 
@@ -60,7 +60,7 @@ var broker = read.Settings.Broker;
     [Fact]
     public void Where_peers_connect_is_read()
     {
-        File.WriteAllText(folder["agent.json"], """{ "peer": { "listen": "0.0.0.0", "announce": "gw.example:47000", "ports": "47000-47009" } }""");
+        File.WriteAllText(_folder["agent.json"], """{ "peer": { "listen": "0.0.0.0", "announce": "gw.example:47000", "ports": "47000-47009" } }""");
 
         var peer = Read([]).Settings.Peer;
 
@@ -70,7 +70,7 @@ var broker = read.Settings.Broker;
     [Fact]
     public void Values_mean_what_people_mean()
     {
-        File.WriteAllText(folder["agent.json"], """{ "broker": { "url": "press:1884", "passwordFile": "~/password" }, "limits": { "isMetered": "True", "threads": 2.0, "power": "Solar" }, "logLevel": "Warning" }""");
+        File.WriteAllText(_folder["agent.json"], """{ "broker": { "url": "press:1884", "passwordFile": "~/password" }, "limits": { "isMetered": "True", "threads": 2.0, "power": "Solar" }, "logLevel": "Warning" }""");
 
         var settings = Read([]).Settings;
 
@@ -94,7 +94,7 @@ var broker = read.Settings.Broker;
     [InlineData("""{ "name": """, "malformed JSON")]
     public void What_cannot_be_is_one_clear_line(string text, string says)
     {
-        File.WriteAllText(folder["agent.json"], text);
+        File.WriteAllText(_folder["agent.json"], text);
 
         Assert.Contains(Read([]).Problems, problem => problem.Message.Contains(says, StringComparison.Ordinal) && problem.Message.Contains("agent.json", StringComparison.Ordinal) | text.Contains("nam\"", StringComparison.Ordinal));
     }
@@ -127,14 +127,14 @@ var broker = read.Settings.Broker;
     public void Datasets_outside_the_data_folder_are_the_devices_own_matter(string? name)
     {
         // Null stands for an absolute path, which no attribute can hold.
-        var path = name ?? folder["home", "rows.csv"];
-        Directory.CreateDirectory(folder["data"]);
-        Directory.CreateDirectory(folder["home"]);
-        File.WriteAllText(folder["home", "rows.csv"], "x,y\n1,0\n2,1\n");
-        File.WriteAllText(folder["data", "rows.csv"], "x,y\n1,0\n");
-        File.CreateSymbolicLink(folder["data", "link.csv"], folder["home", "rows.csv"]);
-        Directory.CreateSymbolicLink(folder["data", "folder"], folder["home"]);
-        File.WriteAllText(folder["agent.json"], $$"""{ "data": "{{folder["data"]}}", "datasets": [{ "name": "own", "path": "{{path}}", "label": "y" }] }""");
+        var path = name ?? _folder["home", "rows.csv"];
+        Directory.CreateDirectory(_folder["data"]);
+        Directory.CreateDirectory(_folder["home"]);
+        File.WriteAllText(_folder["home", "rows.csv"], "x,y\n1,0\n2,1\n");
+        File.WriteAllText(_folder["data", "rows.csv"], "x,y\n1,0\n");
+        File.CreateSymbolicLink(_folder["data", "link.csv"], _folder["home", "rows.csv"]);
+        Directory.CreateSymbolicLink(_folder["data", "folder"], _folder["home"]);
+        File.WriteAllText(_folder["agent.json"], $$"""{ "data": "{{_folder["data"]}}", "datasets": [{ "name": "own", "path": "{{path}}", "label": "y" }] }""");
         var local = Read([]);
 
         var allowed = TopicConfiguration.Of(local, local, new AgentPolicy(), """{ "datasets": [{ "name": "d", "path": "rows.csv", "label": "y" }] }"""u8.ToArray());
@@ -152,12 +152,12 @@ var broker = read.Settings.Broker;
     [Fact]
     public void A_dataset_from_afar_is_judged_again_when_it_is_read()
     {
-        Directory.CreateDirectory(folder["data"]);
-        File.WriteAllText(folder["secret.csv"], "x,y\n1,0\n");
-        var local = Read([], ("data", folder["data"], "--data"));
+        Directory.CreateDirectory(_folder["data"]);
+        File.WriteAllText(_folder["secret.csv"], "x,y\n1,0\n");
+        var local = Read([], ("data", _folder["data"], "--data"));
         var dataset = Assert.Single(TopicConfiguration.Of(local, local, new AgentPolicy(), """{ "datasets": [{ "name": "d", "path": "later.csv", "label": "y" }] }"""u8.ToArray()).Configuration.Settings.Datasets).Value;
 
-        File.CreateSymbolicLink(folder["data", "later.csv"], folder["secret.csv"]);
+        File.CreateSymbolicLink(_folder["data", "later.csv"], _folder["secret.csv"]);
 
         Assert.Contains("a link leads out of it", Assert.Throws<Diagnostics.DatasetException>(() => RowsOf(dataset)).Message, StringComparison.Ordinal);
     }
@@ -175,11 +175,11 @@ var broker = read.Settings.Broker;
     [Fact]
     public void A_policy_narrows_and_never_widens()
     {
-        File.WriteAllText(folder["policy.json"], """{ "programs": ["train*"], "most": { "threads": 2, "memoryBytes": 100000000 } }""");
+        File.WriteAllText(_folder["policy.json"], """{ "programs": ["train*"], "most": { "threads": 2, "memoryBytes": 100000000 } }""");
         var hardware = new HardwareFacts { Architecture = "x64", Cores = 8, MemoryBytes = 50_000_000, FreeStorageBytes = 1 };
         var settings = Read([], ("limits.threads", "6", "--set"), ("limits.dailyBytes", "1000", "--set")).Settings;
 
-        var birth = new AgentParts(HostParts.Of(null, null), AgentPolicy.Read(folder["policy.json"]), null, hardware).FactsOf(settings, null, new Dictionary<DatasetId, int> { [new("vibration")] = 70 }).Birth;
+        var birth = new AgentParts(HostParts.Of(null, null), AgentPolicy.Read(_folder["policy.json"]), null, hardware).FactsOf(settings, null, new Dictionary<DatasetId, int> { [new("vibration")] = 70 }).Birth;
 
         Assert.Equal((2, 50_000_000L, 1000L), (birth.Limits.Threads, birth.Limits.MemoryBytes, birth.Limits.DailyBytes));
         Assert.Equal(["trainer"], birth.Programs);
@@ -206,33 +206,33 @@ var broker = read.Settings.Broker;
     [Fact]
     public void A_policy_with_a_key_nobody_knows_is_no_policy()
     {
-        File.WriteAllText(folder["policy.json"], """{ "program": ["trainer"] }""");
+        File.WriteAllText(_folder["policy.json"], """{ "program": ["trainer"] }""");
 
-        Assert.Contains("there is no key 'program'; known are programs, jobs, controllers, operators, requireSigned, most, configKeys, history (did you mean 'programs'?)", Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(folder["policy.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains("there is no key 'program'; known are programs, jobs, controllers, operators, requireSigned, most, configKeys, history (did you mean 'programs'?)", Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(_folder["policy.json"])).Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Datasets_are_declared_as_in_job_files()
     {
-        File.WriteAllText(folder["agent.json"], $$"""{ "data": "{{folder.Path}}", "datasets": [{ "name": "line-1", "path": "rows.csv", "label": "y" }] }""");
+        File.WriteAllText(_folder["agent.json"], $$"""{ "data": "{{_folder.Path}}", "datasets": [{ "name": "line-1", "path": "rows.csv", "label": "y" }] }""");
 
         var read = Read([]);
 
         Assert.Empty(read.Problems);
-        Assert.Equal([folder["rows.csv"]], read.Settings.Datasets[new DatasetId("line-1")].Source!.Paths);
+        Assert.Equal([_folder["rows.csv"]], read.Settings.Datasets[new DatasetId("line-1")].Source!.Paths);
     }
 
     [Fact]
     public async Task Explain_says_of_every_key_where_it_comes_from()
     {
-        File.WriteAllText(folder["agent.json"], """{ "broker": { "passwordFile": "secrets/password" } }""");
+        File.WriteAllText(_folder["agent.json"], """{ "broker": { "passwordFile": "secrets/password" } }""");
         using var output = new StringWriter();
         using var error = new StringWriter();
 
-        var code = await AgentHost.RunAsync(["config", "explain", "--config", folder["agent.json"], "--name", "edge-1", "--state", folder["state"]], null, null, output, error, TestContext.Current.CancellationToken);
+        var code = await AgentHost.RunAsync(["config", "explain", "--config", _folder["agent.json"], "--name", "edge-1", "--state", _folder["state"]], null, null, output, error, TestContext.Current.CancellationToken);
 
         Assert.Equal((ExitCode.Ok, ""), (code, error.ToString()));
-        Assert.Matches($@"(?m)^broker\.passwordFile +secrets/password +file {folder["agent.json"]}:1:\d+\r?$", output.ToString());
+        Assert.Matches($@"(?m)^broker\.passwordFile +secrets/password +file {_folder["agent.json"]}:1:\d+\r?$", output.ToString());
         Assert.Matches(@"(?m)^name +edge-1 +command line --name\r?$", output.ToString());
         Assert.Matches(@"(?m)^prefix +flameedge +default\r?$", output.ToString());
     }
@@ -241,11 +241,11 @@ var broker = read.Settings.Broker;
 
     private AgentConfiguration Read(IEnumerable<KeyValuePair<string, string>> variables, params (string Key, string Text, string Place)[] options)
     {
-        if (!File.Exists(folder["agent.json"]))
+        if (!File.Exists(_folder["agent.json"]))
         {
-            File.WriteAllText(folder["agent.json"], "{}");
+            File.WriteAllText(_folder["agent.json"], "{}");
         }
 
-        return new ConfigSources { File = folder["agent.json"], Environment = variables, CommandLine = options }.Read();
+        return new ConfigSources { File = _folder["agent.json"], Environment = variables, CommandLine = options }.Read();
     }
 }

@@ -12,31 +12,31 @@ public sealed class FederatedTests : IDisposable
     // A guard against growth: 23 to 25 MB were measured, with small and with large caches, for which the collector lets more garbage pile up.
     // Tests of the published program bound the size of its files, and ./test long agent-figures measures all that is resident.
     private const long LargestPrivate = 32 << 20;
-    private static readonly string[] Trainers = [.. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })];
-    private static readonly string Sample = Path.Combine(AppContext.BaseDirectory, "my-own-role.dll");
-    private readonly TemporaryFolder folder = new();
+    private static readonly string[] s_trainers = [.. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })];
+    private static readonly string s_sample = Path.Combine(AppContext.BaseDirectory, "my-own-role.dll");
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task An_agent_and_a_program_of_a_users_own_finish_a_job_and_a_kill_changes_no_bit()
     {
         var agent = await NativeProgram.AgentAsync();
-        var job = await Jobs.CautiousAsync(folder, "rounds.count=6", "rounds.quorum=all");
+        var job = await Jobs.CautiousAsync(_folder, "rounds.count=6", "rounds.quorum=all");
         await using var mosquitto = await Mosquitto.StartAsync();
         string[] run = ["run", job, "--broker", $"mqtt://127.0.0.1:{mosquitto.Port}"];
 
-        await using var top = agent.Start([.. run, "--worker", "aggregator_0", "--out", folder["top"]]);
-        await using var first = RunningProgram.Start(Sample, [.. run, .. Trainers, "--out", folder["trainers"]]);
+        await using var top = agent.Start([.. run, "--worker", "aggregator_0", "--out", _folder["top"]]);
+        await using var first = RunningProgram.Start(s_sample, [.. run, .. s_trainers, "--out", _folder["trainers"]]);
         await top.SaidAsync("round 2/6");
         await first.KillAsync();
-        await using var second = RunningProgram.Start(Sample, [.. run, .. Trainers, "--out", folder["trainers"], "--resume"]);
+        await using var second = RunningProgram.Start(s_sample, [.. run, .. s_trainers, "--out", _folder["trainers"], "--resume"]);
         var ended = await top.EndAsync();
 var trained = await second.EndAsync();
 
         Assert.True((ended.Code, trained.Code) == (ExitCode.Ok, ExitCode.Ok), $"{ended.Code}: {ended.Error}\n{trained.Code}: {trained.Error}");
         Assert.Contains("clipped a change", trained.Output, StringComparison.Ordinal);
-        await using var single = RunningProgram.Start(Sample, ["run", job, "--out", folder["alone"]]);
+        await using var single = RunningProgram.Start(s_sample, ["run", job, "--out", _folder["alone"]]);
         var alone = await single.EndAsync();
         Assert.True(alone.Code == ExitCode.Ok, alone.Error);
         Assert.Equal(Result("alone").Model, Result("top").Model);
@@ -46,12 +46,12 @@ var trained = await second.EndAsync();
     public async Task An_agent_that_trains_an_mlp_stays_small()
     {
         var agent = await NativeProgram.AgentAsync();
-        var job = await Jobs.SmallAsync(folder);
+        var job = await Jobs.SmallAsync(_folder);
         await using var mosquitto = await Mosquitto.StartAsync();
         string[] run = ["run", job, "--broker", $"mqtt://127.0.0.1:{mosquitto.Port}"];
 
-        await using var top = agent.Start([.. run, "--worker", "aggregator_0", "--worker", "trainer_1", "--out", folder["top"]]);
-        await using var device = agent.Start([.. run, "--worker", "trainer_0", "--out", folder["device"]]);
+        await using var top = agent.Start([.. run, "--worker", "aggregator_0", "--worker", "trainer_1", "--out", _folder["top"]]);
+        await using var device = agent.Start([.. run, "--worker", "trainer_0", "--out", _folder["device"]]);
         await top.SaidAsync("round 2/3");
         var own = device.MostPrivateBytes();
         var ended = await top.EndAsync();
@@ -61,5 +61,5 @@ var trained = await device.EndAsync();
         Assert.InRange(own, 1, LargestPrivate);
     }
 
-    private JobResult Result(string name) => JobResult.Read(folder[name, "result.json"]);
+    private JobResult Result(string name) => JobResult.Read(_folder[name, "result.json"]);
 }

@@ -13,9 +13,9 @@ public sealed class LastGoodValuesTests : IDisposable
         { "name": "pump", "filter": "plant/pump", "fields": ["x"], "window": { "samples": 16 }, "classes": ["a", "b"], "label": { "topic": "plant/label" } }
         """;
 
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("""{ "labels": { "room": "kitchen" """)]
@@ -76,8 +76,8 @@ public sealed class LastGoodValuesTests : IDisposable
 
     private TopicConfiguration Take(params string[] texts)
     {
-        File.WriteAllText(folder["agent.json"], "{}");
-        var local = new ConfigSources { File = folder["agent.json"], Environment = [] }.Read();
+        File.WriteAllText(_folder["agent.json"], "{}");
+        var local = new ConfigSources { File = _folder["agent.json"], Environment = [] }.Read();
         var present = TopicConfiguration.Of(local, local, new AgentPolicy(), default);
         foreach (var text in texts)
         {

@@ -11,9 +11,9 @@ namespace FlameEdge.Agent.Tests;
 /// <summary>Notepad and PowerShell save JSON with a byte-order mark, some as UTF-16: every file that people edit is read with one.</summary>
 public sealed class MarkedFileTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("utf-8")]
@@ -72,9 +72,9 @@ public sealed class MarkedFileTests : IDisposable
     [Fact]
     public void A_telemetry_file_in_another_encoding_is_refused_with_its_line()
     {
-        File.WriteAllBytes(folder["ansi.json"], Encoding.Latin1.GetBytes("{ \"telemetry\": [\n { \"name\": \"lathe\", \"classes\": [\"kühl\", \"heiß\"] } ] }"));
+        File.WriteAllBytes(_folder["ansi.json"], Encoding.Latin1.GetBytes("{ \"telemetry\": [\n { \"name\": \"lathe\", \"classes\": [\"kühl\", \"heiß\"] } ] }"));
 
-        var error = Assert.Throws<TopologyException>(() => TelemetryFile.Read(folder["ansi.json"]));
+        var error = Assert.Throws<TopologyException>(() => TelemetryFile.Read(_folder["ansi.json"]));
 
         Assert.Contains("line 2: a character here is not UTF-8", error.Message, StringComparison.Ordinal);
     }
@@ -83,8 +83,8 @@ public sealed class MarkedFileTests : IDisposable
 
     private string Save(string encoding, string text)
     {
-        File.WriteAllText(folder["saved.json"], text, Encoding.GetEncoding(encoding));
-        Assert.True(File.ReadAllBytes(folder["saved.json"])[0] >= 0xEF); // The mark is there.
-        return folder["saved.json"];
+        File.WriteAllText(_folder["saved.json"], text, Encoding.GetEncoding(encoding));
+        Assert.True(File.ReadAllBytes(_folder["saved.json"])[0] >= 0xEF); // The mark is there.
+        return _folder["saved.json"];
     }
 }

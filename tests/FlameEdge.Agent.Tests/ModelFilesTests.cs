@@ -14,21 +14,21 @@ namespace FlameEdge.Agent.Tests;
 /// <summary>Which model files a run leaves, whichever engine learned the model.</summary>
 public sealed class ModelFilesTests : IDisposable
 {
-    private static readonly DataDescription Description = new()
+    private static readonly DataDescription s_description = new()
     {
         Classes = ["healthy", "worn"],
         Standardize = "pooled",
         Features = [new() { Column = "temperature", Mean = [60], Deviation = [5] }, new() { Column = "pressure", Mean = [1000], Deviation = [40] }],
     };
 
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public void A_run_leaves_the_network_and_a_predictor()
     {
-        var results = End("softmax", Description, isExported: true);
+        var results = End("softmax", s_description, isExported: true);
 
         Assert.Equal(["model.onnx", "model.parameters", "predictor.onnx", "result.json"], results.Files.Order(StringComparer.Ordinal));
         Assert.Empty(results.Notes);
@@ -38,25 +38,25 @@ public sealed class ModelFilesTests : IDisposable
     [Fact]
     public void Values_of_an_engine_without_an_exporter_become_the_same_files()
     {
-        End("softmax", Description, isExported: true);
-        var exported = File.ReadAllBytes(folder["predictor.onnx"]);
+        End("softmax", s_description, isExported: true);
+        var exported = File.ReadAllBytes(_folder["predictor.onnx"]);
 
-        End("softmax", Description, isExported: false);
+        End("softmax", s_description, isExported: false);
 
-        Assert.Equal(exported, File.ReadAllBytes(folder["predictor.onnx"]));
+        Assert.Equal(exported, File.ReadAllBytes(_folder["predictor.onnx"]));
         Assert.Equal(("worn", "healthy"), Predicted());
     }
 
     [Fact]
     public void A_module_of_a_program_leaves_none_and_one_line_says_why()
     {
-        End("softmax", Description, isExported: true);
+        End("softmax", s_description, isExported: true);
 
-        var results = End("torch", Description, isExported: false);
+        var results = End("torch", s_description, isExported: false);
 
         Assert.Contains("no predictor.onnx", Assert.Single(results.Notes), StringComparison.Ordinal);
         Assert.Equal(["model.parameters", "result.json"], results.Files.Order(StringComparer.Ordinal));
-        Assert.False(File.Exists(folder["predictor.onnx"]), "the file of the run before would be taken for this one's");
+        Assert.False(File.Exists(_folder["predictor.onnx"]), "the file of the run before would be taken for this one's");
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class ModelFilesTests : IDisposable
     [Fact]
     public void The_model_of_a_client_s_own_stands_alone_too()
     {
-        var results = Learned("softmax", (run, model, exporter) => run.PersonalModelEnded(new WorkerId("trainer_0"), new PersonalModel("ditto", model, null, null, exporter) { Description = Description, Round = 3 }));
+        var results = Learned("softmax", (run, model, exporter) => run.PersonalModelEnded(new WorkerId("trainer_0"), new PersonalModel("ditto", model, null, null, exporter) { Description = s_description, Round = 3 }));
 
         Assert.Equal(["personal/trainer_0.json", "personal/trainer_0.onnx", "personal/trainer_0.parameters", "personal/trainer_0.predictor.onnx"], results.Files.Order(StringComparer.Ordinal));
         Assert.Equal(("worn", "healthy"), Predicted("personal/trainer_0.predictor.onnx"));
@@ -85,20 +85,20 @@ public sealed class ModelFilesTests : IDisposable
         using var trainer = new OnnxEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, new TrainingSpec());
         var model = new ParameterSet(trainer.Layout, [.. trainer.Layout.Entries.SelectMany(entry => entry.Shape.Count == 2 ? new float[] { -1, 0, 1, 0 } : [0, 0])]);
         trainer.Load(model.Values);
-        var results = new RunResults(folder.Path, PlanOf(kind), () => "a test", plots: null);
+        var results = new RunResults(_folder.Path, PlanOf(kind), () => "a test", plots: null);
         end(results, model, (IModelExporter)trainer);
         return results;
     }
 
     private (string Hot, string Cold) Predicted(string file = "predictor.onnx")
     {
-        using var predictor = Predictor.Open(folder[file]);
+        using var predictor = Predictor.Open(_folder[file]);
         return predictor.Predict(new(2, [71, 1010, 52, 1010], [])) is [var hot, var cold] ? (hot.Class, cold.Class) : default;
     }
 
     private JobPlan PlanOf(string kind)
     {
-        File.WriteAllText(folder["job.json"], $$"""
+        File.WriteAllText(_folder["job.json"], $$"""
             { "job": "presses", "backend": "memory",
               "topology": {
                 "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],
@@ -106,6 +106,6 @@ public sealed class ModelFilesTests : IDisposable
               "datasets": [{ "name": "rows", "path": "rows.csv", "label": "state" }],
               "model": { "kind": "{{kind}}"{{(kind == "torch" ? ", \"module\": \"my-net\"" : "")}} } }
             """);
-        return new JobSource(yaml: null).Read(folder["job.json"], [], programs: null).Plan!; // not null: the job is sound
+        return new JobSource(yaml: null).Read(_folder["job.json"], [], programs: null).Plan!; // not null: the job is sound
     }
 }

@@ -11,8 +11,8 @@ namespace FlameEdge.Agent.Tests;
 public sealed class NativeProgram
 {
     // Two minutes of a processor, which many tests share.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(25);
-    private static readonly Dictionary<string, Lazy<Task<NativeProgram>>> Published = new(StringComparer.Ordinal)
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(25);
+    private static readonly Dictionary<string, Lazy<Task<NativeProgram>>> s_published = new(StringComparer.Ordinal)
     {
         ["src/FlameEdge.Agent"] = new(AgentOnceAsync),
         ["samples/my-own-role"] = new(() => PublishAsync("samples/my-own-role", "my-own-role")),
@@ -88,7 +88,7 @@ public sealed class NativeProgram
             Assert.Skip(Absent);
         }
 
-        return Published[project].Value;
+        return s_published[project].Value;
     }
 
     private static bool IsInstalled(string program) =>
@@ -120,7 +120,7 @@ public sealed class NativeProgram
             start.Environment.Remove(variable);
         }
 
-        using var bound = new CancellationTokenSource(Patience);
+        using var bound = new CancellationTokenSource(s_patience);
         using var process = Process.Start(start)!; // Started, or it has thrown.
         var log = new StringBuilder();
         process.OutputDataReceived += (_, line) => Keep(line.Data);
@@ -134,7 +134,7 @@ public sealed class NativeProgram
         catch (OperationCanceledException)
         {
             process.Kill(entireProcessTree: true);
-            Assert.Fail($"dotnet publish {project} took longer than {Patience}:\n{log}");
+            Assert.Fail($"dotnet publish {project} took longer than {s_patience}:\n{log}");
         }
 
         Assert.True(process.ExitCode == 0, $"dotnet publish {project} ended with {process.ExitCode}:\n{log}");

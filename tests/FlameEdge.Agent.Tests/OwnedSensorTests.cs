@@ -17,7 +17,7 @@ namespace FlameEdge.Agent.Tests;
 /// <remarks>The agent's clock is the test's: some of them are silent only after hours.</remarks>
 public sealed class OwnedSensorTests : IDisposable
 {
-    private static readonly string Profiles = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
+    private static readonly string s_profiles = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -58,11 +58,11 @@ public sealed class OwnedSensorTests : IDisposable
         await Task.WhenAny(running);
     }
 
-    private static SensorProfile Contract(string name) => SensorProfile.Read(Path.Combine(Profiles, name, "profile.json"));
+    private static SensorProfile Contract(string name) => SensorProfile.Read(Path.Combine(s_profiles, name, "profile.json"));
 
     private AgentSettings Pasted(string name)
     {
-        using var profile = JsonDocument.Parse(File.ReadAllText(Path.Combine(Profiles, name, "profile.json")));
+        using var profile = JsonDocument.Parse(File.ReadAllText(Path.Combine(s_profiles, name, "profile.json")));
         File.WriteAllText(_folder["agent.json"], profile.RootElement.GetProperty("settings").GetRawText());
         var read = new ConfigSources { File = _folder["agent.json"], Environment = [], CommandLine = [] }.Read();
         Assert.Empty(read.Problems);
@@ -72,7 +72,7 @@ public sealed class OwnedSensorTests : IDisposable
     private static async Task PlayAsync(string name, string device, Uri broker, CancellationToken cancellationToken)
     {
         using var output = new StringWriter();
-        var code = await FlameEdgeHost.RunAsync(["sensor", "simulate", Path.Combine(Profiles, name), "--broker", $"{broker}", "--device", device, "--speed", "1000", "--for", "1"], null, null, output, output, cancellationToken);
+        var code = await FlameEdgeHost.RunAsync(["sensor", "simulate", Path.Combine(s_profiles, name), "--broker", $"{broker}", "--device", device, "--speed", "1000", "--for", "1"], null, null, output, output, cancellationToken);
         Assert.True(code == ExitCode.Ok, $"{output}");
     }
 

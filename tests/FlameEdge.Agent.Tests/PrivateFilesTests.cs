@@ -11,9 +11,9 @@ public sealed class PrivateFilesTests : IDisposable
     private const UnixFileMode Everybody = (UnixFileMode)0x1FF;
     private const UnixFileMode Others = (UnixFileMode)0x3F;
     private const UnixFileMode OthersWrite = UnixFileMode.GroupWrite | UnixFileMode.OtherWrite;
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task Whatever_the_umask_others_read_nothing_and_what_an_older_version_left_is_tightened()
@@ -25,7 +25,7 @@ public sealed class PrivateFilesTests : IDisposable
         await RunAsync();
 
         Assert.False(RightsOf(model).HasFlag(UnixFileMode.OtherRead));
-        Assert.All(Directory.EnumerateFileSystemEntries(folder["state"], "*", SearchOption.AllDirectories).Append(folder["state"]), path => Assert.Equal(UnixFileMode.None, RightsOf(path) & Others));
+        Assert.All(Directory.EnumerateFileSystemEntries(_folder["state"], "*", SearchOption.AllDirectories).Append(_folder["state"]), path => Assert.Equal(UnixFileMode.None, RightsOf(path) & Others));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ var results = Make("state", "results");
 
         Assert.Equal(Everybody, RightsOf(data));
         Assert.Equal(UnixFileMode.None, RightsOf(results) & Others);
-        Assert.Equal(UnixFileMode.GroupExecute | UnixFileMode.OtherExecute, RightsOf(folder["state"]) & Others);
+        Assert.Equal(UnixFileMode.GroupExecute | UnixFileMode.OtherExecute, RightsOf(_folder["state"]) & Others);
     }
 
     [Fact]
@@ -56,7 +56,7 @@ var results = Make("state", "results");
         await RunAsync();
 
         Assert.Equal(Everybody & ~OthersWrite, RightsOf(data));
-        Assert.True(RightsOf(folder["state"]).HasFlag(UnixFileMode.OtherExecute));
+        Assert.True(RightsOf(_folder["state"]).HasFlag(UnixFileMode.OtherExecute));
     }
 
     [Fact]
@@ -67,8 +67,8 @@ var results = Make("state", "results");
 
         await RunAsync();
 
-        Assert.Equal((Everybody, Everybody), (RightsOf(letters), RightsOf(folder["state"])));
-        Assert.Equal(UnixFileMode.None, RightsOf(folder["state", "agent"]) & Others);
+        Assert.Equal((Everybody, Everybody), (RightsOf(letters), RightsOf(_folder["state"])));
+        Assert.Equal(UnixFileMode.None, RightsOf(_folder["state", "agent"]) & Others);
     }
 
     private static UnixFileMode RightsOf(string path) => OperatingSystem.IsWindows() ? default : File.GetUnixFileMode(path);
@@ -78,7 +78,7 @@ var results = Make("state", "results");
     {
         for (var depth = 1; depth <= parts.Length; depth++)
         {
-            var path = folder[parts[..depth]];
+            var path = _folder[parts[..depth]];
             if (!OperatingSystem.IsWindows() && !Directory.Exists(path))
             {
                 Directory.CreateDirectory(path);
@@ -86,7 +86,7 @@ var results = Make("state", "results");
             }
         }
 
-        return folder[parts];
+        return _folder[parts];
     }
 
     /// <summary>Runs an agent until it has joined a fleet.</summary>
@@ -94,7 +94,7 @@ var results = Make("state", "results");
     {
         var program = Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll");
         await using var broker = await Mosquitto.StartAsync();
-        await using var agent = RunningProgram.Start("/bin/sh", ["-c", $"umask 000; exec dotnet '{program}' serve --broker mqtt://127.0.0.1:{broker.Port} --name edge-1 --state '{folder["state"]}'"]);
+        await using var agent = RunningProgram.Start("/bin/sh", ["-c", $"umask 000; exec dotnet '{program}' serve --broker mqtt://127.0.0.1:{broker.Port} --name edge-1 --state '{_folder["state"]}'"]);
 
         // Its state is open by then, and it hears signals.
         await agent.SaidAsync("has joined the fleet");

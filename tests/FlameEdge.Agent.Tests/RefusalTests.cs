@@ -7,9 +7,9 @@ namespace FlameEdge.Agent.Tests;
 [Trait("group", "all")]
 public sealed class RefusalTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("{ \"job\": \"x\"", ExitCode.BadJob, "malformed JSON")]
@@ -18,23 +18,23 @@ public sealed class RefusalTests : IDisposable
     [InlineData("[1]", ExitCode.BadJob, "is a mapping")]
     public async Task A_text_that_is_no_job(string text, int code, string says)
     {
-        var path = folder["job"];
+        var path = _folder["job"];
         await File.WriteAllTextAsync(path + (text.StartsWith("job", StringComparison.Ordinal) ? ".yaml" : ".json"), text, TestContext.Current.CancellationToken);
 
-        await RefusedAsync(code, says, "run", Directory.EnumerateFiles(folder.Path).Single(), "--worker", "trainer_0", "--broker", "mqtt://127.0.0.1:1");
+        await RefusedAsync(code, says, "run", Directory.EnumerateFiles(_folder.Path).Single(), "--worker", "trainer_0", "--broker", "mqtt://127.0.0.1:1");
     }
 
     [Fact]
     public async Task A_worker_the_job_does_not_have() =>
-        await RefusedAsync(ExitCode.BadJob, "did you mean 'trainer_0'", "run", await Jobs.PlainAsync(folder), "--worker", "trainr_0", "--broker", "mqtt://127.0.0.1:1");
+        await RefusedAsync(ExitCode.BadJob, "did you mean 'trainer_0'", "run", await Jobs.PlainAsync(_folder), "--worker", "trainr_0", "--broker", "mqtt://127.0.0.1:1");
 
     [Fact]
     public async Task A_program_that_is_not_on_board() =>
-        await RefusedAsync(ExitCode.BadJob, "this program does not include the program 'cautious-trainer'", "run", await Jobs.CautiousAsync(folder), "--worker", "trainer_0", "--broker", "mqtt://127.0.0.1:1");
+        await RefusedAsync(ExitCode.BadJob, "this program does not include the program 'cautious-trainer'", "run", await Jobs.CautiousAsync(_folder), "--worker", "trainer_0", "--broker", "mqtt://127.0.0.1:1");
 
     [Fact]
     public async Task A_broker_that_does_not_answer() =>
-        await RefusedAsync(ExitCode.BrokerUnreachable, "127.0.0.1:1", "run", await Jobs.PlainAsync(folder), "--worker", "trainer_0", "--broker", "mqtt://127.0.0.1:1", "--out", folder["out"]);
+        await RefusedAsync(ExitCode.BrokerUnreachable, "127.0.0.1:1", "run", await Jobs.PlainAsync(_folder), "--worker", "trainer_0", "--broker", "mqtt://127.0.0.1:1", "--out", _folder["out"]);
 
     [Theory]
     [InlineData("--broker", "run", "job.json", "--worker", "trainer_0")]

@@ -12,11 +12,11 @@ namespace FlameEdge.Agent.Tests;
 [Trait("group", "all")]
 public sealed class ServeTests : IDisposable
 {
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(30);
-    private static readonly AgentId Edge = new("edge-1");
-    private readonly TemporaryFolder folder = new();
+    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(30);
+    private static readonly AgentId s_edge = new("edge-1");
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task It_joins_is_configured_through_the_broker_survives_a_kill_and_says_good_bye()
@@ -31,7 +31,7 @@ public sealed class ServeTests : IDisposable
             Assert.True(birth.Hardware.MemoryBytes > 0 && birth.Limits.MemoryBytes <= birth.Hardware.MemoryBytes);
 
             // As any MQTT client would write it.
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(Edge, BulletinKind.Config), """
+            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), """
                 { "labels": { "site": "north" }, "name": "other", "limits": { "workers": 3 },
                   "telemetry": [ { "name": "press", "filter": "plant/press/vibration", "fields": ["x"], "window": { "samples": 16 }, "classes": ["a", "b"], "label": { "topic": "plant/label" } },
                                  { "name": "bad" } ] }
@@ -44,7 +44,7 @@ public sealed class ServeTests : IDisposable
             Assert.Equal((new DatasetOnBoard("press", 0), 3), (collecting.Datasets[0], collecting.Limits.Workers));
 
             // The end of the text is missing, and it stays so at the broker: the text before holds, over a kill too.
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(Edge, BulletinKind.Config), """{ "labels": { "site": "south" """u8.ToArray(), TestContext.Current.CancellationToken);
+            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), """{ "labels": { "site": "south" """u8.ToArray(), TestContext.Current.CancellationToken);
             await StateAsync(session, state => state.Config!.Refused.Any(refused => refused.Key == "*" && refused.Why.Contains("malformed JSON", StringComparison.Ordinal)));
             Assert.True(await agent.KillAsync());
             await StateAsync(session, state => state is { Incarnation: 0, State: AgentCondition.Lost });
@@ -65,7 +65,7 @@ public sealed class ServeTests : IDisposable
     [Fact]
     public async Task It_waits_for_a_broker_that_is_not_there()
     {
-        await using var agent = RunningProgram.Start(Program, ["serve", "--broker", "mqtt://127.0.0.1:1", "--name", Edge.Value, "--state", folder["state"], "--set", "logLevel=warning"], Quiet);
+        await using var agent = RunningProgram.Start(Program, ["serve", "--broker", "mqtt://127.0.0.1:1", "--name", s_edge.Value, "--state", _folder["state"], "--set", "logLevel=warning"], Quiet);
         await agent.SaidAsync("keeps trying");
         agent.Signal("TERM");
 
@@ -75,7 +75,7 @@ public sealed class ServeTests : IDisposable
     private static string Program => Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll");
 
     private RunningProgram Start(Mosquitto broker) =>
-        RunningProgram.Start(Program, ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", Edge.Value, "--state", folder["state"]], Quiet);
+        RunningProgram.Start(Program, ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]], Quiet);
 
     // What the tests' own machine has set is no configuration of this agent.
     private static void Quiet(IDictionary<string, string?> environment)
@@ -96,11 +96,11 @@ public sealed class ServeTests : IDisposable
         where T : class
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(Bound);
+        bound.CancelAfter(s_bound);
         var last = string.Empty;
         try
         {
-            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(Edge, kind), bound.Token))
+            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(s_edge, kind), bound.Token))
             {
                 last = Encoding.UTF8.GetString(notice.Json.Span);
                 if (read(notice.Json) is { } found && isIt(found))
@@ -114,6 +114,6 @@ public sealed class ServeTests : IDisposable
             // Told below.
         }
 
-        throw new Xunit.Sdk.XunitException($"no such {kind} within {Bound}; the last was {last}");
+        throw new Xunit.Sdk.XunitException($"no such {kind} within {s_bound}; the last was {last}");
     }
 }

@@ -8,9 +8,9 @@ namespace FlameEdge.Agent.Tests;
 /// <summary>What the service manager hears, on a real datagram socket.</summary>
 public sealed class SystemdTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData(false)]
@@ -18,7 +18,7 @@ public sealed class SystemdTests : IDisposable
     public void It_is_told_that_the_agent_is_ready_lives_and_ends(bool isAbstract)
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "systemd is Linux's");
-        var name = isAbstract ? "@" + Path.GetFileName(folder.Path) : folder["notify"];
+        var name = isAbstract ? "@" + Path.GetFileName(_folder.Path) : _folder["notify"];
         using var manager = Listen(name);
         using var notifier = new SystemdNotifier(name, "3000000");
 

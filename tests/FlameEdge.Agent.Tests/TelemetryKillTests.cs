@@ -22,12 +22,12 @@ public sealed class TelemetryKillTests : IDisposable
     // A window's rows are written in batches of this many: what a kill may cost.
     private const int Batch = 256;
     private const string Collection = "telemetry";
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(30);
-    private static readonly AgentId Edge = new("edge-1");
-    private readonly TemporaryFolder folder = new();
-    private int steps;
+    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(30);
+    private static readonly AgentId s_edge = new("edge-1");
+    private readonly TemporaryFolder _folder = new();
+    private int _steps;
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task What_was_written_survives_a_kill_and_no_window_is_counted_twice()
@@ -61,7 +61,7 @@ public sealed class TelemetryKillTests : IDisposable
     }
 
     private RunningProgram Start(Mosquitto broker) => RunningProgram.Start(
-        Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"), ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", Edge.Value, "--state", folder["state"]]);
+        Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"), ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]]);
 
     /// <summary>Windows of one value each, all of them different.</summary>
     private static async Task MeasureAsync(MqttSession session, int first, int count)
@@ -76,13 +76,13 @@ public sealed class TelemetryKillTests : IDisposable
     private async Task RowsAsync(MqttSession session, Func<long, bool> areThere)
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(Bound);
+        bound.CancelAfter(s_bound);
         long? last = null;
         do
         {
-            Assert.False(bound.IsCancellationRequested, $"waited {Bound}; there are {last} rows");
-            var step = string.Create(CultureInfo.InvariantCulture, $"{++steps}");
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(Edge, BulletinKind.Config), Encoding.UTF8.GetBytes($$"""
+            Assert.False(bound.IsCancellationRequested, $"waited {s_bound}; there are {last} rows");
+            var step = string.Create(CultureInfo.InvariantCulture, $"{++_steps}");
+            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), Encoding.UTF8.GetBytes($$"""
                 { "labels": { "step": "{{step}}" },
                   "telemetry": [ { "name": "press", "filter": "plant/press/x", "fields": ["x"], "window": { "samples": 4 }, "features": ["mean"], "classes": ["low", "high"], "maximumRate": 10000,
                                    "label": { "rules": [ { "field": "x", "above": 300, "class": "high" } ], "otherwise": "low" }, "reservoir": { "capacity": 5000 } } ] }
@@ -96,7 +96,7 @@ public sealed class TelemetryKillTests : IDisposable
     {
         try
         {
-            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(Edge, BulletinKind.Birth), cancellationToken))
+            await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Birth), cancellationToken))
             {
                 if (FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is { } birth && birth.Labels.GetValueOrDefault("step") == step)
                 {
@@ -115,7 +115,7 @@ public sealed class TelemetryKillTests : IDisposable
     /// <summary>The values of the rows on disk, in order, and how many windows the agent has counted.</summary>
     private async Task<(IReadOnlyList<float> Values, long Seen)> ReadAsync()
     {
-        await using var store = LiteDbStateStore.Open(Path.Combine(folder["state"], "agent"), NullLogger.Instance);
+        await using var store = LiteDbStateStore.Open(Path.Combine(_folder["state"], "agent"), NullLogger.Instance);
         using var head = JsonDocument.Parse((await store.ReadAsync(Collection, "press", TestContext.Current.CancellationToken))!); // Written with the first batch.
         var rows = (await store.ListAsync(Collection, TestContext.Current.CancellationToken)).Where(entry => entry.Key.StartsWith("press.", StringComparison.Ordinal));
         return ([.. rows.Select(ValueOf).Order()], head.RootElement.GetProperty("seen").EnumerateArray().Sum(count => count.GetInt64()));

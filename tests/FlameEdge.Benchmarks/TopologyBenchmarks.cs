@@ -11,8 +11,8 @@ namespace FlameEdge.Benchmarks;
 [MemoryDiagnoser]
 public class TopologyBenchmarks
 {
-    private string folder = "";
-    private JobSpec job = null!;
+    private string _folder = "";
+    private JobSpec _job = null!;
 
     [Params(100_000, 1_000_000)]
     public int Datasets { get; set; }
@@ -23,30 +23,30 @@ public class TopologyBenchmarks
     [GlobalSetup]
     public void Generate()
     {
-        folder = Directory.CreateTempSubdirectory("flame-topology-").FullName;
-        FlameFolderGenerator.Write(folder, Datasets, Groups);
-        job = Read();
+        _folder = Directory.CreateTempSubdirectory("flame-topology-").FullName;
+        FlameFolderGenerator.Write(_folder, Datasets, Groups);
+        _job = Read();
     }
 
     [GlobalCleanup]
-    public void Delete() => Directory.Delete(folder, recursive: true);
+    public void Delete() => Directory.Delete(_folder, recursive: true);
 
     [Benchmark(Baseline = true)]
-    public int Expand() => Expansion.Expand(job).Workers.Count;
+    public int Expand() => Expansion.Expand(_job).Workers.Count;
 
     [Benchmark]
     public int Read_the_folder() => Read().Datasets.Count;
 
     [Benchmark]
-    public int Read_and_expand() => JobFile.Read(folder, [], null).Plan!.Workers.Count;
+    public int Read_and_expand() => JobFile.Read(_folder, [], null).Plan!.Workers.Count;
 
     [Benchmark]
     public Task<int> Topology_expand_as_JSON() =>
-        FlameEdgeHost.RunAsync(["topology", "expand", folder, "--format", "json"], null, null, TextWriter.Null, TextWriter.Null, CancellationToken.None);
+        FlameEdgeHost.RunAsync(["topology", "expand", _folder, "--format", "json"], null, null, TextWriter.Null, TextWriter.Null, CancellationToken.None);
 
     private JobSpec Read()
     {
         var found = new SpecProblems();
-        return FlameFolder.Read(folder, [], null, found) ?? throw new InvalidOperationException(string.Join('\n', found.All));
+        return FlameFolder.Read(_folder, [], null, found) ?? throw new InvalidOperationException(string.Join('\n', found.All));
     }
 }

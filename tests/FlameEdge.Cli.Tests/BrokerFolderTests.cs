@@ -8,12 +8,12 @@ namespace FlameEdge.Cli.Tests;
 /// <summary>What <c>brokers/</c> says of a broker holds for the real one.</summary>
 public class BrokerFolderTests
 {
-    private static readonly string Folder = Path.Combine(SharedData.RepositoryRoot, "brokers");
+    private static readonly string s_folder = Path.Combine(SharedData.RepositoryRoot, "brokers");
 
     [Fact]
     public async Task A_job_runs_over_mosquitto_with_exactly_our_configuration()
     {
-        var ours = await File.ReadAllLinesAsync(Path.Combine(Folder, "mosquitto", "mosquitto.conf"), TestContext.Current.CancellationToken);
+        var ours = await File.ReadAllLinesAsync(Path.Combine(s_folder, "mosquitto", "mosquitto.conf"), TestContext.Current.CancellationToken);
         Assert.Single(ours, "listener 1883 127.0.0.1");
         Assert.Single(ours, "persistence_location /var/lib/mosquitto/");
         await using var mosquitto = await Mosquitto.StartAsync((home, port) => ours.Select(line => line switch
@@ -35,11 +35,11 @@ public class BrokerFolderTests
     [Fact]
     public void Every_folder_is_listed_and_has_a_page()
     {
-        var list = File.ReadAllText(Path.Combine(Folder, "README.md"));
-        Assert.All(Directory.EnumerateDirectories(Folder).Select(Path.GetFileName), name =>
+        var list = File.ReadAllText(Path.Combine(s_folder, "README.md"));
+        Assert.All(Directory.EnumerateDirectories(s_folder).Select(Path.GetFileName), name =>
         {
             Assert.Contains($"({name}/README.md)", list, StringComparison.Ordinal);
-            Assert.True(File.Exists(Path.Combine(Folder, name!, "README.md")), $"brokers/{name} has no README.md");
+            Assert.True(File.Exists(Path.Combine(s_folder, name!, "README.md")), $"brokers/{name} has no README.md");
         });
     }
 }

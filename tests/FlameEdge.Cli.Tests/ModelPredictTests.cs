@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Tests;
 /// <summary>New rows of a file through a learned model whose answers are known: what is more than 60 °C warm is worn.</summary>
 public class ModelPredictTests : Tool
 {
-    private static readonly DataDescription Press = new()
+    private static readonly DataDescription s_press = new()
     {
         Label = "state",
         Classes = ["healthy", "worn"],
@@ -30,7 +30,7 @@ public class ModelPredictTests : Tool
             -5;;61,5
             """);
 
-        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(Press), rows);
+        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), rows);
 
         Assert.True(exit == ExitCode.Ok, error);
         Assert.Equal(
@@ -57,7 +57,7 @@ public class ModelPredictTests : Tool
             51,1000,,B
             """);
 
-        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(Press), rows, "--format", "json");
+        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), rows, "--format", "json");
 
         Assert.True(exit == ExitCode.Ok, error);
         var result = JsonDocument.Parse(output).RootElement;
@@ -79,7 +79,7 @@ public class ModelPredictTests : Tool
         """)]
     public async Task Rows_of_json_are_read_like_those_of_csv(string name, string text)
     {
-        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(Press), Write(name, text));
+        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), Write(name, text));
 
         Assert.True(exit == ExitCode.Ok, error);
         var rows = output.Trim().Split('\n');
@@ -101,7 +101,7 @@ public class ModelPredictTests : Tool
     {
         var path = text is null ? Path.Combine(Folder, name) : Write(name, text);
 
-        (await Outcome.OfAsync("model", "predict", PredictorOf(Press), path)).IsRefusal(ExitCode.BadData, named);
+        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), path)).IsRefusal(ExitCode.BadData, named);
     }
 
     [Fact]
@@ -111,13 +111,13 @@ public class ModelPredictTests : Tool
         var none = Write("none.csv", "temp,presure\n70,1000\n");
         var empty = Write("empty.csv", "temperature,pressure\n");
 
-        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(Press), half);
+        var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), half);
 
         Assert.True(exit == ExitCode.Ok, error);
         Assert.EndsWith("70,1000,worn,0.9820\n", output, StringComparison.Ordinal);
         Assert.Contains("half.csv: there is no column 'pressure'", error, StringComparison.Ordinal);
-        Assert.Contains("no rows", (await RunAsync("model", "predict", PredictorOf(Press), empty)).Error, StringComparison.Ordinal);
-        (await Outcome.OfAsync("model", "predict", PredictorOf(Press), none)).IsRefusal(ExitCode.BadData, "none.csv", "2 of the model's 2 columns", "'temperature'");
+        Assert.Contains("no rows", (await RunAsync("model", "predict", PredictorOf(s_press), empty)).Error, StringComparison.Ordinal);
+        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), none)).IsRefusal(ExitCode.BadData, "none.csv", "2 of the model's 2 columns", "'temperature'");
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public class ModelPredictTests : Tool
     [Fact]
     public async Task Without_standardization_a_gap_is_named_and_the_row_gets_no_class()
     {
-        var plain = Press with { Standardize = "none", Features = [new() { Column = "temperature" }, new() { Column = "pressure" }] };
+        var plain = s_press with { Standardize = "none", Features = [new() { Column = "temperature" }, new() { Column = "pressure" }] };
         var rows = Write("new.csv", "temperature,pressure\n1.5,1\n2.5,\n-1.5,1\n");
 
         var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(plain), rows);
@@ -144,7 +144,7 @@ public class ModelPredictTests : Tool
     [Fact]
     public async Task A_machine_that_standardizes_for_itself_names_its_own_rows()
     {
-        var local = PredictorOf(Press with { Standardize = "local", Features = [new() { Column = "temperature" }, new() { Column = "pressure" }] });
+        var local = PredictorOf(s_press with { Standardize = "local", Features = [new() { Column = "temperature" }, new() { Column = "pressure" }] });
         var known = Write("press-1.csv", "temperature,pressure\n30,1\n40,2\n50,3\n");
         var rows = Write("new.csv", "temperature,pressure\n44,2\n");
 
@@ -152,7 +152,7 @@ public class ModelPredictTests : Tool
         Assert.EndsWith("44,2,worn,0.7271\n", (await RunAsync("model", "predict", local, rows, "--like", known)).Output, StringComparison.Ordinal);
         Assert.EndsWith("44,2,healthy,0.5000\n", (await RunAsync("model", "predict", local, rows)).Output, StringComparison.Ordinal);
         Assert.Contains("needs 'mean' and 'deviation'", (await RunAsync("model", "predict", local, rows)).Error, StringComparison.Ordinal);
-        (await Outcome.OfAsync("model", "predict", PredictorOf(Press), rows, "--like", known)).IsRefusal(ExitCode.BadData, "--like");
+        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), rows, "--like", known)).IsRefusal(ExitCode.BadData, "--like");
     }
 
     [Fact]
@@ -160,8 +160,8 @@ public class ModelPredictTests : Tool
     {
         var rows = Write("new.csv", "temperature;pressure\n65;1,015\n62;1,001\n");
 
-        (await Outcome.OfAsync("model", "predict", PredictorOf(Press), rows)).IsRefusal(ExitCode.BadData, "new.csv:2", "'pressure'", "--decimal");
-        Assert.Equal(ExitCode.Ok, (await RunAsync("model", "predict", PredictorOf(Press), rows, "--decimal", ",")).Exit);
+        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), rows)).IsRefusal(ExitCode.BadData, "new.csv:2", "'pressure'", "--decimal");
+        Assert.Equal(ExitCode.Ok, (await RunAsync("model", "predict", PredictorOf(s_press), rows, "--decimal", ",")).Exit);
     }
 
     // The logits are minus and plus the standardized temperature.

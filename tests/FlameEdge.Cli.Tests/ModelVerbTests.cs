@@ -9,12 +9,12 @@ namespace FlameEdge.Cli.Tests;
 public class ModelVerbTests : Tool
 {
     // Exported by PyTorch; samples/fine-tune-onnx says how.
-    private static readonly string Foreign = Path.Combine(SharedData.RepositoryRoot, "samples", "fine-tune-onnx", "bearing-net.onnx");
+    private static readonly string s_foreign = Path.Combine(SharedData.RepositoryRoot, "samples", "fine-tune-onnx", "bearing-net.onnx");
 
     [Fact]
     public async Task Inspect_tells_what_a_foreign_model_holds()
     {
-        var (exit, output, _) = await RunAsync("model", "inspect", Foreign, "--format", "json");
+        var (exit, output, _) = await RunAsync("model", "inspect", s_foreign, "--format", "json");
 
         Assert.Equal(ExitCode.Ok, exit);
         var report = JsonDocument.Parse(output).RootElement;
@@ -42,7 +42,7 @@ public class ModelVerbTests : Tool
     [Fact]
     public async Task Check_finds_the_gradients_of_a_foreign_model_right()
     {
-        var (exit, output, _) = await RunAsync("model", "check", Foreign, "--format", "json");
+        var (exit, output, _) = await RunAsync("model", "check", s_foreign, "--format", "json");
 
         Assert.Equal(ExitCode.Ok, exit);
         var report = JsonDocument.Parse(output).RootElement;
@@ -64,7 +64,7 @@ public class ModelVerbTests : Tool
         Assert.True(exit == ExitCode.Ok, error);
         Assert.Contains(exported, output, StringComparison.Ordinal);
         Assert.Equal(Logits(Path.Combine(run, "model.onnx")), Logits(exported));
-        Assert.NotEqual(Logits(Foreign), Logits(exported));
+        Assert.NotEqual(Logits(s_foreign), Logits(exported));
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public class ModelVerbTests : Tool
         var (exit, _, error) = await RunAsync("model", "export", job, "--output", plain);
 
         Assert.True(exit == ExitCode.Ok, error);
-        Assert.Equal(Logits(Foreign), Logits(plain));
+        Assert.Equal(Logits(s_foreign), Logits(plain));
     }
 
     [Theory]
@@ -89,7 +89,7 @@ public class ModelVerbTests : Tool
     public async Task Values_of_another_model_are_refused()
     {
         var job = Path.Combine(SharedData.RepositoryRoot, "samples", "fine-tune-onnx", "job.yaml");
-        (await Outcome.OfAsync("model", "export", job, "--parameters", Foreign, "--output", Path.Combine(Folder, "x.onnx")))
+        (await Outcome.OfAsync("model", "export", job, "--parameters", s_foreign, "--output", Path.Combine(Folder, "x.onnx")))
             .IsRefusal(ExitCode.BadData, "--parameters", "model.parameters");
         Assert.False(File.Exists(Path.Combine(Folder, "x.onnx")));
     }

@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Tests;
 [Trait("group", "all")]
 public class NumberCurveTests : Tool
 {
-    private static readonly (int Round, double Loss, double Mae)[] Reference =
+    private static readonly (int Round, double Loss, double Mae)[] s_reference =
         [(1, 0.411769, 34.9216), (2, 0.318088, 30.0362), (5, 0.266917, 27.2831), (10, 0.254069, 26.5284), (20, 0.250807, 26.4933)];
 
     [Fact]
@@ -41,7 +41,7 @@ public class NumberCurveTests : Tool
 
         Assert.True(run.Code == ExitCode.Ok, run.Error);
         var rounds = JobResult.Read(Path.Combine(Folder, "out", "result.json")).Rounds;
-        Assert.All(Reference, expected =>
+        Assert.All(s_reference, expected =>
         {
             Assert.Equal(expected.Loss, rounds[expected.Round - 1].Loss!.Value, 1e-5);
             Assert.Equal(expected.Mae, rounds[expected.Round - 1].Numbers![0].Mae, 5e-4);

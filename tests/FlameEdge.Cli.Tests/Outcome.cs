@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.Tests;
 /// <summary>What a command line came to.</summary>
 public sealed partial record Outcome(int Code, string Output, string Error)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(5);
 
     /// <summary>The last line of standard error: what must be done next.</summary>
     public string LastLine => Error.TrimEnd().Split('\n')[^1];
@@ -14,7 +14,7 @@ public sealed partial record Outcome(int Code, string Output, string Error)
     /// <summary>Runs a command line within this process, as a program of somebody's own would.</summary>
     public static async Task<Outcome> OfAsync(params string[] args)
     {
-        using var bound = new CancellationTokenSource(Patience);
+        using var bound = new CancellationTokenSource(s_patience);
         using var output = new StringWriter();
         using var error = new StringWriter();
         var code = await FlameEdgeHost.RunAsync(args, null, null, TextWriter.Synchronized(output), TextWriter.Synchronized(error), bound.Token);

@@ -15,15 +15,15 @@ public class ReleasedStateTests : Tool
     // Another processor or runtime adds in another order. Other columns or classes change values by far more.
     private const float Rounding = 1e-3f;
 
-    private static readonly string Released = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Cli.Tests", "Released");
+    private static readonly string s_released = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Cli.Tests", "Released");
 
-    public static TheoryData<string> Jobs => [.. Directory.EnumerateDirectories(Released).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
+    public static TheoryData<string> Jobs => [.. Directory.EnumerateDirectories(s_released).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
 
     [Theory]
     [MemberData(nameof(Jobs))]
     public async Task A_run_that_a_released_version_began_ends_with_the_model_that_this_version_gives(string job)
     {
-        var folder = Path.Combine(Released, job);
+        var folder = Path.Combine(s_released, job);
         await using (var state = new GZipStream(File.OpenRead(Path.Combine(folder, "state.tar.gz")), CompressionMode.Decompress))
         {
             await TarFile.ExtractToDirectoryAsync(state, Folder, overwriteFiles: false, TestContext.Current.CancellationToken);

@@ -5,9 +5,9 @@ namespace FlameEdge.Cli.Tests;
 /// <summary>Options that a file or variables give. Each command is a process of its own, since variables are a process's.</summary>
 public sealed class SettingsTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("--broker mqtt://127.0.0.1:1", "127.0.0.1:1 ")]
@@ -15,7 +15,7 @@ public sealed class SettingsTests : IDisposable
     [InlineData("", "127.0.0.1:3 ", "FLAMEEDGE_BROKER", "")]
     public async Task The_command_line_wins_over_a_variable_and_that_over_the_file(string written, string met, string variable = "FLAMEEDGE_BROKER", string value = "mqtt://127.0.0.1:2")
     {
-        File.WriteAllText(folder["flame-edge.json"], """{ "// where": "the plant", "broker": "mqtt://127.0.0.1:3", "caFile": "no.pem", "controller": "boss" }""");
+        File.WriteAllText(_folder["flame-edge.json"], """{ "// where": "the plant", "broker": "mqtt://127.0.0.1:3", "caFile": "no.pem", "controller": "boss" }""");
 
         (await AskAsync($"job list {written} --timeout 0.2", (variable, value))).IsRefusal(ExitCode.BrokerUnreachable, $"cannot reach the broker at {met}");
     }
@@ -28,7 +28,7 @@ public sealed class SettingsTests : IDisposable
     [InlineData("{", "plant.json")]
     public async Task A_named_file_that_cannot_be_used_is_refused_in_one_line(string text, string message)
     {
-        File.WriteAllText(folder["plant.json"], text);
+        File.WriteAllText(_folder["plant.json"], text);
 
         (await AskAsync("job list --config plant.json")).IsRefusal(ExitCode.BadJob, message);
         (await AskAsync("job list", ("FLAMEEDGE_CONFIG", "plant.json"))).IsRefusal(ExitCode.BadJob, message);
@@ -41,11 +41,11 @@ public sealed class SettingsTests : IDisposable
     [Fact]
     public async Task Files_are_found_beside_the_settings_and_a_job_of_the_same_name_is_none()
     {
-        Directory.CreateDirectory(folder["plant"]);
-        File.WriteAllText(folder["plant", "desk.json"], """{ "broker": "mqtts://127.0.0.1:1", "caFile": "ca.pem" }""");
-        File.WriteAllText(folder["flame-edge.json"], """{ "job": "demo" }""");
+        Directory.CreateDirectory(_folder["plant"]);
+        File.WriteAllText(_folder["plant", "desk.json"], """{ "broker": "mqtts://127.0.0.1:1", "caFile": "ca.pem" }""");
+        File.WriteAllText(_folder["flame-edge.json"], """{ "job": "demo" }""");
 
-        (await AskAsync("job list --config plant/desk.json")).IsRefusal(ExitCode.BrokerUnreachable, folder["plant", "ca.pem"]);
+        (await AskAsync("job list --config plant/desk.json")).IsRefusal(ExitCode.BrokerUnreachable, _folder["plant", "ca.pem"]);
         (await AskAsync("job list")).IsRefusal(ExitCode.BadJob, "'--broker' is required");
     }
 
@@ -56,7 +56,7 @@ public sealed class SettingsTests : IDisposable
     private async Task<Outcome> AskAsync(string command, params (string Name, string Value)[] variables)
     {
         var tool = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
-        await using var process = RunningProgram.Start("/bin/sh", ["-c", $"cd '{folder.Path}' && exec dotnet '{tool}' {command}"], environment =>
+        await using var process = RunningProgram.Start("/bin/sh", ["-c", $"cd '{_folder.Path}' && exec dotnet '{tool}' {command}"], environment =>
         {
             foreach (var (name, value) in variables)
             {

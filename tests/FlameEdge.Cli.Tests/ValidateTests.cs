@@ -5,16 +5,16 @@ namespace FlameEdge.Cli.Tests;
 /// <summary><c>job validate</c> finds in data and models what a run would end with.</summary>
 public class ValidateTests
 {
-    private static readonly BadCase[] Cases = [.. BadDataTests.Cases, .. BadModelTests.Cases];
+    private static readonly BadCase[] s_cases = [.. BadDataTests.Cases, .. BadModelTests.Cases];
 
-    public static TheoryData<int, string> Rows => new(Cases.Select((one, at) => (at, one.What)));
+    public static TheoryData<int, string> Rows => new(s_cases.Select((one, at) => (at, one.What)));
 
     [Theory]
     [MemberData(nameof(Rows))]
     public async Task Says_what_a_run_would_say(int at, string what)
     {
         using var bench = new Bench();
-        Cases[at].Spoil(bench);
+        s_cases[at].Spoil(bench);
 
         var run = await Outcome.OfAsync("run", bench["job.yaml"], "--out", bench.Out, "--format", "json");
         var validated = await Outcome.OfAsync("job", "validate", bench["job.yaml"]);

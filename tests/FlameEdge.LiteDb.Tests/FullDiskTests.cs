@@ -10,7 +10,7 @@ namespace FlameEdge.LiteDb.Tests;
 /// <summary>A disk that fills up under an open database, at many places of its work, and has room again later.</summary>
 public sealed class FullDiskTests
 {
-    private static readonly TimeSpan Prompt = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_prompt = TimeSpan.FromSeconds(20);
 
     [Fact]
     public async Task Nothing_acknowledged_is_lost_and_the_same_store_goes_on_when_there_is_room()
@@ -60,12 +60,12 @@ public sealed class FullDiskTests
         var began = Stopwatch.GetTimestamp();
         try
         {
-            await store.CommitAsync([new StateChange("rows", key, Encoding.UTF8.GetBytes($"\"{text}\""), IsManifest: key.EndsWith('0'))], TestContext.Current.CancellationToken).AsTask().WaitAsync(Prompt);
+            await store.CommitAsync([new StateChange("rows", key, Encoding.UTF8.GetBytes($"\"{text}\""), IsManifest: key.EndsWith('0'))], TestContext.Current.CancellationToken).AsTask().WaitAsync(s_prompt);
             kept[key] = $"\"{text}\"";
         }
         finally
         {
-            Assert.InRange(Stopwatch.GetElapsedTime(began), TimeSpan.Zero, Prompt);
+            Assert.InRange(Stopwatch.GetElapsedTime(began), TimeSpan.Zero, s_prompt);
         }
     }
 

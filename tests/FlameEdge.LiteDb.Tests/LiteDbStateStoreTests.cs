@@ -10,9 +10,9 @@ namespace FlameEdge.LiteDb.Tests;
 
 public sealed class LiteDbStateStoreTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task What_was_committed_is_there_after_reopening()
@@ -48,7 +48,7 @@ public sealed class LiteDbStateStoreTests : IDisposable
             await store.CommitAsync([Put("rounds", "1", "{}") with { IsManifest = true }], default);
         }
 
-        var leftover = Directory.EnumerateFiles(folder.Path, "1.json", SearchOption.AllDirectories).Single() + ".4711.tmp";
+        var leftover = Directory.EnumerateFiles(_folder.Path, "1.json", SearchOption.AllDirectories).Single() + ".4711.tmp";
         File.WriteAllText(leftover, "{");
 
         await using var again = Open();
@@ -83,7 +83,7 @@ public sealed class LiteDbStateStoreTests : IDisposable
 
         var error = Assert.Throws<StateException>(() => Open());
 
-        Assert.Contains(folder.Path, error.Message);
+        Assert.Contains(_folder.Path, error.Message);
         Assert.EndsWith("Stop the other process that uses it, or choose another folder.", error.Message);
         Assert.DoesNotContain("--", error.Message); // Each program has an option of its own for it.
     }
@@ -96,12 +96,12 @@ public sealed class LiteDbStateStoreTests : IDisposable
             await store.CommitAsync([Put("checkpoints", "job/7", """{"round":7}""", isManifest: true), Put("outbox", "x", "{}")], default);
         }
 
-        File.WriteAllBytes(folder["state.db"], [.. Enumerable.Range(0, 30000).Select(i => (byte)(i * 31))]);
+        File.WriteAllBytes(_folder["state.db"], [.. Enumerable.Range(0, 30000).Select(i => (byte)(i * 31))]);
 
         await using var again = Open();
         Assert.Equal("""{"round":7}""", Encoding.UTF8.GetString((await again.ReadAsync("checkpoints", "job/7", default))!));
         Assert.Null(await again.ReadAsync("outbox", "x", default));
-        Assert.True(File.Exists(folder["state.db.broken-1"]));
+        Assert.True(File.Exists(_folder["state.db.broken-1"]));
         await again.CommitAsync([Put("outbox", "y", "{}")], default);
     }
 
@@ -113,12 +113,12 @@ public sealed class LiteDbStateStoreTests : IDisposable
             await store.CommitAsync([Put("checkpoints", "1", """{"round":1}""", isManifest: true)], default);
         }
 
-        var good = File.ReadAllBytes(folder["state.db"]);
+        var good = File.ReadAllBytes(_folder["state.db"]);
         for (var position = 0; position < good.Length; position += 97)
         {
             var bad = (byte[])good.Clone();
             bad[position] ^= 0x5A;
-            File.WriteAllBytes(folder["state.db"], bad);
+            File.WriteAllBytes(_folder["state.db"], bad);
             try
             {
                 await using var again = Open();
@@ -130,7 +130,7 @@ public sealed class LiteDbStateStoreTests : IDisposable
                 // A named error is an honest answer.
             }
 
-            foreach (var aside in Directory.GetFiles(folder.Path, "*.broken-*"))
+            foreach (var aside in Directory.GetFiles(_folder.Path, "*.broken-*"))
             {
                 File.Delete(aside);
             }
@@ -147,7 +147,7 @@ public sealed class LiteDbStateStoreTests : IDisposable
 
         Assert.Equal("2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824", name);
         Assert.Equal("hello"u8.ToArray(), await blobs.ReadAsync(name, default));
-        File.WriteAllText(folder["blobs", "trainer_0", name], "hellO");
+        File.WriteAllText(_folder["blobs", "trainer_0", name], "hellO");
         Assert.Null(await blobs.ReadAsync(name, default));
         await Assert.ThrowsAsync<ArgumentException>(async () => await blobs.ReadAsync("../../etc/passwd", default));
     }
@@ -155,15 +155,15 @@ public sealed class LiteDbStateStoreTests : IDisposable
     [Fact]
     public void A_folder_that_cannot_be_made_is_one_clear_line()
     {
-        File.WriteAllText(folder["file"], "in the way");
+        File.WriteAllText(_folder["file"], "in the way");
 
-        var error = Assert.Throws<StateException>(() => LiteDbStateStore.Open(folder["file"], NullLogger.Instance));
+        var error = Assert.Throws<StateException>(() => LiteDbStateStore.Open(_folder["file"], NullLogger.Instance));
 
-        Assert.Contains(folder["file"], error.Message);
+        Assert.Contains(_folder["file"], error.Message);
         Assert.DoesNotContain('\n', error.Message);
     }
 
-    private LiteDbStateStore Open() => LiteDbStateStore.Open(folder.Path, NullLogger.Instance);
+    private LiteDbStateStore Open() => LiteDbStateStore.Open(_folder.Path, NullLogger.Instance);
 
     private static StateChange Put(string collection, string key, string json, bool isManifest = false) =>
         new(collection, key, Encoding.UTF8.GetBytes(json), isManifest);

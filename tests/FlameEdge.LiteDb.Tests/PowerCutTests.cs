@@ -9,7 +9,7 @@ public sealed class PowerCutTests : IDisposable
 {
     private const int PageBytes = DatabaseStream.PageBytes;
     private const int Commits = 16;
-    private static readonly string[] Keys = ["a", "b", "c"];
+    private static readonly string[] s_keys = ["a", "b", "c"];
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -76,7 +76,7 @@ log = [];
 
     private static bool Write(LiteDatabase database, int number, int letters)
     {
-        foreach (var key in Keys)
+        foreach (var key in s_keys)
         {
             database.GetCollection("rows").Upsert(DocumentRow.Of(key, Enumerable.Repeat((byte)(number % 100), letters).ToArray()));
         }
@@ -112,7 +112,7 @@ log = [];
         File.WriteAllBytes(DatabaseFile.LogOf(path), log);
         using var file = new DatabaseFile(path, _ => { });
         var rows = file.Database.GetCollection("rows").FindAll().Select(DocumentRow.Json).ToList();
-        Assert.Equal(Keys.Length, rows.Count);
+        Assert.Equal(s_keys.Length, rows.Count);
         return Assert.Single(rows.SelectMany(row => row).Distinct());
     }
 }

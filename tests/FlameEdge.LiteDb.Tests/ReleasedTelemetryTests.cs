@@ -14,11 +14,11 @@ namespace FlameEdge.LiteDb.Tests;
 public sealed class ReleasedTelemetryTests : IDisposable
 {
     private const string Collection = "telemetry";
-    private static readonly string Released = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.LiteDb.Tests", "Released");
-    private static readonly IReadOnlyList<string[]> Later = [.. File.ReadLines(Path.Combine(Released, "later.txt")).Select(static line => line.Split(' ', 2))];
-    private readonly TemporaryFolder folder = new();
+    private static readonly string s_released = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.LiteDb.Tests", "Released");
+    private static readonly IReadOnlyList<string[]> s_later = [.. File.ReadLines(Path.Combine(s_released, "later.txt")).Select(static line => line.Split(' ', 2))];
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task It_is_opened_and_later_messages_leave_the_rows_that_the_released_version_keeps()
@@ -26,12 +26,12 @@ public sealed class ReleasedTelemetryTests : IDisposable
         var expected = await DocumentsAsync("after");
         var before = await DocumentsAsync("before");
         var told = new List<string>();
-        var feed = new TestFeed { Recorded = [.. Later.Select(static line => new TopicMessage(line[0], Encoding.UTF8.GetBytes(line[1])))] };
-        var measured = Later.Count(static message => !message[0].EndsWith("/label", StringComparison.Ordinal));
+        var feed = new TestFeed { Recorded = [.. s_later.Select(static line => new TopicMessage(line[0], Encoding.UTF8.GetBytes(line[1])))] };
+        var measured = s_later.Count(static message => !message[0].EndsWith("/label", StringComparison.Ordinal));
         await using (var store = await OpenAsync("before"))
         await using (var collector = new TelemetryCollector(feed, store, TimeProvider.System, told.Add))
         {
-            await collector.ApplyAsync(TelemetryReading.Read(await File.ReadAllBytesAsync(Path.Combine(Released, "telemetry.json"), TestContext.Current.CancellationToken)).Sources, TestContext.Current.CancellationToken);
+            await collector.ApplyAsync(TelemetryReading.Read(await File.ReadAllBytesAsync(Path.Combine(s_released, "telemetry.json"), TestContext.Current.CancellationToken)).Sources, TestContext.Current.CancellationToken);
             await Eventually.HoldsAsync(async () =>
                 (await collector.StatusAsync(TestContext.Current.CancellationToken)).Sum(static dataset => dataset.Messages) >= measured);
         }
@@ -45,14 +45,14 @@ public sealed class ReleasedTelemetryTests : IDisposable
 
     private async Task<LiteDbStateStore> OpenAsync(string name)
     {
-        if (!Directory.Exists(folder[name]))
+        if (!Directory.Exists(_folder[name]))
         {
-            Directory.CreateDirectory(folder[name]);
-            await using var archive = new GZipStream(File.OpenRead(Path.Combine(Released, $"{name}.tar.gz")), CompressionMode.Decompress);
-            await TarFile.ExtractToDirectoryAsync(archive, folder[name], overwriteFiles: false, TestContext.Current.CancellationToken);
+            Directory.CreateDirectory(_folder[name]);
+            await using var archive = new GZipStream(File.OpenRead(Path.Combine(s_released, $"{name}.tar.gz")), CompressionMode.Decompress);
+            await TarFile.ExtractToDirectoryAsync(archive, _folder[name], overwriteFiles: false, TestContext.Current.CancellationToken);
         }
 
-        return LiteDbStateStore.Open(Path.Combine(folder[name], "agent"), NullLogger.Instance);
+        return LiteDbStateStore.Open(Path.Combine(_folder[name], "agent"), NullLogger.Instance);
     }
 
     /// <summary>All documents by key, but for what the released version does not write.</summary>

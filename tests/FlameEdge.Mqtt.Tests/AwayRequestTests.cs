@@ -10,8 +10,8 @@ namespace FlameEdge.Mqtt.Tests;
 /// <summary>Answers and commands for an agent that restarts, and what it finds of its own at the broker.</summary>
 public sealed class AwayRequestTests
 {
-    private static readonly AgentId Agent = new("bakery");
-    private static readonly LiveTopic Commands = new(Agent, "ovens", "oven-1", LiveKind.Command);
+    private static readonly AgentId s_agent = new("bakery");
+    private static readonly LiveTopic s_commands = new(s_agent, "ovens", "oven-1", LiveKind.Command);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -24,16 +24,16 @@ public sealed class AwayRequestTests
         await using var person = await MqttSession.ConnectAsync(OptionsOf(broker), new("person"), cancellationToken: Stop);
         await using (var first = await JoinAsync(broker, protocol))
         {
-            var heard = first.Live.WatchAsync(Agent, [LiveKind.Command, LiveKind.Answer], Stop).FirstAsync(Stop).AsTask();
-            await Eventually.RepeatAsync(() => person.Live.PostAsync(Commands, "test"u8.ToArray(), Stop), until: heard);
+            var heard = first.Live.WatchAsync(s_agent, [LiveKind.Command, LiveKind.Answer], Stop).FirstAsync(Stop).AsTask();
+            await Eventually.RepeatAsync(() => person.Live.PostAsync(s_commands, "test"u8.ToArray(), Stop), until: heard);
         }
 
-        await person.Live.PostAsync(Commands, "pause 1h"u8.ToArray(), Stop);
-        await person.Live.PostAsync(Commands with { Kind = LiveKind.Answer }, "usual"u8.ToArray(), Stop);
+        await person.Live.PostAsync(s_commands, "pause 1h"u8.ToArray(), Stop);
+        await person.Live.PostAsync(s_commands with { Kind = LiveKind.Answer }, "usual"u8.ToArray(), Stop);
         await using var second = await JoinAsync(broker, protocol);
 
         using var limit = new CancellationTokenSource(Eventually.Limit);
-        var late = await second.Live.WatchAsync(Agent, [LiveKind.Command, LiveKind.Answer], limit.Token)
+        var late = await second.Live.WatchAsync(s_agent, [LiveKind.Command, LiveKind.Answer], limit.Token)
             .Select(static message => (Text: Encoding.UTF8.GetString(message.Payload.Span), message.IsLate))
             .Where(static message => message.Text != "test").Take(2).ToListAsync(limit.Token);
         Assert.Equal([("pause 1h", true), ("usual", true)], late);
@@ -49,11 +49,11 @@ public sealed class AwayRequestTests
         await using var person = await MqttSession.ConnectAsync(OptionsOf(broker), new("person"), cancellationToken: Stop);
         await using (var first = await JoinAsync(broker, protocol, folder.Path))
         {
-            await first.Control.SubscribeAsync([first.Live.TextOf(Commands)], Stop);
+            await first.Control.SubscribeAsync([first.Live.TextOf(s_commands)], Stop);
         }
 
-        await person.Live.PostAsync(Commands, "pause 1h"u8.ToArray(), Stop);
-        await person.Live.PostAsync(Commands, "resume"u8.ToArray(), Stop);
+        await person.Live.PostAsync(s_commands, "pause 1h"u8.ToArray(), Stop);
+        await person.Live.PostAsync(s_commands, "resume"u8.ToArray(), Stop);
         await using (var second = await JoinAsync(broker, protocol, folder.Path))
         {
             // No monitor listens. A kill could come now.
@@ -66,8 +66,8 @@ public sealed class AwayRequestTests
         {
             await using var next = await JoinAsync(other, protocol, folder.Path);
             using var limit = new CancellationTokenSource(Eventually.Limit);
-            var request = await next.Live.WatchAsync(Agent, [LiveKind.Command], limit.Token).FirstAsync(limit.Token);
-            Assert.Equal((Commands, expected, true), (request.Topic, Encoding.UTF8.GetString(request.Payload.Span), request.IsLate));
+            var request = await next.Live.WatchAsync(s_agent, [LiveKind.Command], limit.Token).FirstAsync(limit.Token);
+            Assert.Equal((s_commands, expected, true), (request.Topic, Encoding.UTF8.GetString(request.Payload.Span), request.IsLate));
             request.Confirm?.Invoke();
         }
 
@@ -82,11 +82,11 @@ public sealed class AwayRequestTests
         var stored = new StoredRequests(folder.Path, log.CreateLogger("stored"));
         for (var number = 1; number <= 1100; number++)
         {
-            stored.Add(new(Commands with { Kind = LiveKind.Answer }, BitConverter.GetBytes(number)));
+            stored.Add(new(s_commands with { Kind = LiveKind.Answer }, BitConverter.GetBytes(number)));
         }
 
         File.WriteAllText(folder["1"], """{"dataset":"ov""");
-        var loaded = new StoredRequests(folder.Path, log.CreateLogger("stored")).Load(Agent);
+        var loaded = new StoredRequests(folder.Path, log.CreateLogger("stored")).Load(s_agent);
 
         Assert.Equal(Enumerable.Range(2, 999), loaded.Select(static request => BitConverter.ToInt32(request.Payload.Span)));
         Assert.Equal(LiveKind.Answer, loaded[0].Topic.Kind);
@@ -100,8 +100,8 @@ public sealed class AwayRequestTests
         using var folder = new TemporaryFolder();
         var stored = new StoredRequests(folder["missing"], log.CreateLogger("stored"));
 
-        Assert.Equal(Commands, stored.Add(new(Commands, "test"u8.ToArray())).Topic);
-        stored.Add(new(Commands, "test"u8.ToArray()));
+        Assert.Equal(s_commands, stored.Add(new(s_commands, "test"u8.ToArray())).Topic);
+        stored.Add(new(s_commands, "test"u8.ToArray()));
 
         Assert.Contains("cannot be stored", Assert.Single(log.Warnings), StringComparison.Ordinal);
     }
@@ -114,7 +114,7 @@ public sealed class AwayRequestTests
 
         for (var number = 0; number < 1200; number++)
         {
-            held.Add(new(Commands, new byte[5000]));
+            held.Add(new(s_commands, new byte[5000]));
         }
 
         Assert.Equal(1000 * 1024, held.Take([LiveKind.Command]).Sum(static request => request.Payload.Length));
@@ -154,7 +154,7 @@ public sealed class AwayRequestTests
     {
         await using var broker = await Mosquitto.StartAsync();
         using var log = new TestLog();
-        await using var agent = await MqttSession.ConnectAsync(OptionsOf(broker), Agent, loggers: log, cancellationToken: Stop);
+        await using var agent = await MqttSession.ConnectAsync(OptionsOf(broker), s_agent, loggers: log, cancellationToken: Stop);
         var sign = $$"""{"session":"{{(state == "lost" ? agent.SessionId : "other")}}","connection":1,"state":"{{state}}"}""";
 
         await agent.PublishAsync("flameedge/fleet/bakery/alive", Encoding.UTF8.GetBytes(sign), retain: true, Stop);
@@ -171,6 +171,6 @@ public sealed class AwayRequestTests
         options.RequestFolder = folder;
         options.Protocol = protocol;
         options.PostsState = true;
-        return MqttSession.ConnectAsync(options, Agent, cancellationToken: Stop);
+        return MqttSession.ConnectAsync(options, s_agent, cancellationToken: Stop);
     }
 }

@@ -10,9 +10,9 @@ namespace FlameEdge.Mqtt.Tests;
 /// <param name="isDirect">True where channels go straight from agent to agent.</param>
 internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : IChannelBench
 {
-    private readonly SemaphoreSlim gate = new(1, 1);
-    private readonly Dictionary<AgentId, Agent> agents = [];
-    private readonly List<Agent> replaced = [];
+    private readonly SemaphoreSlim _gate = new(1, 1);
+    private readonly Dictionary<AgentId, Agent> _agents = [];
+    private readonly List<Agent> _replaced = [];
 
     public ITestBroker Broker => broker;
 
@@ -27,42 +27,42 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
 
     public async Task<MqttSession> SessionAsync(string agent) => (await AgentAsync(new AgentId(agent))).Session;
 
-    public TcpProxy CableOf(AgentId agent) => agents[agent].Cable;
+    public TcpProxy CableOf(AgentId agent) => _agents[agent].Cable;
 
     /// <summary>Starts an agent's process again while the broker still believes in the old one.</summary>
     public async Task RestartAsync(AgentId agent)
     {
-        var old = agents[agent];
+        var old = _agents[agent];
         old.Cable.Freeze(staysDown: true);
-        agents.Remove(agent);
-        replaced.Add(old);
+        _agents.Remove(agent);
+        _replaced.Add(old);
         await AgentAsync(agent);
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var agent in replaced)
+        foreach (var agent in _replaced)
         {
             agent.Cable.Cut(staysDown: true);
         }
 
-        foreach (var agent in agents.Values.Concat(replaced))
+        foreach (var agent in _agents.Values.Concat(_replaced))
         {
             await agent.Session.DisposeAsync();
             await agent.Cable.DisposeAsync();
         }
 
         await broker.DisposeAsync();
-        gate.Dispose();
+        _gate.Dispose();
         Assert.Empty(Log.Errors);
     }
 
     private async Task<Agent> AgentAsync(AgentId name)
     {
-        await gate.WaitAsync();
+        await _gate.WaitAsync();
         try
         {
-            if (!agents.TryGetValue(name, out var agent))
+            if (!_agents.TryGetValue(name, out var agent))
             {
                 var cable = new TcpProxy(() => broker.Port);
                 var options = new MqttOptions
@@ -76,14 +76,14 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
                 options.Transfer.ChunkBytes = ChunkBytes;
                 options.Presence.LostGrace = TimeSpan.FromSeconds(2);
                 Configure(options);
-                agent = agents[name] = new Agent(await MqttSession.ConnectAsync(options, name, loggers: Log), cable, isDirect);
+                agent = _agents[name] = new Agent(await MqttSession.ConnectAsync(options, name, loggers: Log), cable, isDirect);
             }
 
             return agent;
         }
         finally
         {
-            gate.Release();
+            _gate.Release();
         }
     }
 
@@ -104,23 +104,23 @@ internal interface ITestBroker : IAsyncDisposable
 
 internal sealed class EmbeddedTestBroker : ITestBroker
 {
-    private EmbeddedBroker broker;
+    private EmbeddedBroker _broker;
 
-    private EmbeddedTestBroker(EmbeddedBroker broker) => this.broker = broker;
+    private EmbeddedTestBroker(EmbeddedBroker broker) => _broker = broker;
 
-    public int Port => broker.Port;
+    public int Port => _broker.Port;
 
-    public BrokerTraffic Traffic => broker.Traffic;
+    public BrokerTraffic Traffic => _broker.Traffic;
 
     public static async Task<ITestBroker> StartAsync() => new EmbeddedTestBroker(await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions()));
 
     public async Task RestartAsync(bool keepsData)
     {
-        await broker.StopAsync();
-        broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        await _broker.StopAsync();
+        _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
     }
 
-    public ValueTask DisposeAsync() => broker.DisposeAsync();
+    public ValueTask DisposeAsync() => _broker.DisposeAsync();
 }
 
 internal sealed class MosquittoTestBroker(Mosquitto mosquitto) : ITestBroker

@@ -21,33 +21,33 @@ namespace FlameEdge.Mqtt.Tests;
 public sealed class DirectPathTests : IAsyncLifetime
 {
     private const int Size = 3_000_000;
-    private static readonly CancellationToken Never = CancellationToken.None;
-    private readonly TestLog log = new();
-    private readonly List<Guest> guests = [];
+    private static readonly CancellationToken s_never = CancellationToken.None;
+    private readonly TestLog _log = new();
+    private readonly List<Guest> _guests = [];
 
     // What the guests still need when they take their leave.
-    private readonly List<IAsyncDisposable> kept = [];
-    private EmbeddedBroker? broker;
+    private readonly List<IAsyncDisposable> _kept = [];
+    private EmbeddedBroker? _broker;
 
-    private Uri Broker => broker!.Uri;
+    private Uri Broker => _broker!.Uri;
 
-    public async ValueTask InitializeAsync() => broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+    public async ValueTask InitializeAsync() => _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var guest in guests)
+        foreach (var guest in _guests)
         {
             await guest.Seat.DisposeAsync();
             await guest.Session.DisposeAsync();
         }
 
-        foreach (var each in kept)
+        foreach (var each in _kept)
         {
             await each.DisposeAsync();
         }
 
-        await broker!.DisposeAsync();
-        Assert.Empty(log.Errors);
+        await _broker!.DisposeAsync();
+        Assert.Empty(_log.Errors);
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class DirectPathTests : IAsyncLifetime
 
         // To the broker and from it, there and back, twice.
         Assert.InRange(DataOf(relay), 2 * 2 * 2 * Size, long.MaxValue);
-        Assert.Equal(2, log.Warnings.Count(line => line.Contains("go through the broker", StringComparison.Ordinal)));
+        Assert.Equal(2, _log.Warnings.Count(line => line.Contains("go through the broker", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -159,8 +159,8 @@ public sealed class DirectPathTests : IAsyncLifetime
 
         await KnockAsync(aggregator, trainer, SelfSigned("device-0"));
 
-        await log.UntilAsync(line => line.Contains("was refused", StringComparison.Ordinal));
-        Assert.Contains(log.Warnings, line => line.Contains("its certificate is not the one that it announced", StringComparison.Ordinal));
+        await _log.UntilAsync(line => line.Contains("was refused", StringComparison.Ordinal));
+        Assert.Contains(_log.Warnings, line => line.Contains("its certificate is not the one that it announced", StringComparison.Ordinal));
         await ExchangeAsync(aggregator, trainer);
     }
 
@@ -171,7 +171,7 @@ public sealed class DirectPathTests : IAsyncLifetime
 
         await KnockAsync(aggregator, trainer, SelfSigned("somebody"), "somebody");
 
-        await log.UntilAsync(line => line.Contains("it is not on a channel of this agent", StringComparison.Ordinal));
+        await _log.UntilAsync(line => line.Contains("it is not on a channel of this agent", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -182,7 +182,7 @@ public sealed class DirectPathTests : IAsyncLifetime
         var (aggregator, trainer) = await MeetAsync();
         await using var connection = await ConnectAsync(aggregator, SelfSigned("device-0"));
 
-        await connection.WriteAsync(new byte[] { (byte)length, (byte)(length >> 8), (byte)(length >> 16), (byte)(length >> 24), 10, 0 }, Never);
+        await connection.WriteAsync(new byte[] { (byte)length, (byte)(length >> 8), (byte)(length >> 16), (byte)(length >> 24), 10, 0 }, s_never);
 
         Assert.True(await IsHungUpAsync(connection));
         await ExchangeAsync(aggregator, trainer);
@@ -202,12 +202,12 @@ public sealed class DirectPathTests : IAsyncLifetime
 
         await ExchangeAsync(aggregator, trainer);
         Assert.InRange(trainer.Session.DirectTraffic.Received, Size, long.MaxValue);
-        Assert.Empty(log.Warnings);
+        Assert.Empty(_log.Warnings);
 
         await KnockAsync(aggregator, trainer, Of(identities.Issue("device-9")));
-        await log.UntilAsync(line => line.Contains("it uses the name device-0: its certificate (CN=device-9) is another agent's", StringComparison.Ordinal));
+        await _log.UntilAsync(line => line.Contains("it uses the name device-0: its certificate (CN=device-9) is another agent's", StringComparison.Ordinal));
         await KnockAsync(aggregator, trainer, Of(others.Issue("device-0")));
-        await log.UntilAsync(line => line.Contains("was refused", StringComparison.Ordinal) && !line.Contains("device-9", StringComparison.Ordinal));
+        await _log.UntilAsync(line => line.Contains("was refused", StringComparison.Ordinal) && !line.Contains("device-9", StringComparison.Ordinal));
         await KnockAsync(aggregator, trainer, SelfSigned("device-0"));
         await ExchangeAsync(aggregator, trainer);
     }
@@ -240,13 +240,13 @@ options.Direct.Announce = $"127.0.0.1:{cable.Port}";
     }
 
     private static Task SendAsync(Guest from, WorkerId to, int seed, int length = Size) =>
-        from.Seat.Channel.SendAsync(to, new Message { Kind = MessageKind.User, Round = seed, Body = new ReadOnlySequence<byte>(Bytes(seed, length)) }, Never).WaitAsync(Seat.Bound);
+        from.Seat.Channel.SendAsync(to, new Message { Kind = MessageKind.User, Round = seed, Body = new ReadOnlySequence<byte>(Bytes(seed, length)) }, s_never).WaitAsync(Seat.Bound);
 
     private static async Task ExchangeAsync(Guest aggregator, Guest trainer)
     {
         var up = aggregator.Seat.Messages.Count();
 var down = trainer.Seat.Messages.Count();
-        await aggregator.Seat.Channel.BroadcastAsync(new Message { Kind = MessageKind.Model, Body = new ReadOnlySequence<byte>(Bytes(up, Size)) }, 1, Never).WaitAsync(Seat.Bound);
+        await aggregator.Seat.Channel.BroadcastAsync(new Message { Kind = MessageKind.Model, Body = new ReadOnlySequence<byte>(Bytes(up, Size)) }, 1, s_never).WaitAsync(Seat.Bound);
         await SendAsync(trainer, Fleet.Aggregator, down);
         await aggregator.Seat.ReceivesAsync(up + 1);
         await trainer.Seat.ReceivesAsync(down + 1);
@@ -272,8 +272,8 @@ var down = trainer.Seat.Messages.Count();
         var length = PeerFrame.WriteHead(head, new TopicScheme("flameedge").Alive(new AgentId(name)), greeting.Length);
         try
         {
-            await connection.WriteAsync(head.AsMemory(0, length), Never);
-            await connection.WriteAsync(greeting, Never);
+            await connection.WriteAsync(head.AsMemory(0, length), s_never);
+            await connection.WriteAsync(greeting, s_never);
         }
         catch (IOException)
         {
@@ -287,7 +287,7 @@ var down = trainer.Seat.Messages.Count();
     {
         using (certificate)
         {
-            var address = await at.Session.Direct.ListenAsync(Never);
+            var address = await at.Session.Direct.ListenAsync(s_never);
             var client = new TcpClient();
             await client.ConnectAsync(address!.Host, address.Port);
             var stream = new SslStream(client.GetStream(), leaveInnerStreamOpen: false);
@@ -327,7 +327,7 @@ var down = trainer.Seat.Messages.Count();
     private T Kept<T>(T needed)
         where T : IAsyncDisposable
     {
-        kept.Add(needed);
+        _kept.Add(needed);
         return needed;
     }
 
@@ -341,9 +341,9 @@ var down = trainer.Seat.Messages.Count();
 
     private async Task<Guest> SitAsync(ChannelEndpoint end, MqttOptions options)
     {
-        var session = await MqttSession.ConnectAsync(options, end.Agent, loggers: log);
+        var session = await MqttSession.ConnectAsync(options, end.Agent, loggers: _log);
         var guest = new Guest(session, await Seat.TakeAsync(new MqttChannelBackend(session, isDirect: true), end));
-        guests.Add(guest);
+        _guests.Add(guest);
         return guest;
     }
 

@@ -19,15 +19,15 @@ public class HybridTrafficTests
     private const int Groups = 2;
     private const int Rounds = 3;
 
-    private static readonly RoundSpec Spec = new() { Count = Rounds, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly AgentId Edge = new("edge");
+    private static readonly RoundSpec s_spec = new() { Count = Rounds, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly AgentId s_edge = new("edge");
 
     [Fact]
     public async Task One_update_of_each_group_and_round_goes_up_and_nothing_of_the_rings()
     {
-        var classical = await RunAsync(TestJobs.Flat(Trainers, Spec, Training));
-        var hybrid = await RunAsync(TestJobs.Hybrid(Trainers, Groups, Spec, Training));
+        var classical = await RunAsync(TestJobs.Flat(Trainers, s_spec, s_training));
+        var hybrid = await RunAsync(TestJobs.Hybrid(Trainers, Groups, s_spec, s_training));
 
         var single = Updates(classical);
 var grouped = Updates(hybrid);
@@ -55,14 +55,14 @@ var grouped = Updates(hybrid);
         await reader.ConnectAsync(new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port).WithClientId("reader").WithProtocolVersion(MqttProtocolVersion.V500).Build(), TestContext.Current.CancellationToken);
         await reader.SubscribeAsync("#", cancellationToken: TestContext.Current.CancellationToken);
 
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") }, Edge);
+        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") }, s_edge);
         await using var above = new MqttChannelBackend(session);
         await using var local = new MemoryChannelBackend(new MemoryHub());
         var channels = plan.Job.Graph.Channels.Select(channel => channel.Name.Value == "ring" ? channel with { Backend = "memory" } : channel);
         var observer = new RecordingObserver();
         await new JobRunner(new JobSetup
         {
-            Plan = new(plan.Job with { Backend = "mqtt", Graph = plan.Job.Graph with { Channels = [.. channels] } }, [.. plan.Workers.Select(worker => worker with { Agent = Edge })]),
+            Plan = new(plan.Job with { Backend = "mqtt", Graph = plan.Job.Graph with { Channels = [.. channels] } }, [.. plan.Workers.Select(worker => worker with { Agent = s_edge })]),
             Roles = StandardRoles.Catalog(),
             Engines = [new SoftmaxEngine()],
             LoadAsync = (spec, _) => Task.FromResult(TestJobs.Rows(spec.Id)),

@@ -17,7 +17,7 @@ public class MaskedTrafficTests
 {
     private const int Clients = 4;
 
-    private static readonly AgentId Edge = new("edge");
+    private static readonly AgentId s_edge = new("edge");
 
     // Enough of an update to know it by; the tail is another worker's too where data are alike.
     private const int Known = 5;
@@ -55,7 +55,7 @@ public class MaskedTrafficTests
     {
         var rounds = new RoundSpec { Count = 1, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
         var plan = TestJobs.Flat(Clients, rounds, new() { LearningRate = 0.5, Steps = 3, BatchSize = null });
-        plan = new(plan.Job with { Backend = "mqtt", SecureAggregation = isSecure ? new() : null }, [.. plan.Workers.Select(worker => worker with { Agent = Edge })]);
+        plan = new(plan.Job with { Backend = "mqtt", SecureAggregation = isSecure ? new() : null }, [.. plan.Workers.Select(worker => worker with { Agent = s_edge })]);
         var updates = new ConcurrentBag<byte[]>();
         var traffic = new ConcurrentQueue<byte[]>();
 
@@ -69,7 +69,7 @@ public class MaskedTrafficTests
         await reader.ConnectAsync(new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port).WithClientId("reader").WithProtocolVersion(MqttProtocolVersion.V500).Build(), TestContext.Current.CancellationToken);
         await reader.SubscribeAsync("#", cancellationToken: TestContext.Current.CancellationToken);
 
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") }, Edge);
+        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") }, s_edge);
         await using var backend = new MqttChannelBackend(session);
 
         // The first round starts from zeros, so what is trained is what changed.

@@ -7,9 +7,9 @@ namespace FlameEdge.Mqtt.Tests;
 /// <summary>Two agents with one name at a broker that gives no reason when it throws one out, as mosquitto 2.0 does.</summary>
 public sealed class SameNameTests
 {
-    private static readonly TimeSpan Span = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan s_span = TimeSpan.FromMinutes(15);
 
-    private readonly TestLog log = new();
+    private readonly TestLog _log = new();
 
     [Fact]
     public async Task Two_agents_of_one_name_report_it_once_and_throw_each_other_out_at_most_every_30_s()
@@ -23,16 +23,16 @@ public sealed class SameNameTests
         await clock.SkipPausesAsync(TimeSpan.FromMinutes(1), () =>
         {
             hasAlerted |= first.Alert is not null && second.Alert is not null;
-            return clock.Elapsed >= Span;
+            return clock.Elapsed >= s_span;
         });
 
-        var errors = log.Errors.ToList();
-var warnings = log.Warnings.ToList();
-var lines = log.Lines.ToList();
+        var errors = _log.Errors.ToList();
+var warnings = _log.Warnings.ToList();
+var lines = _log.Lines.ToList();
 
         // A session that ends waits for a connection to take its leave.
         var ending = Task.WhenAll(first.DisposeAsync().AsTask(), second.DisposeAsync().AsTask());
-        await clock.SkipPausesAsync(Span, () => ending.IsCompleted);
+        await clock.SkipPausesAsync(s_span, () => ending.IsCompleted);
         await ending;
 
         // Each of the two has two connections.
@@ -45,7 +45,7 @@ var lines = log.Lines.ToList();
 
     private Task<MqttSession> ConnectAsync(Mosquitto broker, TimeProvider time)
     {
-        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}"), ConnectTimeout = Span, StartTimeout = Span, KeepAlive = TimeSpan.FromMinutes(10) };
-        return MqttSession.ConnectAsync(options, new AgentId("press-1"), time, log);
+        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}"), ConnectTimeout = s_span, StartTimeout = s_span, KeepAlive = TimeSpan.FromMinutes(10) };
+        return MqttSession.ConnectAsync(options, new AgentId("press-1"), time, _log);
     }
 }

@@ -82,12 +82,12 @@ public sealed class ThroughputTests(ITestOutputHelper output)
 
     private sealed class Reader : IAsyncDisposable
     {
-        private readonly Task reading;
+        private readonly Task _reading;
 
         public Reader(IChannel channel)
         {
             Channel = channel;
-            reading = ReadAsync();
+            _reading = ReadAsync();
         }
 
         public IChannel Channel { get; }
@@ -95,7 +95,7 @@ public sealed class ThroughputTests(ITestOutputHelper output)
         public async ValueTask DisposeAsync()
         {
             await Channel.DisposeAsync();
-            await reading;
+            await _reading;
         }
 
         private async Task ReadAsync()

@@ -7,26 +7,26 @@ namespace FlameEdge.Mqtt.Tests;
 /// <summary>Topics are written and read in one place, and the two agree.</summary>
 public sealed class TopicSchemeTests
 {
-    private readonly TopicScheme topics = new("flameedge");
-    private readonly ChannelEndpoint trainer = new Fleet(1, "digits").TrainerEnd(0);
+    private readonly TopicScheme _topics = new("flameedge");
+    private readonly ChannelEndpoint _trainer = new Fleet(1, "digits").TrainerEnd(0);
 
     [Fact]
     public void Data_names_who_speaks_at_a_fixed_level()
     {
-        Assert.Equal("flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator_0", topics.Data(trainer, Fleet.Aggregator));
-        Assert.Equal("flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator", topics.Data(trainer, null));
+        Assert.Equal("flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator_0", _topics.Data(_trainer, Fleet.Aggregator));
+        Assert.Equal("flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator", _topics.Data(_trainer, null));
         Assert.Equal(
-            ["flameedge/data/digits/param-channel/default/+/+/trainer", "flameedge/data/digits/param-channel/default/+/+/trainer_0"], topics.DataFilters(trainer));
+            ["flameedge/data/digits/param-channel/default/+/+/trainer", "flameedge/data/digits/param-channel/default/+/+/trainer_0"], _topics.DataFilters(_trainer));
     }
 
     [Fact]
     public void What_is_written_is_read_back()
     {
         Assert.Equal(
-            new DataTopic(trainer.Job, trainer.Channel, trainer.Group, trainer.Agent, trainer.Self, "aggregator"), topics.Read(topics.Data(trainer, null)));
+            new DataTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self, "aggregator"), _topics.Read(_topics.Data(_trainer, null)));
         Assert.Equal(
-            new HereTopic(trainer.Job, trainer.Channel, trainer.Group, trainer.Agent, trainer.Self), topics.Read(topics.Here(trainer, trainer.Agent, trainer.Self)));
-        Assert.Equal(new AliveTopic(trainer.Agent), topics.Read(topics.Alive(trainer.Agent)));
+            new HereTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self), _topics.Read(_topics.Here(_trainer, _trainer.Agent, _trainer.Self)));
+        Assert.Equal(new AliveTopic(_trainer.Agent), _topics.Read(_topics.Alive(_trainer.Agent)));
     }
 
     [Theory]
@@ -36,10 +36,10 @@ public sealed class TopicSchemeTests
     [InlineData(BulletinKind.Event, "flameedge/job/digits/device-0/event")]
     public void A_jobs_notices_stand_under_the_job(BulletinKind kind, string expected)
     {
-        var topic = BulletinTopic.OfJob(trainer.Job, trainer.Agent, kind);
+        var topic = BulletinTopic.OfJob(_trainer.Job, _trainer.Agent, kind);
 
-        Assert.Equal(expected, topics.Notice(topic));
-        Assert.Equal(new NoticeTopic(topic), topics.Read(expected));
+        Assert.Equal(expected, _topics.Notice(topic));
+        Assert.Equal(new NoticeTopic(topic), _topics.Read(expected));
     }
 
     [Theory]
@@ -52,10 +52,10 @@ public sealed class TopicSchemeTests
     [InlineData(LiveKind.Discovery, "homeassistant/device/device-0/pumps_pump-1/config")]
     public void Live_data_stands_under_its_agent_and_device(LiveKind kind, string expected)
     {
-        var topic = new LiveTopic(trainer.Agent, "pumps", "pump-1", kind);
+        var topic = new LiveTopic(_trainer.Agent, "pumps", "pump-1", kind);
 
-        Assert.Equal(expected, topics.Live(topic));
-        Assert.Equal(new LiveDataTopic(topic), topics.Read(expected));
+        Assert.Equal(expected, _topics.Live(topic));
+        Assert.Equal(new LiveDataTopic(topic), _topics.Read(expected));
     }
 
     [Theory]
@@ -67,10 +67,10 @@ public sealed class TopicSchemeTests
     [InlineData(BulletinKind.Config, "flameedge/fleet/device-0/config")]
     public void An_agents_notices_stand_under_the_fleet(BulletinKind kind, string expected)
     {
-        var topic = BulletinTopic.OfFleet(trainer.Agent, kind);
+        var topic = BulletinTopic.OfFleet(_trainer.Agent, kind);
 
-        Assert.Equal(expected, topics.Notice(topic));
-        Assert.Equal(new NoticeTopic(topic), topics.Read(expected));
+        Assert.Equal(expected, _topics.Notice(topic));
+        Assert.Equal(new NoticeTopic(topic), _topics.Read(expected));
     }
 
     [Theory]
@@ -79,7 +79,7 @@ public sealed class TopicSchemeTests
     [InlineData("other/fleet/device-0/alive")]
     [InlineData("flameedge/fleet/device-0/unheard-of")]
     [InlineData("flameedge/data/a/b/c/d/e/f/g")]
-    public void Other_topics_are_none_of_ours(string topic) => Assert.Null(topics.Read(topic));
+    public void Other_topics_are_none_of_ours(string topic) => Assert.Null(_topics.Read(topic));
 
     [Theory]
     [InlineData("")]

@@ -7,7 +7,7 @@ namespace FlameEdge.Mqtt.Tests;
 /// <summary>Jobs that were started by hand at one broker: their workers, and so their agents, have the same names.</summary>
 public sealed class TwoRunsTests
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(2);
 
     [Theory]
     [InlineData("flameedge", "flameedge")]
@@ -39,7 +39,7 @@ var beta = new Fleet(2, "beta");
 
         // The other job took its leave under names that both use. Who was taken for lost by that has left once the grace is over.
         // Nothing must happen within the grace, so there is no event to wait for. A slow machine cannot fail this.
-        await Task.Delay(Grace * 1.25, TimeProvider.System, TestContext.Current.CancellationToken);
+        await Task.Delay(s_grace * 1.25, TimeProvider.System, TestContext.Current.CancellationToken);
         await early.Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.Update, Round = 1 }, CancellationToken.None).WaitAsync(Seat.Bound);
         Assert.DoesNotContain(new PeerLeft(Fleet.Trainer(0)), aggregator.Events);
         Assert.DoesNotContain(new PeerLeft(Fleet.Aggregator), early.Events);
@@ -49,7 +49,7 @@ var beta = new Fleet(2, "beta");
     private static MqttFleet Connect(EmbeddedBroker broker, string prefix, string job, TestLog log)
     {
         var options = new MqttOptions { Broker = broker.Uri, Prefix = prefix, Job = job };
-        options.Presence.LostGrace = Grace;
+        options.Presence.LostGrace = s_grace;
         return new MqttFleet(options, TimeProvider.System, log);
     }
 }

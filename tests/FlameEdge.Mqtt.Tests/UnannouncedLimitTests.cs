@@ -11,7 +11,7 @@ namespace FlameEdge.Mqtt.Tests;
 public sealed class UnannouncedLimitTests
 {
     private const int PayloadLimit = 131_072;
-    private static readonly MosquittoSetup Setup = new() { More = ["max_packet_size 149504", $"message_size_limit {PayloadLimit}"] };
+    private static readonly MosquittoSetup s_setup = new() { More = ["max_packet_size 149504", $"message_size_limit {PayloadLimit}"] };
 
     [Theory]
     [InlineData(140_000)] // One packet by the announced limit.
@@ -19,7 +19,7 @@ public sealed class UnannouncedLimitTests
     public async Task The_first_large_message_arrives_once_in_both_directions(int bytes)
     {
         var token = TestContext.Current.CancellationToken;
-        await using var bench = new BrokerBench(new MosquittoTestBroker(await Mosquitto.StartAsync(Setup)));
+        await using var bench = new BrokerBench(new MosquittoTestBroker(await Mosquitto.StartAsync(s_setup)));
         bench.Configure = static options => options.Transfer.ChunkBytes = 256 * 1024;
         var fleet = new Fleet(1);
         await using var hub = await Seat.TakeAsync(await bench.BackendAsync(fleet.AggregatorAgent), fleet.AggregatorEnd());
@@ -51,7 +51,7 @@ public sealed class UnannouncedLimitTests
     [Fact]
     public async Task The_probe_finds_the_limit()
     {
-        await using var broker = await Mosquitto.StartAsync(Setup);
+        await using var broker = await Mosquitto.StartAsync(s_setup);
         var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") };
 
         var found = await BrokerProbe.RunAsync(options, name: null, TestContext.Current.CancellationToken);

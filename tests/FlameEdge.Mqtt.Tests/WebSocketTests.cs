@@ -7,9 +7,9 @@ namespace FlameEdge.Mqtt.Tests;
 /// <summary>A broker that is reached by WebSockets, which firewalls let through where they let nothing else.</summary>
 public sealed class WebSocketTests : IDisposable
 {
-    private readonly TestIdentities identities = new();
+    private readonly TestIdentities _identities = new();
 
-    public void Dispose() => identities.Dispose();
+    public void Dispose() => _identities.Dispose();
 
     [Theory]
     [InlineData("ws")]
@@ -17,7 +17,7 @@ public sealed class WebSocketTests : IDisposable
     public async Task Messages_pass_both_ways(string scheme)
     {
         var port = 0;
-        string[] tls = [$"cafile {identities.CaFile}", $"certfile {identities.Broker.Certificate}", $"keyfile {identities.Broker.Key}"];
+        string[] tls = [$"cafile {_identities.CaFile}", $"certfile {_identities.Broker.Certificate}", $"keyfile {_identities.Broker.Key}"];
         await using var broker = await Mosquitto.StartAsync((_, plain) =>
         {
             do
@@ -28,7 +28,7 @@ public sealed class WebSocketTests : IDisposable
 
             return [$"listener {plain} 127.0.0.1", "allow_anonymous true", $"listener {port} 127.0.0.1", "protocol websockets", .. scheme == "wss" ? tls : []];
         });
-        var options = new MqttOptions { Broker = new($"{scheme}://localhost:{port}"), CaFile = scheme == "wss" ? identities.CaFile : null };
+        var options = new MqttOptions { Broker = new($"{scheme}://localhost:{port}"), CaFile = scheme == "wss" ? _identities.CaFile : null };
         await using var session = await MqttSession.ConnectAsync(options, new AgentId("press-1"), cancellationToken: TestContext.Current.CancellationToken);
         var model = new byte[40_000];
         new Random(1).NextBytes(model);

@@ -16,8 +16,8 @@ public sealed class WireAdapterTests
 {
     private const int LargeBytes = 300_000;
 
-    private readonly List<(string Topic, byte[] Payload, bool Retain)> told = [];
-    private readonly List<string> skipped = [];
+    private readonly List<(string Topic, byte[] Payload, bool Retain)> _told = [];
+    private readonly List<string> _skipped = [];
 
     private static CancellationToken Never => TestContext.Current.CancellationToken;
 
@@ -35,9 +35,9 @@ public sealed class WireAdapterTests
         var packet = await adapter.ReceivePacketAsync(Never);
 
         Assert.IsType<MqttPingRespPacket>(packet);
-        Assert.Equal(["a/small", "a/large", "a/empty", "b"], told.Select(message => message.Topic));
-        Assert.Equal([true, false, false, false], told.Select(message => message.Retain));
-        Assert.Equal<byte[]>([[1, 2, 3], large, [], [9]], told.Select(message => message.Payload));
+        Assert.Equal(["a/small", "a/large", "a/empty", "b"], _told.Select(message => message.Topic));
+        Assert.Equal([true, false, false, false], _told.Select(message => message.Retain));
+        Assert.Equal<byte[]>([[1, 2, 3], large, [], [9]], _told.Select(message => message.Payload));
 
         // The next read finds the end; before it waits, all that was told has been acknowledged.
         Assert.Null(await adapter.ReceivePacketAsync(Never));
@@ -63,8 +63,8 @@ public sealed class WireAdapterTests
         Assert.IsType<MqttPingRespPacket>(await adapter.ReceivePacketAsync(Never));
         Assert.Null(await adapter.ReceivePacketAsync(Never));
 
-        Assert.Equal(["plant/camera"], skipped);
-        Assert.Equal(["plant/motor"], told.Select(message => message.Topic));
+        Assert.Equal(["plant/camera"], _skipped);
+        Assert.Equal(["plant/motor"], _told.Select(message => message.Topic));
         Assert.Equal<byte>([0x40, 2, 0, 7, 0x40, 2, 0, 8], channel.Written);
     }
 
@@ -80,7 +80,7 @@ public sealed class WireAdapterTests
         var channel = new Scripted(int.MaxValue, Convert.FromHexString(bytes.Replace("-", "", StringComparison.Ordinal)));
 
         await Assert.ThrowsAsync<MqttProtocolViolationException>(() => AdapterOver(channel, MqttProtocolVersion.V500).ReceivePacketAsync(Never));
-        Assert.Empty(told);
+        Assert.Empty(_told);
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class WireAdapterTests
     }
 
     private WireAdapter AdapterOver(Scripted channel, MqttProtocolVersion version) => new(channel, new MqttPacketFormatterAdapter(version, new MqttBufferWriter(4096, 65_535)),
-        message => told.Add((message.Topic, message.Payload.ToArray(), message.Retain)), (topic, _) => skipped.Add(topic), new ConnectionWatch(static () => { }, TimeProvider.System));
+        message => _told.Add((message.Topic, message.Payload.ToArray(), message.Retain)), (topic, _) => _skipped.Add(topic), new ConnectionWatch(static () => { }, TimeProvider.System));
 
     private static byte[] Publish(MqttProtocolVersion version, string topic, ushort? identifier, byte[] payload, bool retain = false)
     {
@@ -159,11 +159,11 @@ RunningIndex = start;
     /// <summary>A connection that says what it was told to, at most <paramref name="cut"/> bytes at a time, and then ends.</summary>
     private sealed class Scripted(int cut, params byte[][] packets) : IMqttChannel
     {
-        private readonly byte[] bytes = [.. packets.SelectMany(packet => packet)];
-        private readonly List<byte> written = [];
-        private int at;
+        private readonly byte[] _bytes = [.. packets.SelectMany(packet => packet)];
+        private readonly List<byte> _written = [];
+        private int _at;
 
-        public byte[] Written => [.. written];
+        public byte[] Written => [.. _written];
 
         public X509Certificate2? ClientCertificate => null;
 
@@ -179,15 +179,15 @@ RunningIndex = start;
 
         public Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken)
         {
-            var length = Math.Min(Math.Min(count, cut), bytes.Length - at);
-            bytes.AsSpan(at, length).CopyTo(buffer.AsSpan(offset));
-            at += length;
+            var length = Math.Min(Math.Min(count, cut), _bytes.Length - _at);
+            _bytes.AsSpan(_at, length).CopyTo(buffer.AsSpan(offset));
+            _at += length;
             return Task.FromResult(length);
         }
 
         public Task WriteAsync(ReadOnlySequence<byte> buffer, bool isEndOfPacket, CancellationToken cancellationToken)
         {
-            written.AddRange(buffer.ToArray());
+            _written.AddRange(buffer.ToArray());
             return Task.CompletedTask;
         }
 

@@ -6,29 +6,29 @@ namespace FlameEdge.Packages.Tests;
 /// <summary>The C# programs that pages and the packages' own readmes show.</summary>
 public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
 {
-    private static readonly string[] Pages = ["docs/csharp.md", "docs/predict.md"];
-    private readonly UserFolder user = new(packed.Path);
+    private static readonly string[] s_pages = ["docs/csharp.md", "docs/predict.md"];
+    private readonly UserFolder _user = new(packed.Path);
 
-    public void Dispose() => user.Dispose();
+    public void Dispose() => _user.Dispose();
 
     [Fact]
     public async Task Each_program_in_a_page_builds_as_it_stands()
     {
         var readmes = Directory.EnumerateDirectories(Path.Combine(SharedData.RepositoryRoot, "src")).Select(folder => Path.Combine(folder, "README.md")).Where(File.Exists);
-        string[] pages = [.. Pages.Select(page => Path.Combine(SharedData.RepositoryRoot, page)), .. readmes];
+        string[] pages = [.. s_pages.Select(page => Path.Combine(SharedData.RepositoryRoot, page)), .. readmes];
         var blocks = pages.SelectMany(page => CSharp().Matches(File.ReadAllText(page)).Select(block => block.Groups["code"].Value)).ToList();
         Assert.NotEmpty(blocks);
 
-        await user.NewAsync("console", "program");
-        user.Add("program", packed.Version, "FlameEdge.Cli");
-        var project = await File.ReadAllTextAsync(user["program", "program.csproj"]);
+        await _user.NewAsync("console", "program");
+        _user.Add("program", packed.Version, "FlameEdge.Cli");
+        var project = await File.ReadAllTextAsync(_user["program", "program.csproj"]);
         foreach (var (index, code) in blocks.Index())
         {
-            user.Write($"block-{index}/block-{index}.csproj", project);
-            user.Write($"block-{index}/Program.cs", code);
+            _user.Write($"block-{index}/block-{index}.csproj", project);
+            _user.Write($"block-{index}/Program.cs", code);
         }
 
-        await user.DotNetAsync("build", user.Solution(blocks.Index().Select(block => $"block-{block.Index}")), "-nodeReuse:false");
+        await _user.DotNetAsync("build", _user.Solution(blocks.Index().Select(block => $"block-{block.Index}")), "-nodeReuse:false");
     }
 
     [GeneratedRegex("^```csharp\n(?<code>.*?)^```$", RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture, 10_000)]

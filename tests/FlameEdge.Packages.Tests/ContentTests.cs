@@ -11,7 +11,7 @@ public class ContentTests(PackedFolder packed)
     private const long LargestTool = 82_000_000;
 
     // Portable PDB format, custom debug information.
-    private static readonly Guid EmbeddedSource = new("0E8A571B-6926-466E-B4AD-8AB04611F5FE");
+    private static readonly Guid s_embeddedSource = new("0E8A571B-6926-466E-B4AD-8AB04611F5FE");
 
     [Fact]
     public void There_is_a_package_for_each_purpose_and_for_each_former_name() => Assert.Equal(
@@ -105,6 +105,6 @@ public class ContentTests(PackedFolder packed)
         using var provider = MetadataReaderProvider.FromPortablePdbStream(file);
         var reader = provider.GetMetadataReader();
         return [.. reader.Documents.Select(document =>
-            (reader.GetString(reader.GetDocument(document).Name), reader.GetCustomDebugInformation(document).Any(info => reader.GetGuid(reader.GetCustomDebugInformation(info).Kind) == EmbeddedSource)))];
+            (reader.GetString(reader.GetDocument(document).Name), reader.GetCustomDebugInformation(document).Any(info => reader.GetGuid(reader.GetCustomDebugInformation(info).Kind) == s_embeddedSource)))];
     }
 }

@@ -10,21 +10,21 @@ public sealed class FormerVersionTests(PackedFolder packed) : IDisposable
 {
     private const string Released = "0.1.0";
     private const string Commit = "6f28c15";
-    private readonly TemporaryFolder released = new();
+    private readonly TemporaryFolder _released = new();
 
-    public void Dispose() => released.Dispose();
+    public void Dispose() => _released.Dispose();
 
     [Fact(Explicit = true)]
     public async Task Who_raises_one_package_gets_the_newer_core_or_a_clear_refusal()
     {
-        await UserFolder.RunAsync("git", "clone", "--quiet", new Uri(SharedData.RepositoryRoot).AbsoluteUri, released["clone"]);
-        await UserFolder.RunAsync("git", "-C", released["clone"], "checkout", "--quiet", Commit);
+        await UserFolder.RunAsync("git", "clone", "--quiet", new Uri(SharedData.RepositoryRoot).AbsoluteUri, _released["clone"]);
+        await UserFolder.RunAsync("git", "-C", _released["clone"], "checkout", "--quiet", Commit);
         foreach (var project in (string[])["FlameEdge", "FlameEdge.Mqtt"])
         {
-            await UserFolder.RunAsync("dotnet", "pack", released["clone", "src", project], "-o", released["packages"], "-nodeReuse:false", "-p:RunAnalyzers=false");
+            await UserFolder.RunAsync("dotnet", "pack", _released["clone", "src", project], "-o", _released["packages"], "-nodeReuse:false", "-p:RunAnalyzers=false");
         }
 
-        using var user = new UserFolder(packed.Path, released["packages"]);
+        using var user = new UserFolder(packed.Path, _released["packages"]);
         await user.NewAsync("console", "others");
         user.Add("others", Released, "FlameEdge");
         user.Add("others", packed.Version, "FlameEdge.Mqtt");

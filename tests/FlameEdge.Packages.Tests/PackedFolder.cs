@@ -10,10 +10,10 @@ namespace FlameEdge.Packages.Tests;
 public sealed class PackedFolder : IAsyncLifetime
 {
     private const string Core = "FlameEdge.Core.";
-    private static readonly string? Written = Environment.GetEnvironmentVariable("FLAMEEDGE_PACKAGES") is { Length: > 0 } path ? path : null;
-    private readonly TemporaryFolder folder = new();
+    private static readonly string? s_written = Environment.GetEnvironmentVariable("FLAMEEDGE_PACKAGES") is { Length: > 0 } path ? path : null;
+    private readonly TemporaryFolder _folder = new();
 
-    public string Path => Written ?? folder.Path;
+    public string Path => s_written ?? _folder.Path;
 
     /// <summary>The version that all packages have.</summary>
     public string Version { get; private set; } = string.Empty;
@@ -26,7 +26,7 @@ public sealed class PackedFolder : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (Written is null)
+        if (s_written is null)
         {
             await UserFolder.RunAsync(System.IO.Path.Combine(SharedData.RepositoryRoot, "pack"), Path);
         }
@@ -38,7 +38,7 @@ public sealed class PackedFolder : IAsyncLifetime
 
     public ValueTask DisposeAsync()
     {
-        folder.Dispose();
+        _folder.Dispose();
         return ValueTask.CompletedTask;
     }
 

@@ -7,18 +7,18 @@ namespace FlameEdge.Packages.Tests;
 internal sealed class UserFolder : IDisposable
 {
     // Builds share two cores with all other tests.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
-    private static readonly string Cache = typeof(UserFolder).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "PackageCache").Value!; // The project file sets it.
-    private readonly TemporaryFolder folder = new();
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(10);
+    private static readonly string s_cache = typeof(UserFolder).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "PackageCache").Value!; // The project file sets it.
+    private readonly TemporaryFolder _folder = new();
 
     /// <param name="sources">Folders of packages.</param>
     public UserFolder(params string[] sources)
     {
         Write("nuget.config", $"""
             <configuration>
-              <config><add key="globalPackagesFolder" value="{folder["cache"]}" /></config>
+              <config><add key="globalPackagesFolder" value="{_folder["cache"]}" /></config>
               <packageSources><clear />{string.Concat(sources.Index().Select(source => $"<add key=\"packages-{source.Index}\" value=\"{source.Item}\" />"))}</packageSources>
-              <fallbackPackageFolders><clear /><add key="machine" value="{Cache}" /></fallbackPackageFolders>
+              <fallbackPackageFolders><clear /><add key="machine" value="{s_cache}" /></fallbackPackageFolders>
             </configuration>
             """);
 
@@ -33,23 +33,23 @@ internal sealed class UserFolder : IDisposable
             """);
     }
 
-    public string this[params string[] parts] => folder[parts];
+    public string this[params string[] parts] => _folder[parts];
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     public void Write(string path, string text)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(folder[path])!); // It has one: the folder itself.
-        File.WriteAllText(folder[path], text);
+        Directory.CreateDirectory(Path.GetDirectoryName(_folder[path])!); // It has one: the folder itself.
+        File.WriteAllText(_folder[path], text);
     }
 
     /// <summary>Makes a project from a template of the SDK.</summary>
-    public Task NewAsync(string template, string project) => DotNetAsync("new", template, "--output", folder[project], "--no-restore");
+    public Task NewAsync(string template, string project) => DotNetAsync("new", template, "--output", _folder[project], "--no-restore");
 
     /// <summary>Adds packages to a project, as <c>dotnet add package</c> does.</summary>
     public void Add(string project, string version, params string[] packages)
     {
-        var file = Directory.EnumerateFiles(folder[project], "*.csproj").Single();
+        var file = Directory.EnumerateFiles(_folder[project], "*.csproj").Single();
         var references = string.Concat(packages.Select(package => $"<PackageReference Include=\"{package}\" Version=\"{version}\" />"));
         File.WriteAllText(file, File.ReadAllText(file).Replace("</Project>", $"<ItemGroup>{references}</ItemGroup></Project>", StringComparison.Ordinal));
     }
@@ -57,9 +57,9 @@ internal sealed class UserFolder : IDisposable
     /// <summary>Makes one solution of all projects, so that one command restores or builds them.</summary>
     public string Solution(IEnumerable<string> projects)
     {
-        var files = projects.Select(project => $"<Project Path=\"{project}/{Path.GetFileName(Directory.EnumerateFiles(folder[project], "*.csproj").Single())}\" />");
+        var files = projects.Select(project => $"<Project Path=\"{project}/{Path.GetFileName(Directory.EnumerateFiles(_folder[project], "*.csproj").Single())}\" />");
         Write("all.slnx", $"<Solution>{string.Concat(files)}</Solution>");
-        return folder["all.slnx"];
+        return _folder["all.slnx"];
     }
 
     /// <summary>Runs <c>dotnet</c> to success and gives its output.</summary>
@@ -76,7 +76,7 @@ internal sealed class UserFolder : IDisposable
     /// <summary>Runs a program to its end.</summary>
     public static async Task<(int Code, string Output, string Error)> TryAsync(string program, params string[] arguments)
     {
-        using var bound = new CancellationTokenSource(Patience);
+        using var bound = new CancellationTokenSource(s_patience);
         await using var running = RunningProgram.Start(program, arguments, Clean);
         return await running.EndAsync(bound.Token);
     }

@@ -25,10 +25,10 @@ namespace FlameEdge.Reference.Tests;
 internal static class ApiPages
 {
     // What programs begin with; the other namespaces follow by name.
-    private static readonly string[] First = ["FlameEdge", "FlameEdge.Hosting", "FlameEdge.Tasklets", "FlameEdge.Topology", "FlameEdge.Models", "FlameEdge.Rounds", "FlameEdge.Parameters"];
+    private static readonly string[] s_first = ["FlameEdge", "FlameEdge.Hosting", "FlameEdge.Tasklets", "FlameEdge.Topology", "FlameEdge.Models", "FlameEdge.Rounds", "FlameEdge.Parameters"];
 
     // Of the core's hundreds of types those that programs are made of.
-    private static readonly (string Task, Type[] Types)[] Tasks =
+    private static readonly (string Task, Type[] Types)[] s_tasks =
     [
         ("read a job", [typeof(JobReader), typeof(Expansion), typeof(JobPlan)]),
         ("run a job", [typeof(JobRunner), typeof(JobSetup), typeof(StandardRoles), typeof(IJobObserver)]),
@@ -76,7 +76,7 @@ internal static class ApiPages
         if (isCore)
         {
             page.Paragraph("Most programs need only a few of these types:");
-            page.Table(["to", "use"], [.. Tasks.Select(task => (string[])[task.Task, string.Join(", ", task.Types.Select(type => $"[{type.Name}]({PartOf(type.Namespace!)}.md{Markdown.Anchor(type.Name)})"))])]); // Ours have a namespace.
+            page.Table(["to", "use"], [.. s_tasks.Select(task => (string[])[task.Task, string.Join(", ", task.Types.Select(type => $"[{type.Name}]({PartOf(type.Namespace!)}.md{Markdown.Anchor(type.Name)})"))])]); // Ours have a namespace.
         }
 
         page.Table(["namespace", "types"], [.. Namespaces(assembly).Select(group => (string[])
@@ -100,7 +100,7 @@ internal static class ApiPages
     private static IReadOnlyList<IGrouping<string, Type>> Namespaces(Assembly assembly) =>
     [
         .. assembly.GetExportedTypes().Where(type => !type.IsNested && type.Assembly == assembly).GroupBy(static type => type.Namespace!, StringComparer.Ordinal) // Ours have one.
-            .OrderBy(static group => Array.IndexOf(First, group.Key) is >= 0 and var at ? at : First.Length).ThenBy(static group => group.Key, StringComparer.Ordinal),
+            .OrderBy(static group => Array.IndexOf(s_first, group.Key) is >= 0 and var at ? at : s_first.Length).ThenBy(static group => group.Key, StringComparer.Ordinal),
     ];
 
     // FlameEdge.Topology of FlameEdge.Topology.Reading.

@@ -7,9 +7,9 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>Declarations as they are written in C#, with what may be null.</summary>
 internal static class ApiSignature
 {
-    private static readonly NullabilityInfoContext Nullability = new();
+    private static readonly NullabilityInfoContext s_nullability = new();
 
-    private static readonly Dictionary<string, string> Operators = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_operators = new(StringComparer.Ordinal)
     {
         ["op_Addition"] = "+", ["op_Subtraction"] = "-", ["op_Multiply"] = "*", ["op_Division"] = "/", ["op_UnaryNegation"] = "-", ["op_RightShift"] = ">>",
         ["op_LessThan"] = "<", ["op_GreaterThan"] = ">", ["op_LessThanOrEqual"] = "<=", ["op_GreaterThanOrEqual"] = ">=", ["op_Equality"] = "==", ["op_Inequality"] = "!=",
@@ -36,7 +36,7 @@ internal static class ApiSignature
     public static string Of(MemberInfo member, object? usual) => member switch
     {
         FieldInfo { DeclaringType.IsEnum: true } => $"{member.Name},",
-        FieldInfo field => $"{Access(member, field.IsPublic)}{(field.IsLiteral ? "const " : field.IsStatic ? "static readonly " : field.IsInitOnly ? "readonly " : string.Empty)}{CSharpName.Of(field.FieldType, Nullability.Create(field), field)} {field.Name}{(field.IsLiteral ? $" = {Value(field.GetRawConstantValue())}" : string.Empty)};",
+        FieldInfo field => $"{Access(member, field.IsPublic)}{(field.IsLiteral ? "const " : field.IsStatic ? "static readonly " : field.IsInitOnly ? "readonly " : string.Empty)}{CSharpName.Of(field.FieldType, s_nullability.Create(field), field)} {field.Name}{(field.IsLiteral ? $" = {Value(field.GetRawConstantValue())}" : string.Empty)};",
         PropertyInfo property when Of(property) is var text => text + (usual is null || text.Contains(" required ", StringComparison.Ordinal) ? string.Empty : DefaultOf(property, usual)),
         EventInfo happening => $"{Access(member, happening.AddMethod!.IsPublic)}event {CSharpName.Of(happening.EventHandlerType!)} {happening.Name};", // An event has a type, and a way to add to it.
         ConstructorInfo constructor => $"{Access(member, constructor.IsPublic)}{constructor.DeclaringType!.Name.Split('`')[0]}({Parameters(constructor)});", // It makes something.
@@ -46,7 +46,7 @@ internal static class ApiSignature
 
     /// <summary>A method's result, name and parameters.</summary>
     public static string Of(MethodInfo method, string name) =>
-        $"{(method.Name is "op_Implicit" or "op_Explicit" ? string.Empty : CSharpName.Of(method.ReturnType, Nullability.Create(method.ReturnParameter), method.ReturnParameter) + " ")}{name}{(method.IsGenericMethod ? $"<{string.Join(", ", method.GetGenericArguments().Select(type => type.Name))}>" : string.Empty)}({Parameters(method)})";
+        $"{(method.Name is "op_Implicit" or "op_Explicit" ? string.Empty : CSharpName.Of(method.ReturnType, s_nullability.Create(method.ReturnParameter), method.ReturnParameter) + " ")}{name}{(method.IsGenericMethod ? $"<{string.Join(", ", method.GetGenericArguments().Select(type => type.Name))}>" : string.Empty)}({Parameters(method)})";
 
     private static string Of(PropertyInfo property)
     {
@@ -54,7 +54,7 @@ internal static class ApiSignature
         var isRequired = property.CustomAttributes.Any(attribute => attribute.AttributeType.Name == "RequiredMemberAttribute") ? "required " : string.Empty;
         var name = property.GetIndexParameters().Length > 0 ? $"this[{Parameters(property.GetIndexParameters())}]" : property.Name;
         var set = IsSeen(property.SetMethod) ? property.SetMethod!.ReturnParameter.GetRequiredCustomModifiers().Contains(typeof(IsExternalInit)) ? " init;" : " set;" : string.Empty; // Seen, so it is there.
-        return $"{Access(property, seen.Exists(method => method.IsPublic))}{Modifiers(seen[0])}{isRequired}{CSharpName.Of(property.PropertyType, Nullability.Create(property), property)} {name} {{{(IsSeen(property.GetMethod) ? " get;" : string.Empty)}{set} }}";
+        return $"{Access(property, seen.Exists(method => method.IsPublic))}{Modifiers(seen[0])}{isRequired}{CSharpName.Of(property.PropertyType, s_nullability.Create(property), property)} {name} {{{(IsSeen(property.GetMethod) ? " get;" : string.Empty)}{set} }}";
     }
 
     /// <summary>What a settable property has from the start, where that is something and can be written in a few words.</summary>
@@ -85,7 +85,7 @@ internal static class ApiSignature
     {
         "op_Implicit" => $"implicit operator {CSharpName.Of(method.ReturnType)}",
         "op_Explicit" => $"explicit operator {CSharpName.Of(method.ReturnType)}",
-        var name => Operators.TryGetValue(name, out var sign) ? $"operator {sign}" : name,
+        var name => s_operators.TryGetValue(name, out var sign) ? $"operator {sign}" : name,
     };
 
     private static string Parameters(MethodBase method) => (method.IsDefined(typeof(ExtensionAttribute)) ? "this " : string.Empty) + Parameters(method.GetParameters());
@@ -94,7 +94,7 @@ internal static class ApiSignature
     {
         var way = !parameter.ParameterType.IsByRef ? parameter.IsDefined(typeof(ParamArrayAttribute)) || parameter.IsDefined(typeof(ParamCollectionAttribute)) ? "params " : string.Empty
             : parameter.IsOut ? "out " : parameter.IsIn ? "in " : "ref ";
-        return $"{way}{CSharpName.Of(parameter.ParameterType, Nullability.Create(parameter), parameter)} {parameter.Name}{(!parameter.HasDefaultValue ? string.Empty : parameter is { DefaultValue: null, ParameterType.IsValueType: false } ? " = null" : $" = {Value(parameter.DefaultValue)}")}";
+        return $"{way}{CSharpName.Of(parameter.ParameterType, s_nullability.Create(parameter), parameter)} {parameter.Name}{(!parameter.HasDefaultValue ? string.Empty : parameter is { DefaultValue: null, ParameterType.IsValueType: false } ? " = null" : $" = {Value(parameter.DefaultValue)}")}";
     }));
 
     private static string Value(object? value) => value switch

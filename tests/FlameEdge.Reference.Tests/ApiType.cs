@@ -12,11 +12,11 @@ internal static class ApiType
     private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
     // What the compiler adds to every record.
-    private static readonly string[] OfRecords = ["Equals", "GetHashCode", "ToString", "Deconstruct", "PrintMembers", "<Clone>$", "op_Equality", "op_Inequality", "EqualityContract"];
-    private static readonly XmlDocs Docs = new(static id => $"`{id[2..].Split('(')[0].Split('.')[^1].Split('`')[0]}`");
+    private static readonly string[] s_ofRecords = ["Equals", "GetHashCode", "ToString", "Deconstruct", "PrintMembers", "<Clone>$", "op_Equality", "op_Inequality", "EqualityContract"];
+    private static readonly XmlDocs s_docs = new(static id => $"`{id[2..].Split('(')[0].Split('.')[^1].Split('`')[0]}`");
 
     /// <summary>What a type is.</summary>
-    public static string Summary(Type type) => Docs.Summary(type);
+    public static string Summary(Type type) => s_docs.Summary(type);
 
     /// <summary>Its declaration with all public members, and those for heirs.</summary>
     public static string Write(Type type)
@@ -50,7 +50,7 @@ internal static class ApiType
     private static IEnumerable<MemberInfo> MembersOf(Type type) => type.IsEnum
         ? type.GetFields(BindingFlags.Public | BindingFlags.Static)
         : typeof(JsonSerializerContext).IsAssignableFrom(type) ? []
-        : type.GetMembers(Declared).Where(member => IsSeen(member) && !OfRecords.Contains(member.Name) && !member.IsDefined(typeof(ObsoleteAttribute)) && member.GetCustomAttribute<EditorBrowsableAttribute>()?.State != EditorBrowsableState.Never)
+        : type.GetMembers(Declared).Where(member => IsSeen(member) && !s_ofRecords.Contains(member.Name) && !member.IsDefined(typeof(ObsoleteAttribute)) && member.GetCustomAttribute<EditorBrowsableAttribute>()?.State != EditorBrowsableState.Never)
             .OrderBy(member => member switch { FieldInfo => 0, ConstructorInfo => 1, PropertyInfo => 2, EventInfo => 3, _ => 4 }).ThenBy(member => member.MetadataToken);
 
     private static bool IsSeen(MemberInfo member) => member switch
@@ -66,7 +66,7 @@ internal static class ApiType
     /// <summary>Its own summary, else that of the interface or class that it fulfils.</summary>
     private static string SummaryOf(MemberInfo member)
     {
-        if (Docs.Summary(member) is { Length: > 0 } own)
+        if (s_docs.Summary(member) is { Length: > 0 } own)
         {
             return own;
         }
@@ -74,7 +74,7 @@ internal static class ApiType
         var type = member.DeclaringType!; // A member stands in a type.
         return (type.BaseType is { } parent ? type.GetInterfaces().Prepend(parent) : type.GetInterfaces())
             .Where(other => other.Assembly.GetName().Name!.Contains("lame", StringComparison.Ordinal)) // An assembly has a name; ours are called FlameEdge and flame-edge.
-            .SelectMany(other => other.GetMember(member.Name, member.MemberType, Declared)).Where(other => Count(other) == Count(member)).Select(Docs.Summary).FirstOrDefault(summary => summary.Length > 0) ?? string.Empty;
+            .SelectMany(other => other.GetMember(member.Name, member.MemberType, Declared)).Where(other => Count(other) == Count(member)).Select(s_docs.Summary).FirstOrDefault(summary => summary.Length > 0) ?? string.Empty;
 
         static int Count(MemberInfo member) => member is MethodBase method ? method.GetParameters().Length : 0;
     }

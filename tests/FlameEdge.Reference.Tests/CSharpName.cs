@@ -6,7 +6,7 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>Names of types as they are written in C#: <c>IReadOnlyList&lt;string?&gt;</c>, <c>(string Name, int Rows)</c>.</summary>
 internal static class CSharpName
 {
-    private static readonly Dictionary<Type, string> Keywords = new()
+    private static readonly Dictionary<Type, string> s_keywords = new()
     {
         [typeof(void)] = "void", [typeof(object)] = "object", [typeof(string)] = "string", [typeof(bool)] = "bool", [typeof(char)] = "char",
         [typeof(byte)] = "byte", [typeof(sbyte)] = "sbyte", [typeof(short)] = "short", [typeof(ushort)] = "ushort", [typeof(int)] = "int", [typeof(uint)] = "uint",
@@ -38,7 +38,7 @@ internal static class CSharpName
             return $"{Of(type.GetElementType()!, nullability?.ElementType, names)}[{new string(',', type.GetArrayRank() - 1)}]{mark}"; // An array has a type of element.
         }
 
-        if (Keywords.TryGetValue(type, out var word))
+        if (s_keywords.TryGetValue(type, out var word))
         {
             return word + mark;
         }

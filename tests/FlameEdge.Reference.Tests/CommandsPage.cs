@@ -19,7 +19,7 @@ internal static class CommandsPage
     private const string FleetHeading = "Fleet options";
 
     // Options that many commands share stand in a table of their own.
-    private static readonly Dictionary<string, Option[]> Shared = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Option[]> s_shared = new(StringComparer.Ordinal)
     {
         [BrokerHeading] = OptionsOf(verb => _ = new BrokerArguments(verb, hasSettings: false)),
         [FleetHeading] = [.. OptionsOf(verb => _ = new OperatorArguments(verb, hasFormat: false)).ExceptBy(OptionsOf(verb => _ = new BrokerArguments(verb)).Select(option => option.Name), option => option.Name)],
@@ -63,10 +63,10 @@ internal static class CommandsPage
         page.Paragraph($"Commands that connect to a broker take these options. All but `run` also take them from environment variables, and from the file `{SettingsFile.DefaultName}` in the current folder. `--config FILE` or `FLAMEEDGE_CONFIG` names another file.");
         page.Code("json", """{ "broker": "mqtts://broker.plant.local:8883", "caFile": "ca.pem", "certificateFile": "desk.pem", "keyFile": "desk.key", "name": "desk" }""");
         page.Paragraph("The command line counts before a variable, and a variable before the file. Relative paths in the file start at its folder.");
-        WriteShared(page, Shared[BrokerHeading]);
+        WriteShared(page, s_shared[BrokerHeading]);
         page.Heading(2, FleetHeading);
         page.Paragraph($"Commands that work with a running fleet also take these options, in the same ways. For `flame-edge controller`, the key `controller` gives the name of the controller itself.");
-        WriteShared(page, Shared[FleetHeading]);
+        WriteShared(page, s_shared[FleetHeading]);
     }
 
     private static void WriteShared(Markdown page, Option[] options) => page.Table(
@@ -80,8 +80,8 @@ internal static class CommandsPage
         page.Heading(2, name);
         page.Paragraph(verb.Description!); // Every command has a description.
         page.Paragraph($"`{name}{string.Concat(verb.Arguments.Select(Place))}{string.Concat(verb.Options.Where(option => option.Required).Select(option => $" {NameOf(option)}"))} [options]`");
-        string[] shared = [.. Shared.Where(group => group.Value.All(option => Same(verb, option) || option.Name == "--broker")).Select(group => group.Key)];
-        var own = verb.Options.Where(option => !option.Hidden && option is not HelpOption and not SettingsOption && !shared.Any(heading => Shared[heading].Any(other => IsSame(option, other))));
+        string[] shared = [.. s_shared.Where(group => group.Value.All(option => Same(verb, option) || option.Name == "--broker")).Select(group => group.Key)];
+        var own = verb.Options.Where(option => !option.Hidden && option is not HelpOption and not SettingsOption && !shared.Any(heading => s_shared[heading].Any(other => IsSame(option, other))));
         page.Table(
             ["argument or option", "meaning", "default"],
             [.. verb.Arguments.Select(argument => (string[])[$"`{argument.Name}`", Sentence(argument.Description!, []), argument.Arity.MinimumNumberOfValues > 0 ? "required" : string.Empty]), .. own.Select(Cells)]); // Every argument has a description.

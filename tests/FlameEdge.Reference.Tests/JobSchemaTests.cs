@@ -12,7 +12,7 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>Editors and programs agree on job files.</summary>
 public class JobSchemaTests
 {
-    private static readonly JsonElement Schema = JsonDocument.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "job.schema.json"))).RootElement;
+    private static readonly JsonElement s_schema = JsonDocument.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "job.schema.json"))).RootElement;
 
     public static TheoryData<string> Samples => [.. Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, "samples"), "*.yaml", SearchOption.AllDirectories)
         .Where(path => File.ReadLines(path).Any(line => line.StartsWith("topology:", StringComparison.Ordinal))).Select(path => Path.GetRelativePath(SharedData.RepositoryRoot, path))];
@@ -26,12 +26,12 @@ public class JobSchemaTests
         var job = YamlSpecReader.Read(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, path)), path, problems);
 
         Assert.Empty(problems.All);
-        Assert.Empty(new SchemaCheck(Schema).Faults(Json(job)));
+        Assert.Empty(new SchemaCheck(s_schema).Faults(Json(job)));
     }
 
     [Fact]
-    public void The_examples_keep_to_the_schema() => Assert.Empty(Schema.GetProperty("$defs").EnumerateObject().Where(element => element.Value.TryGetProperty("examples", out _))
-        .SelectMany(element => element.Value.GetProperty("examples").EnumerateArray().SelectMany(example => new SchemaCheck(Schema).Faults(element.Name, JsonNode.Parse(example.GetRawText())))));
+    public void The_examples_keep_to_the_schema() => Assert.Empty(s_schema.GetProperty("$defs").EnumerateObject().Where(element => element.Value.TryGetProperty("examples", out _))
+        .SelectMany(element => element.Value.GetProperty("examples").EnumerateArray().SelectMany(example => new SchemaCheck(s_schema).Faults(element.Name, JsonNode.Parse(example.GetRawText())))));
 
     [Theory]
     [InlineData("""{ "kind": "fedgft", "fair": "sp", "feature": "age" }""", true)]
@@ -47,7 +47,7 @@ public class JobSchemaTests
 
         JobReader.Read(JsonSpecReader.Read(Encoding.UTF8.GetBytes(job!.ToJsonString()), "job.json", problems)!, "/", [], Programs.BuiltIn, problems); // It is JSON.
 
-        Assert.Equal((isSound, isSound), (!new SchemaCheck(Schema).Faults(job).Any(), problems.IsEmpty));
+        Assert.Equal((isSound, isSound), (!new SchemaCheck(s_schema).Faults(job).Any(), problems.IsEmpty));
     }
 
     /// <summary>What an editor sees of a YAML file.</summary>

@@ -11,10 +11,10 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>Writes the JSON fields of types as tables, with the summaries that stand in their code. A type within another gets a section of its own, once.</summary>
 internal sealed class JsonPage(Markdown page)
 {
-    private static readonly JsonSerializerOptions Options = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase, TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
-    private static readonly XmlDocs Docs = new(NameOf);
-    private readonly Dictionary<Type, string> headings = [];
-    private readonly HashSet<Type> written = [];
+    private static readonly JsonSerializerOptions s_options = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase, TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+    private static readonly XmlDocs s_docs = new(NameOf);
+    private readonly Dictionary<Type, string> _headings = [];
+    private readonly HashSet<Type> _written = [];
 
     /// <summary>Writes a type, and then the types within it.</summary>
     /// <param name="type">The type.</param>
@@ -23,18 +23,18 @@ internal sealed class JsonPage(Markdown page)
     /// <param name="usual">Settings as they are where a file says nothing; null for messages, which have no defaults.</param>
     public void Write(Type type, string heading, int level, object? usual = null)
     {
-        if (!written.Add(type))
+        if (!_written.Add(type))
         {
             return;
         }
 
         page.Heading(level, heading);
-        page.Paragraph(Docs.Summary(type));
-        headings[type] = heading;
+        page.Paragraph(s_docs.Summary(type));
+        _headings[type] = heading;
         var fields = FieldsOf(type);
         foreach (var (within, name) in fields.SelectMany(field => OwnIn(field.PropertyType).Select(within => (within, field.Name))))
         {
-            headings.TryAdd(within, Within(heading) + name);
+            _headings.TryAdd(within, Within(heading) + name);
         }
 
         if (type == typeof(ConfusionMatrix))
@@ -44,9 +44,9 @@ internal sealed class JsonPage(Markdown page)
         }
 
         page.Table(["field", "value", "default", "meaning"], [.. fields.Select(field => (string[])[$"`{field.Name}`", TypeOf(field.PropertyType), usual is null ? string.Empty : DefaultOf(field.Get!(usual)), MeaningOf(type, field)])]); // Settings can be read.
-        foreach (var within in fields.SelectMany(field => OwnIn(field.PropertyType)).Distinct().Where(within => headings[within].StartsWith(Within(heading), StringComparison.Ordinal)))
+        foreach (var within in fields.SelectMany(field => OwnIn(field.PropertyType)).Distinct().Where(within => _headings[within].StartsWith(Within(heading), StringComparison.Ordinal)))
         {
-            Write(within, headings[within], Math.Min(level + 1, 5), usual is null ? null : fields.Select(field => field.Get!(usual)).FirstOrDefault(held => held?.GetType() == within)); // Settings can be read.
+            Write(within, _headings[within], Math.Min(level + 1, 5), usual is null ? null : fields.Select(field => field.Get!(usual)).FirstOrDefault(held => held?.GetType() == within)); // Settings can be read.
         }
     }
 
@@ -54,7 +54,7 @@ internal sealed class JsonPage(Markdown page)
     public static IEnumerable<Type> TypesIn(Type type) => FieldsOf(type).SelectMany(field => OwnIn(field.PropertyType)).SelectMany(TypesIn).Prepend(type);
 
     /// <summary>What each word of an enumeration means.</summary>
-    public void WriteWords(Type words) => page.Table(["word", "meaning"], [.. words.GetFields(BindingFlags.Public | BindingFlags.Static).Select(field => (string[])[$"`{WordOf(field)}`", Docs.Summary(field)])]);
+    public void WriteWords(Type words) => page.Table(["word", "meaning"], [.. words.GetFields(BindingFlags.Public | BindingFlags.Static).Select(field => (string[])[$"`{WordOf(field)}`", s_docs.Summary(field)])]);
 
     // Its converter writes it in a form of its own.
     private void WriteMatrix(string heading, int level)
@@ -72,9 +72,9 @@ internal sealed class JsonPage(Markdown page)
     // Keys of settings are written with dots.
     private static string Within(string heading) => char.IsAsciiLetterLower(heading[0]) ? $"{heading}." : $"{heading}: ";
 
-    private static List<JsonPropertyInfo> FieldsOf(Type type) => [.. Options.GetTypeInfo(type).Properties.Where(field => !field.IsExtensionData && field.Get is not null)];
+    private static List<JsonPropertyInfo> FieldsOf(Type type) => [.. s_options.GetTypeInfo(type).Properties.Where(field => !field.IsExtensionData && field.Get is not null)];
 
-    private static string MeaningOf(Type type, JsonPropertyInfo field) => Docs.Summary((MemberInfo)field.AttributeProvider!) is { Length: > 0 } meaning // It comes from a property.
+    private static string MeaningOf(Type type, JsonPropertyInfo field) => s_docs.Summary((MemberInfo)field.AttributeProvider!) is { Length: > 0 } meaning // It comes from a property.
         ? meaning
         : throw new InvalidOperationException($"{type.FullName}: {field.Name} has no summary; write one, docs/reference is made of it");
 
@@ -97,7 +97,7 @@ internal sealed class JsonPage(Markdown page)
             return Markdown.Words(type.GetFields(BindingFlags.Public | BindingFlags.Static).Select(WordOf));
         }
 
-        if (headings.TryGetValue(type, out var heading))
+        if (_headings.TryGetValue(type, out var heading))
         {
             return $"[object]({Markdown.Anchor(heading)})";
         }

@@ -6,7 +6,7 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>A page as it is written.</summary>
 internal sealed partial class Markdown
 {
-    private readonly StringBuilder text = new();
+    private readonly StringBuilder _text = new();
 
     /// <param name="title">The page's title.</param>
     /// <param name="source">What its texts are made of, for whoever wants to change them.</param>
@@ -38,7 +38,7 @@ internal sealed partial class Markdown
     public void Code(string language, string code) => Lines($"```{language}", code, "```", string.Empty);
 
     /// <inheritdoc/>
-    public override string ToString() => $"{text.ToString().TrimEnd('\n')}\n";
+    public override string ToString() => $"{_text.ToString().TrimEnd('\n')}\n";
 
     private static string Row(IReadOnlyList<string> cells) => $"| {string.Join(" | ", cells.Select(cell => cell.Replace("|", "\\|", StringComparison.Ordinal)))} |";
 
@@ -46,7 +46,7 @@ internal sealed partial class Markdown
     {
         foreach (var line in lines)
         {
-            text.Append(line).Append('\n');
+            _text.Append(line).Append('\n');
         }
     }
 

@@ -6,10 +6,10 @@ namespace FlameEdge.Reference.Tests;
 public class ReferenceTests
 {
     private const string Write = "FLAMEEDGE_APPROVE=1 dotnet tests/FlameEdge.Reference.Tests/bin/Release/net10.0/FlameEdge.Reference.Tests.dll";
-    private static readonly string Folder = Path.Combine(SharedData.RepositoryRoot, "docs", "reference");
+    private static readonly string s_folder = Path.Combine(SharedData.RepositoryRoot, "docs", "reference");
 
     // What makes each page.
-    private static readonly Dictionary<string, Func<string>> Makers = new(
+    private static readonly Dictionary<string, Func<string>> s_makers = new(
         [
             .. ApiPages.Packages.Keys.Select(static package => KeyValuePair.Create($"api/{package}.md", () => ApiPages.Write(package))),
             .. ApiPages.CoreParts.Select(static part => KeyValuePair.Create($"api/{part}.md", () => ApiPages.WritePart(part))),
@@ -24,7 +24,7 @@ public class ReferenceTests
         ["metrics.md"] = MetricsPage.Write,
     };
 
-    public static TheoryData<string> Pages => [.. Makers.Keys];
+    public static TheoryData<string> Pages => [.. s_makers.Keys];
 
     [Fact]
     public void Every_project_with_public_types_has_a_page()
@@ -38,8 +38,8 @@ public class ReferenceTests
     [MemberData(nameof(Pages))]
     public void The_page_is_what_the_programs_have(string page)
     {
-        var path = Path.Combine(Folder, page);
-var text = Makers[page]();
+        var path = Path.Combine(s_folder, page);
+var text = s_makers[page]();
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_APPROVE") == "1")
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!); // A page lies in a folder.

@@ -6,8 +6,8 @@ namespace FlameEdge.Reference.Tests;
 /// <remarks>The first paragraph of a key's description stands in the table, the others below it.</remarks>
 internal sealed class SchemaPage(JsonElement schema)
 {
-    private readonly JsonElement elements = schema.TryGetProperty("$defs", out var defs) ? defs : default;
-    private readonly Dictionary<string, string> headings = new(StringComparer.Ordinal);
+    private readonly JsonElement _elements = schema.TryGetProperty("$defs", out var defs) ? defs : default;
+    private readonly Dictionary<string, string> _headings = new(StringComparer.Ordinal);
 
     /// <summary>Writes an element and all that it refers to.</summary>
     /// <param name="page">Takes the sections.</param>
@@ -56,14 +56,14 @@ internal sealed class SchemaPage(JsonElement schema)
     /// <summary>Every element gets its heading from the shortest way to it, such as <c>topology.roles.needs</c>.</summary>
     private void Name(string root, string heading)
     {
-        headings[root] = heading;
+        _headings[root] = heading;
         var open = new Queue<(string Element, string Path)>([(root, string.Empty)]);
         while (open.TryDequeue(out var at))
         {
-            foreach (var key in elements.GetProperty(at.Element).GetProperty("properties").EnumerateObject())
+            foreach (var key in _elements.GetProperty(at.Element).GetProperty("properties").EnumerateObject())
             {
                 var path = at.Path.Length == 0 ? key.Name : $"{at.Path}.{key.Name}";
-                foreach (var element in ElementsIn(key.Value).Where(element => headings.TryAdd(element, path)))
+                foreach (var element in ElementsIn(key.Value).Where(element => _headings.TryAdd(element, path)))
                 {
                     open.Enqueue((element, path));
                 }
@@ -78,8 +78,8 @@ internal sealed class SchemaPage(JsonElement schema)
             return;
         }
 
-        var element = elements.GetProperty(name);
-        page.Heading(2, headings[name]);
+        var element = _elements.GetProperty(name);
+        page.Heading(2, _headings[name]);
         page.Paragraph(Paragraphs(element)[0]);
         WriteKeys(page, element);
         if (element.TryGetProperty("examples", out var examples))
@@ -90,7 +90,7 @@ internal sealed class SchemaPage(JsonElement schema)
         foreach (var key in element.GetProperty("properties").EnumerateObject())
         {
             string[] below = [.. path, key.Name];
-            foreach (var next in ElementsIn(key.Value).Where(next => headings[next] == string.Join('.', below)))
+            foreach (var next in ElementsIn(key.Value).Where(next => _headings[next] == string.Join('.', below)))
             {
                 Write(page, next, written, below);
             }
@@ -103,7 +103,7 @@ internal sealed class SchemaPage(JsonElement schema)
         if (value.TryGetProperty("$ref", out var reference))
         {
             var name = NameOf(reference);
-            return elements.GetProperty(name).TryGetProperty("properties", out _) ? [name] : [];
+            return _elements.GetProperty(name).TryGetProperty("properties", out _) ? [name] : [];
         }
 
         return value.TryGetProperty("anyOf", out var choices) ? choices.EnumerateArray().SelectMany(ElementsIn)
@@ -117,9 +117,9 @@ internal sealed class SchemaPage(JsonElement schema)
         if (value.TryGetProperty("$ref", out var reference))
         {
             var name = NameOf(reference);
-var element = elements.GetProperty(NameOf(reference));
+var element = _elements.GetProperty(NameOf(reference));
             return name == "parameter" ? string.Empty
-                : headings.TryGetValue(name, out var heading) ? $"[mapping]({Markdown.Anchor(heading)})"
+                : _headings.TryGetValue(name, out var heading) ? $"[mapping]({Markdown.Anchor(heading)})"
                 : element.TryGetProperty("title", out var title) ? title.GetString()! // It is a text.
                 : TypeOf(element);
         }
@@ -150,7 +150,7 @@ var element = elements.GetProperty(NameOf(reference));
             "integer" => $"whole number{Range(value)}",
             "number" => $"number{Range(value)}",
             "boolean" => "`true` or `false`",
-            "array" => ElementsIn(value).FirstOrDefault() is { } element ? $"[list]({Markdown.Anchor(headings[element])})" : "list",
+            "array" => ElementsIn(value).FirstOrDefault() is { } element ? $"[list]({Markdown.Anchor(_headings[element])})" : "list",
             _ => "mapping",
         };
     }

@@ -17,19 +17,19 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>Every topic, in the order of the page. Topic texts come from <see cref="TopicScheme"/>, and what is retained from the topics themselves.</summary>
 internal static class TopicList
 {
-    private static readonly TopicScheme Scheme = new("flameedge");
-    private static readonly AgentId Agent = new("{agent}");
+    private static readonly TopicScheme s_scheme = new("flameedge");
+    private static readonly AgentId s_agent = new("{agent}");
 
     /// <summary>Topics of agents, controllers and operators.</summary>
     public static IReadOnlyList<TopicEntry> Fleet { get; } =
     [
-        OfFleet(Agent, BulletinKind.Alive, "the agent; the broker, if the connection breaks", "all programs", ("Life sign", typeof(AliveNote))),
-        OfFleet(Agent, BulletinKind.Birth, "the agent", "controller, operators", ("Agent", typeof(AgentBirth))),
-        OfFleet(Agent, BulletinKind.State, "the agent; the broker, if the connection breaks", "controller, operators", ("Agent state", typeof(AgentState))),
-        OfFleet(Agent, BulletinKind.Metrics, "the agent", "controller, operators", ("Agent metrics", typeof(AgentMetrics))),
-        OfFleet(Agent, BulletinKind.Event, "the agent", "controller, operators", ("Agent event", typeof(AgentEvent))),
-        OfFleet(Agent, BulletinKind.Task, "the controller", "the agent", ("Task", typeof(AgentTask))),
-        OfFleet(Agent, BulletinKind.Config, "operators", "the agent") with { Text = "[keys of its configuration](configuration.md#agent)" },
+        OfFleet(s_agent, BulletinKind.Alive, "the agent; the broker, if the connection breaks", "all programs", ("Life sign", typeof(AliveNote))),
+        OfFleet(s_agent, BulletinKind.Birth, "the agent", "controller, operators", ("Agent", typeof(AgentBirth))),
+        OfFleet(s_agent, BulletinKind.State, "the agent; the broker, if the connection breaks", "controller, operators", ("Agent state", typeof(AgentState))),
+        OfFleet(s_agent, BulletinKind.Metrics, "the agent", "controller, operators", ("Agent metrics", typeof(AgentMetrics))),
+        OfFleet(s_agent, BulletinKind.Event, "the agent", "controller, operators", ("Agent event", typeof(AgentEvent))),
+        OfFleet(s_agent, BulletinKind.Task, "the controller", "the agent", ("Task", typeof(AgentTask))),
+        OfFleet(s_agent, BulletinKind.Config, "operators", "the agent") with { Text = "[keys of its configuration](configuration.md#agent)" },
         OfFleet(new("{controller}"), BulletinKind.Birth, "the controller", "agents, other controllers, operators", ("Controller", typeof(ControllerBirth))),
         OfFleet(new("{controller}"), BulletinKind.Config, "operators", "the controller", ("Controller configuration", typeof(ControllerConfig))),
         OfFleet(new("{controller}"), BulletinKind.Event, "the controller", "operators, the controller", ("Names", typeof(FleetListing))) with { Text = "also `echo` and `session`, with which the controller tests its own connection" },
@@ -55,11 +55,11 @@ internal static class TopicList
         OfJob(new("{controller}"), BulletinKind.Spec, "the controller", "operators", ("Job", typeof(JobSummary))),
         OfJob(new("{controller}"), BulletinKind.State, "the controller", "operators", ("Job state", typeof(JobStatus))),
         OfJob(new("{controller}"), BulletinKind.Event, "the controller", "operators", ("Job event", typeof(JobEvent))),
-        OfJob(Agent, BulletinKind.Spec, "the top aggregator of a job without a controller", "operators", ("Job of a run", typeof(SpecNotice))),
-        OfJob(Agent, BulletinKind.State, "the top aggregator", "controller, operators", ("State of a run", typeof(StateNotice))),
-        OfJob(Agent, BulletinKind.Round, "the top aggregator", "controller, operators", ("Round", typeof(RoundNotice))),
+        OfJob(s_agent, BulletinKind.Spec, "the top aggregator of a job without a controller", "operators", ("Job of a run", typeof(SpecNotice))),
+        OfJob(s_agent, BulletinKind.State, "the top aggregator", "controller, operators", ("State of a run", typeof(StateNotice))),
+        OfJob(s_agent, BulletinKind.Round, "the top aggregator", "controller, operators", ("Round", typeof(RoundNotice))),
         OfJob(
-            Agent,
+            s_agent,
             BulletinKind.Event,
             "the agent of a worker",
             "operators",
@@ -90,9 +90,9 @@ internal static class TopicList
     /// <summary>Topics between the workers of a job.</summary>
     public static IReadOnlyList<TopicEntry> Channels { get; } =
     [
-        new(Scheme.Here(Endpoint("{channel}"), Agent, new("{worker}")), IsRetained: true, "the agent of a worker", "workers on the channel", ("Presence", typeof(HereNote))),
-        new(Scheme.Data(Endpoint("{channel}"), to: null), IsRetained: false, "the agent of a worker", "a worker, or all workers of a role") { Text = "binary: [protocol.md](../protocol.md)" },
-        new(Scheme.Data(Endpoint("spec"), to: null), IsRetained: false, "controller, agents, operators", "the others", ("Job document", typeof(JobDocument)), ("Checkpoint", typeof(CheckpointNote))) { Text = "files, in the same form" },
+        new(s_scheme.Here(Endpoint("{channel}"), s_agent, new("{worker}")), IsRetained: true, "the agent of a worker", "workers on the channel", ("Presence", typeof(HereNote))),
+        new(s_scheme.Data(Endpoint("{channel}"), to: null), IsRetained: false, "the agent of a worker", "a worker, or all workers of a role") { Text = "binary: [protocol.md](../protocol.md)" },
+        new(s_scheme.Data(Endpoint("spec"), to: null), IsRetained: false, "controller, agents, operators", "the others", ("Job document", typeof(JobDocument)), ("Checkpoint", typeof(CheckpointNote))) { Text = "files, in the same form" },
     ];
 
     /// <summary>All of them.</summary>
@@ -104,7 +104,7 @@ internal static class TopicList
         Channel = new(channel),
         Group = new("{group}"),
         Self = new("{worker}"),
-        Agent = Agent,
+        Agent = s_agent,
         Role = new("{role}"),
         OtherRole = new("{to}"),
         Placement = new Dictionary<WorkerId, AgentId>(),
@@ -115,11 +115,11 @@ internal static class TopicList
 
     private static TopicEntry OfJob(AgentId agent, BulletinKind kind, string from, string to, params (string Heading, Type Type)[] payloads) => Of(BulletinTopic.OfJob(new("{job}"), agent, kind), from, to, payloads);
 
-    private static TopicEntry Of(BulletinTopic topic, string from, string to, (string Heading, Type Type)[] payloads) => new(Scheme.Notice(topic), topic.IsRetained, from, to, payloads);
+    private static TopicEntry Of(BulletinTopic topic, string from, string to, (string Heading, Type Type)[] payloads) => new(s_scheme.Notice(topic), topic.IsRetained, from, to, payloads);
 
     private static TopicEntry OfLive(LiveKind kind, string from, string to, params (string Heading, Type Type)[] payloads)
     {
-        var topic = new LiveTopic(Agent, "{dataset}", "{device}", kind);
-        return new(Scheme.Live(topic), topic.IsRetained, from, to, payloads);
+        var topic = new LiveTopic(s_agent, "{dataset}", "{device}", kind);
+        return new(s_scheme.Live(topic), topic.IsRetained, from, to, payloads);
     }
 }

@@ -13,14 +13,14 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>No topic and no message is missing on the page of topics; fields cannot be, because the page is made of the types.</summary>
 public class TopicTests
 {
-    private static readonly TopicScheme Scheme = new("flameedge");
-    private static readonly AgentId Agent = new("{agent}");
+    private static readonly TopicScheme s_scheme = new("flameedge");
+    private static readonly AgentId s_agent = new("{agent}");
 
     [Fact]
     public void Every_topic_is_listed()
     {
-        var notices = Enum.GetValues<BulletinKind>().SelectMany(kind => new[] { Of(() => BulletinTopic.OfFleet(Agent, kind)), Of(() => BulletinTopic.OfJob(new("{job}"), Agent, kind)) }).OfType<string>();
-        var live = Enum.GetValues<LiveKind>().Select(kind => Scheme.Live(new(Agent, "{dataset}", "{device}", kind)));
+        var notices = Enum.GetValues<BulletinKind>().SelectMany(kind => new[] { Of(() => BulletinTopic.OfFleet(s_agent, kind)), Of(() => BulletinTopic.OfJob(new("{job}"), s_agent, kind)) }).OfType<string>();
+        var live = Enum.GetValues<LiveKind>().Select(kind => s_scheme.Live(new(s_agent, "{dataset}", "{device}", kind)));
 
         Assert.Empty(notices.Concat(live).Except(TopicList.All.Select(entry => entry.Topic.Replace("{controller}", "{agent}", StringComparison.Ordinal).Replace("{operator}", "{agent}", StringComparison.Ordinal))));
     }
@@ -44,7 +44,7 @@ public class TopicTests
     {
         try
         {
-            return Scheme.Notice(topic());
+            return s_scheme.Notice(topic());
         }
         catch (ArgumentException)
         {

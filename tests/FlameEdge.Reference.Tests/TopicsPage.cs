@@ -8,7 +8,7 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>topics.md: every topic, who sends and reads it, and the fields of its messages.</summary>
 internal static class TopicsPage
 {
-    private static readonly Dictionary<string, string> HistoryFields = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_historyFields = new(StringComparer.Ordinal)
     {
         ["id"] = "The mark that the command `history` had.",
         ["part"] = "Number of this message, from 1.",
@@ -22,7 +22,7 @@ internal static class TopicsPage
     };
 
     // The words of the field `event`; CanoeEvent has one class for all.
-    private static readonly (string Event, string Meaning, string Fields)[] CanoeEvents =
+    private static readonly (string Event, string Meaning, string Fields)[] s_canoeEvents =
     [
         ("drift", "The site has noticed a change in its data. Alarms less than 20 batches apart stand only in `events.jsonl`.", string.Empty),
         ("request", "The site asks for help.", "`request`, `classes`, `wholeModel`, `relative`, `reason`"),
@@ -61,7 +61,7 @@ internal static class TopicsPage
         WriteGroup(page, json, "Agents and controllers", TopicList.Fleet);
         WriteGroup(page, json, "Jobs", TopicList.Jobs);
         page.Paragraph("The field `event` of a Canoe event has one of these words:");
-        page.Table(["event", "meaning", "fields"], [.. CanoeEvents.Select(one => (string[])[$"`{one.Event}`", one.Meaning, one.Fields])]);
+        page.Table(["event", "meaning", "fields"], [.. s_canoeEvents.Select(one => (string[])[$"`{one.Event}`", one.Meaning, one.Fields])]);
         page.Paragraph("The `reason` of a `verdict` is one of these:");
         json.WriteWords(typeof(Refusal));
         WriteGroup(page, json, "Sensors", TopicList.Live);
@@ -94,7 +94,7 @@ internal static class TopicsPage
         var answer = HistoryParts.Of(
             "a1", ["vibration std"], [], [new(time, [0.41f], false)], [new() { Time = time }], ["bearing"], [new(time, time, "ok", 1)]);
         var fields = answer.SelectMany(static part => JsonNode.Parse(part)!.AsObject().Select(static field => field.Key)).Distinct(); // Each is an object.
-        page.Table(["field", "meaning"], [.. fields.Select(static field => (string[])[$"`{field}`", HistoryFields[field]])]);
+        page.Table(["field", "meaning"], [.. fields.Select(static field => (string[])[$"`{field}`", s_historyFields[field]])]);
         json.Write(typeof(LiveEarlierState), "History: states", 4);
         json.Write(typeof(LiveLabel), "History: labels", 4);
     }

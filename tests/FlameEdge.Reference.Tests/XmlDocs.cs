@@ -10,7 +10,7 @@ namespace FlameEdge.Reference.Tests;
 /// <param name="nameOf">How a mentioned member is written; its documentation id is given.</param>
 internal sealed partial class XmlDocs(Func<string, string> nameOf)
 {
-    private static readonly ConcurrentDictionary<Assembly, Dictionary<string, XElement>> Files = new();
+    private static readonly ConcurrentDictionary<Assembly, Dictionary<string, XElement>> s_files = new();
 
     /// <summary>The summary of a type.</summary>
     public string Summary(Type type) => Text(Find(type.Assembly, $"T:{XmlIds.Of(type)}")?.Element("summary"));
@@ -23,7 +23,7 @@ internal sealed partial class XmlDocs(Func<string, string> nameOf)
             ?? Find(type.Assembly, $"T:{XmlIds.Of(type)}")?.Elements("param").FirstOrDefault(parameter => parameter.Attribute("name")?.Value == member.Name));
     }
 
-    private static XElement? Find(Assembly assembly, string id) => Files.GetOrAdd(assembly, Read).GetValueOrDefault(id);
+    private static XElement? Find(Assembly assembly, string id) => s_files.GetOrAdd(assembly, Read).GetValueOrDefault(id);
 
     private static Dictionary<string, XElement> Read(Assembly assembly) => XDocument.Load(Path.ChangeExtension(assembly.Location, ".xml"), LoadOptions.PreserveWhitespace).Descendants("member")
         .ToDictionary(member => member.Attribute("name")!.Value, StringComparer.Ordinal); // The compiler names each.

@@ -16,7 +16,7 @@ public sealed class EchoEngine : IEngine
     private sealed class Trainer(int length) : ITrainer
     {
         // Noise of a prime length, repeated: cheap to write, and no codec finds a pattern in its blocks.
-        private readonly float[] noise = new float[65_521];
+        private readonly float[] _noise = new float[65_521];
 
         public ParameterLayout Layout { get; } = ParameterLayout.Of([("values", [length], ParameterKind.Trainable)]);
 
@@ -29,12 +29,12 @@ public sealed class EchoEngine : IEngine
 
         public void Save(Span<float> parameters)
         {
-            for (; parameters.Length > noise.Length; parameters = parameters[noise.Length..])
+            for (; parameters.Length > _noise.Length; parameters = parameters[_noise.Length..])
             {
-                noise.CopyTo(parameters);
+                _noise.CopyTo(parameters);
             }
 
-            noise.AsSpan(0, parameters.Length).CopyTo(parameters);
+            _noise.AsSpan(0, parameters.Length).CopyTo(parameters);
         }
 
         public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
@@ -53,7 +53,7 @@ public sealed class EchoEngine : IEngine
         private void Draw(ulong seed)
         {
             var random = new PortableRandom(seed);
-            foreach (ref var value in noise.AsSpan())
+            foreach (ref var value in _noise.AsSpan())
             {
                 value = (float)(random.NextDouble() - 0.5);
             }

@@ -11,42 +11,42 @@ namespace FlameEdge.RoundWorker;
 /// <param name="Backend">How its channels are carried: <c>mqtt</c> or <c>tcp</c>.</param>
 public sealed record RoundJob(long Bytes, int Trainers, int Groups, int Rounds, string Codec, string Backend = "mqtt")
 {
-    private static readonly RoleName Trainer = new("trainer");
-    private static readonly RoleName Middle = new("middle");
-    private static readonly RoleName Top = new("top");
-    private static readonly ChannelName Leaves = new("leaves");
-    private static readonly ChannelName Trunk = new("trunk");
+    private static readonly RoleName s_trainer = new("trainer");
+    private static readonly RoleName s_middle = new("middle");
+    private static readonly RoleName s_top = new("top");
+    private static readonly ChannelName s_leaves = new("leaves");
+    private static readonly ChannelName s_trunk = new("trunk");
 
     /// <summary>Bytes that one round moves over the loopback: the model to the broker, from it to everybody below, the updates up to it and on; a tier more where there are groups.
     /// Straight from agent to agent each model and each update moves once.</summary>
     public long NeededBytes => Backend == "tcp" ? Bytes * 2 * (Trainers + Groups) : Bytes * (Groups == 0 ? 1 + (3L * Trainers) : 1 + (3L * Groups) + Groups + (3L * Trainers));
 
     /// <summary>The aggregator above all others.</summary>
-    public static WorkerId TopWorker => WorkerId.Of(Top, 0);
+    public static WorkerId TopWorker => WorkerId.Of(s_top, 0);
 
     /// <summary>The middle aggregator at <paramref name="index"/>.</summary>
-    public static WorkerId MiddleWorker(int index) => WorkerId.Of(Middle, index);
+    public static WorkerId MiddleWorker(int index) => WorkerId.Of(s_middle, index);
 
     /// <summary>The trainer at <paramref name="index"/>.</summary>
-    public static WorkerId TrainerWorker(int index) => WorkerId.Of(Trainer, index);
+    public static WorkerId TrainerWorker(int index) => WorkerId.Of(s_trainer, index);
 
     /// <summary>The same plan in every process that is told the same.</summary>
     public JobPlan Plan()
     {
-        var trunk = Groups == 0 ? Leaves : Trunk;
-        List<RoleSpec> roles = [Role(Top, "aggregator", false), Role(Trainer, "trainer", true)];
-        List<ChannelSpec> channels = [Channel(Leaves, Trainer, Groups == 0 ? Top : Middle)];
-        List<WorkerPlan> workers = [new() { Id = TopWorker, Role = Top, Groups = In((trunk, 0)) }];
+        var trunk = Groups == 0 ? s_leaves : s_trunk;
+        List<RoleSpec> roles = [Role(s_top, "aggregator", false), Role(s_trainer, "trainer", true)];
+        List<ChannelSpec> channels = [Channel(s_leaves, s_trainer, Groups == 0 ? s_top : s_middle)];
+        List<WorkerPlan> workers = [new() { Id = TopWorker, Role = s_top, Groups = In((trunk, 0)) }];
         if (Groups > 0)
         {
-            roles.Add(Role(Middle, "middle-aggregator", false));
-            channels.Add(Channel(Trunk, Middle, Top));
-            workers.AddRange(Enumerable.Range(0, Groups).Select(group => new WorkerPlan { Id = MiddleWorker(group), Role = Middle, Groups = In((Leaves, group), (Trunk, 0)) }));
+            roles.Add(Role(s_middle, "middle-aggregator", false));
+            channels.Add(Channel(s_trunk, s_middle, s_top));
+            workers.AddRange(Enumerable.Range(0, Groups).Select(group => new WorkerPlan { Id = MiddleWorker(group), Role = s_middle, Groups = In((s_leaves, group), (s_trunk, 0)) }));
         }
 
         workers.AddRange(Enumerable.Range(0, Trainers).Select(index => new WorkerPlan
         {
-            Id = TrainerWorker(index), Role = Trainer, Dataset = Data(index), Groups = In((Leaves, Groups == 0 ? 0 : index % Groups)),
+            Id = TrainerWorker(index), Role = s_trainer, Dataset = Data(index), Groups = In((s_leaves, Groups == 0 ? 0 : index % Groups)),
         }));
         return new JobPlan(Spec(roles, channels), workers);
     }

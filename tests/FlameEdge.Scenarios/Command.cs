@@ -8,7 +8,7 @@ namespace FlameEdge.Scenarios;
 /// <summary>The real command line, called in the test's process.</summary>
 internal static class Command
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_longest = TimeSpan.FromMinutes(5);
 
     /// <summary>True where tests shall take their long form: <c>FLAMEEDGE_LONG=1</c>.</summary>
     public static bool IsLong { get; } = Environment.GetEnvironmentVariable("FLAMEEDGE_LONG") == "1";
@@ -34,7 +34,7 @@ internal static class Command
         using var output = new StringWriter();
         using var error = new StringWriter();
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(Longest);
+        bound.CancelAfter(s_longest);
         var code = await FlameEdgeHost.RunAsync(arguments, roles: null, engines: null, TextWriter.Synchronized(output), TextWriter.Synchronized(error), bound.Token);
         return (code, output.ToString(), error.ToString());
     }

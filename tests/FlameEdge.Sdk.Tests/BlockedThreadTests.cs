@@ -5,7 +5,7 @@ namespace FlameEdge.Sdk.Tests;
 /// <summary>What a program with a user interface does that blocks its only thread: that thread then runs nothing that is posted to it.</summary>
 public class BlockedThreadTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
 
     [Fact]
     public void A_job_ends_while_the_thread_of_a_user_interface_waits_for_it() => Wait(static () =>
@@ -41,7 +41,7 @@ public class BlockedThreadTests
         }) { IsBackground = true };
         thread.Start();
 
-        Assert.True(thread.Join(Patience), "the library waits for the thread that waits for it");
+        Assert.True(thread.Join(s_patience), "the library waits for the thread that waits for it");
         Assert.Null(fault);
     }
 

@@ -13,15 +13,15 @@ namespace FlameEdge.Sdk.Tests;
 public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     private const string Sensors = """[{"name":"pumps","filter":"plant/+/flow","deviceLevel":1,"fields":["flow"],"classes":["tight","leaky"],"window":{"samples":1},"features":["mean"]}]""";
-    private static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset s_noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
     public async Task Eight_lines_watch_a_fleet_and_answer_a_question()
     {
         await using var line = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("line-1"));
         var topic = new LiveTopic(new("line-1"), "presses", "press-1", LiveKind.State);
-        await line.Live.PostAsync(topic, JsonSerializer.SerializeToUtf8Bytes(new LiveState { Device = "Press [1]", Class = "normal", Since = Noon }, LiveJson.Default.LiveState), default);
-        await line.Live.PostAsync(topic with { Kind = LiveKind.Question }, JsonSerializer.SerializeToUtf8Bytes(new LiveQuestion("w81", Noon, "worn", 0.5, ["normal", "worn"], []), LiveJson.Default.LiveQuestion), default);
+        await line.Live.PostAsync(topic, JsonSerializer.SerializeToUtf8Bytes(new LiveState { Device = "Press [1]", Class = "normal", Since = s_noon }, LiveJson.Default.LiveState), default);
+        await line.Live.PostAsync(topic with { Kind = LiveKind.Question }, JsonSerializer.SerializeToUtf8Bytes(new LiveQuestion("w81", s_noon, "worn", 0.5, ["normal", "worn"], []), LiveJson.Default.LiveQuestion), default);
         var answer = FirstAsync(line, LiveKind.Answer);
 
         await using var client = new FlameEdgeClient(fleet.Url);
@@ -77,7 +77,7 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
     public async Task A_history_in_several_messages_is_put_together()
     {
         await using var line = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("line-2"));
-        var device = new LiveDevice { Agent = "line-2", Dataset = "presses", Id = "press-1", State = new() { Device = "press-1", Since = Noon } };
+        var device = new LiveDevice { Agent = "line-2", Dataset = "presses", Id = "press-1", State = new() { Device = "press-1", Since = s_noon } };
         var answering = AnswerAsync();
         await using var client = new FlameEdgeClient(fleet.Url);
 
@@ -88,11 +88,11 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
         }
 
         await answering;
-        Assert.Equal([Noon, Noon.AddMinutes(1), Noon.AddMinutes(2)], windows.Select(static window => window.Time));
+        Assert.Equal([s_noon, s_noon.AddMinutes(1), s_noon.AddMinutes(2)], windows.Select(static window => window.Time));
         Assert.Equal([20.5, 21, double.NaN], windows.Select(static window => window.Values["heat mean"]));
         Assert.Equal([1, 2, 3], windows.Select(static window => window.Values["flow mean"]));
         Assert.Equal([KeyValuePair.Create("heat mean", (18.0, 25.0))], windows[0].Usual);
-        Assert.Equal([new LiveEarlierState { Time = Noon, Class = "worn" }, new() { Time = Noon.AddMinutes(1), Silent = true }], windows[0].States);
+        Assert.Equal([new LiveEarlierState { Time = s_noon, Class = "worn" }, new() { Time = s_noon.AddMinutes(1), Silent = true }], windows[0].States);
         Assert.Equal(["fine", "worn"], windows[0].Classes);
 
         // As docs/reference/topics.md describes it, the last message first.
@@ -115,7 +115,7 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
     public async Task An_agent_that_is_not_there_has_no_history()
     {
         await using var client = new FlameEdgeClient(new FlameEdgeClientOptions { Mqtt = { Broker = new(fleet.Url) }, Timeout = TimeSpan.FromSeconds(1) });
-        var device = new LiveDevice { Agent = "nobody", Dataset = "pumps", Id = "pump-1", State = new() { Device = "pump-1", Since = Noon } };
+        var device = new LiveDevice { Agent = "nobody", Dataset = "pumps", Id = "pump-1", State = new() { Device = "pump-1", Since = s_noon } };
 
         var error = await Assert.ThrowsAsync<ChannelException>(async () => await client.ReadHistoryAsync(device, TimeSpan.FromHours(1)).GetAsyncEnumerator().MoveNextAsync());
 
@@ -156,7 +156,7 @@ var options = new MqttOptions { Broker = broker.Uri, ReconnectAfter = TimeSpan.F
         await devices.DisposeAsync();
         await broker.DisposeAsync();
 
-        Task PostAsync(string name) => line.Live.PostAsync(new(new("line-1"), "presses", "press-1", LiveKind.State), JsonSerializer.SerializeToUtf8Bytes(new LiveState { Device = "press-1", Class = name, Since = Noon }, LiveJson.Default.LiveState), default);
+        Task PostAsync(string name) => line.Live.PostAsync(new(new("line-1"), "presses", "press-1", LiveKind.State), JsonSerializer.SerializeToUtf8Bytes(new LiveState { Device = "press-1", Class = name, Since = s_noon }, LiveJson.Default.LiveState), default);
     }
 
     // A monitor that has just started may not listen yet, and commands are not kept for it.

@@ -8,9 +8,9 @@ namespace FlameEdge.Sdk.Tests;
 /// <summary>What a program gets from a run, and what the run leaves.</summary>
 public sealed class JobTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task A_run_without_a_broker_learns_the_same_model_as_one_over_a_broker()
@@ -31,8 +31,8 @@ public sealed class JobTests : IDisposable
     {
         var token = TestContext.Current.CancellationToken;
         var rows = Enumerable.Range(0, 100).Select(static row => $"{row % 7},{row % 2},{(row % 2 == 0 ? "worn" : "ok")}");
-        await File.WriteAllLinesAsync(folder["press.csv"], rows.Prepend("level,repair,state"), token);
-        await File.WriteAllTextAsync(folder["job.yaml"], """
+        await File.WriteAllLinesAsync(_folder["press.csv"], rows.Prepend("level,repair,state"), token);
+        await File.WriteAllTextAsync(_folder["job.yaml"], """
             job: press
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
@@ -41,7 +41,7 @@ public sealed class JobTests : IDisposable
             model: { kind: trees, trees: 5, depth: 2 }
             """, token);
 
-        using var result = await FlameEdgeJob.RunAsync(folder["job.yaml"], cancellationToken: token);
+        using var result = await FlameEdgeJob.RunAsync(_folder["job.yaml"], cancellationToken: token);
 
         Assert.Equal(["the score is of only 20 rows and may be chance: score at least 30"], result.Doubts);
         Assert.Equal(new FeatureShare("repair", 1), result.Importance[0]);
@@ -53,7 +53,7 @@ public sealed class JobTests : IDisposable
         using var stop = new CancellationTokenSource();
         var seen = new List<int>();
         var options = Short();
-        options.Folder = folder.Path;
+        options.Folder = _folder.Path;
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => FlameEdgeJob.RunAsync(Presses.Folder, options, new Each(round =>
         {
@@ -79,11 +79,11 @@ public sealed class JobTests : IDisposable
     {
         var result = await FlameEdgeJob.RunAsync(Presses.Folder, Short());
         Assert.True(File.Exists(Path.Combine(result.Folder, "result.json")));
-        result.Model.Save(folder["model.onnx"]);
+        result.Model.Save(_folder["model.onnx"]);
         result.Dispose();
 
         Assert.False(Directory.Exists(result.Folder));
-        using var model = FlameEdgeModel.Open(folder["model.onnx"]);
+        using var model = FlameEdgeModel.Open(_folder["model.onnx"]);
         Assert.Equal(["normal", "oil leak", "overheating", "worn bearing"], model.Classes.Order(StringComparer.Ordinal));
     }
 
@@ -115,7 +115,7 @@ public sealed class JobTests : IDisposable
     {
         await Assert.ThrowsAsync<ArgumentException>("path", () => FlameEdgeJob.RunAsync(""));
         Assert.Throws<ArgumentException>("files", () => FlameEdgeJob.FromCsv([], "state"));
-        Assert.Contains("none.csv", Assert.Throws<ArgumentException>("files", () => FlameEdgeJob.FromCsv([folder["none.csv"]], "state")).Message, StringComparison.Ordinal);
+        Assert.Contains("none.csv", Assert.Throws<ArgumentException>("files", () => FlameEdgeJob.FromCsv([_folder["none.csv"]], "state")).Message, StringComparison.Ordinal);
         Assert.Throws<ArgumentOutOfRangeException>("rounds", () => FlameEdgeJob.FromCsv(Presses.Files, "state", 0));
         Assert.Contains("trainer_0", (await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer-0" } }))).Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer_0" } }));
@@ -128,9 +128,9 @@ public sealed class JobTests : IDisposable
     [Fact]
     public async Task A_job_that_cannot_run_is_refused_with_every_reason()
     {
-        File.WriteAllText(folder["job.yaml"], "job: odd\nrounds: { count: none }\n");
+        File.WriteAllText(_folder["job.yaml"], "job: odd\nrounds: { count: none }\n");
 
-        var refusal = (await Assert.ThrowsAsync<TopologyException>(() => FlameEdgeJob.RunAsync(folder.Path))).Message;
+        var refusal = (await Assert.ThrowsAsync<TopologyException>(() => FlameEdgeJob.RunAsync(_folder.Path))).Message;
 
         Assert.Contains("job.yaml:2", refusal, StringComparison.Ordinal);
         Assert.Contains("topology is missing", refusal, StringComparison.Ordinal);
@@ -139,8 +139,8 @@ public sealed class JobTests : IDisposable
     [Fact]
     public async Task A_job_without_a_quorum_fails()
     {
-        File.WriteAllText(folder["press-1.csv"], "a,state\n1,x\n2,y\n");
-        var job = FlameEdgeJob.FromCsv([folder["press-1.csv"]], "nothing");
+        File.WriteAllText(_folder["press-1.csv"], "a,state\n1,x\n2,y\n");
+        var job = FlameEdgeJob.FromCsv([_folder["press-1.csv"]], "nothing");
 
         var error = await Assert.ThrowsAnyAsync<FlameEdgeException>(() => FlameEdgeJob.RunAsync(job));
 

@@ -6,14 +6,14 @@ namespace FlameEdge.Sdk.Tests;
 /// <summary>Predicting with a learned model.</summary>
 public sealed class ModelTests(LearnedPresses learned) : IClassFixture<LearnedPresses>
 {
-    private static readonly Dictionary<string, object?> Row = new(StringComparer.Ordinal) { ["temperature"] = 78.2, ["vibration"] = 2.3f, ["pressure"] = 146, ["current"] = "36" };
+    private static readonly Dictionary<string, object?> s_row = new(StringComparer.Ordinal) { ["temperature"] = 78.2, ["vibration"] = 2.3f, ["pressure"] = 146, ["current"] = "36" };
 
     private FlameEdgeModel Model => learned.Result.Model;
 
     [Fact]
     public void A_prediction_has_the_probability_of_each_class()
     {
-        var found = Model.Predict(Row);
+        var found = Model.Predict(s_row);
 
         Assert.Equal("overheating", found.Class);
         Assert.Equal(Model.Classes.Count, found.Probabilities.Count);
@@ -57,7 +57,7 @@ public sealed class ModelTests(LearnedPresses learned) : IClassFixture<LearnedPr
         Assert.Contains("'current'", Assert.Throws<ArgumentException>("row", () => Model.Predict(Without("current"))).Message, StringComparison.Ordinal);
         Assert.Contains("'pressure'", Assert.Throws<ArgumentException>(() => Model.Predict(With("pressure", "high"))).Message, StringComparison.Ordinal);
         Assert.NotNull(Model.Predict(With("pressure", null)).Class); // The mean stands in for it.
-        Assert.Equal(Model.Predict(Row).Class, Model.Predict(Row.ToDictionary(static value => value.Key.ToUpperInvariant(), static value => value.Value)).Class);
+        Assert.Equal(Model.Predict(s_row).Class, Model.Predict(s_row.ToDictionary(static value => value.Key.ToUpperInvariant(), static value => value.Value)).Class);
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public sealed class ModelTests(LearnedPresses learned) : IClassFixture<LearnedPr
         Assert.InRange(errors.Average(), 0, measured.Average() / 5);
     }
 
-    private static Dictionary<string, object?> With(string column, object? value) => new(Row, StringComparer.Ordinal) { [column] = value };
+    private static Dictionary<string, object?> With(string column, object? value) => new(s_row, StringComparer.Ordinal) { [column] = value };
 
     private static Dictionary<string, object?> Without(string column)
     {

@@ -49,9 +49,9 @@ public class UserCodeTests
 
     private sealed class Cautious(RoleContext context, string step) : SynchronousTrainer(context)
     {
-        private readonly double maxNorm = double.Parse(context.Role.Settings["maxNorm"], CultureInfo.InvariantCulture);
+        private readonly double _maxNorm = double.Parse(context.Role.Settings["maxNorm"], CultureInfo.InvariantCulture);
 
-        public override Step Compose() => ((Chain)base.Compose()).InsertAfter(step, new Tasklet("clip", _ => Task.FromResult(maxNorm)));
+        public override Step Compose() => ((Chain)base.Compose()).InsertAfter(step, new Tasklet("clip", _ => Task.FromResult(_maxNorm)));
     }
 
     private sealed class Nobody : ISelector

@@ -6,29 +6,29 @@ namespace FlameEdge.Testing;
 public static class NativeAgent
 {
     // Two minutes of a processor, which many tests share.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(25);
-    private static readonly string? Folder = Environment.GetEnvironmentVariable("FLAMEEDGE_NATIVE_AGENT") is { Length: > 0 } folder ? folder : null;
-    private static readonly Lazy<string?> Executable = new(Find);
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(25);
+    private static readonly string? s_folder = Environment.GetEnvironmentVariable("FLAMEEDGE_NATIVE_AGENT") is { Length: > 0 } folder ? folder : null;
+    private static readonly Lazy<string?> s_executable = new(Find);
 
     /// <summary>The executable, waited for where it is still being published; null where nobody publishes it.</summary>
-    public static string? Published => Executable.Value;
+    public static string? Published => s_executable.Value;
 
     /// <summary>What the publish printed. The file appears when it is over.</summary>
-    public static string Log => File.ReadAllText($"{Folder}.log");
+    public static string Log => File.ReadAllText($"{s_folder}.log");
 
     private static string? Find()
     {
-        if (Folder is null)
+        if (s_folder is null)
         {
             return null;
         }
 
-        if (!SpinWait.SpinUntil(() => File.Exists($"{Folder}.log"), Patience))
+        if (!SpinWait.SpinUntil(() => File.Exists($"{s_folder}.log"), s_patience))
         {
-            throw new TimeoutException($"{Folder} has not been published within {Patience}");
+            throw new TimeoutException($"{s_folder} has not been published within {s_patience}");
         }
 
-        var program = Path.Combine(Folder, "flame-edge-agent");
+        var program = Path.Combine(s_folder, "flame-edge-agent");
         return File.Exists(program) ? program : throw new InvalidOperationException($"the publish of the agent failed:\n{Log}");
     }
 }

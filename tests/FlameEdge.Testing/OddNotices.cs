@@ -6,14 +6,14 @@ namespace FlameEdge.Testing;
 /// <summary>A notice with each of its values replaced, one at a time, by what no program of ours writes.</summary>
 public static partial class OddNotices
 {
-    private static readonly string[] Values = ["null", "[null]", """{"a":null}""", "[]", "{}", "-1", "9223372036854775807", "-9223372036854775808", "2147483647", "1e999", "0.5", "true", "\"\"", "\"../a\"", "[[[[]]]]"];
+    private static readonly string[] s_values = ["null", "[null]", """{"a":null}""", "[]", "{}", "-1", "9223372036854775807", "-9223372036854775808", "2147483647", "1e999", "0.5", "true", "\"\"", "\"../a\"", "[[[[]]]]"];
 
     /// <summary>All of them, and the notice without each of its keys, or with one twice.</summary>
     public static IEnumerable<string> Of(string json)
     {
         foreach (var place in PlacesOf(JsonNode.Parse(json)!, []))
         {
-            foreach (var value in Values.Select(text => JsonNode.Parse(text)))
+            foreach (var value in s_values.Select(text => JsonNode.Parse(text)))
             {
                 yield return With(json, place, (parent, key) => Put(parent, key, value?.DeepClone()));
             }

@@ -7,21 +7,21 @@ namespace FlameEdge.Testing;
 /// <summary>Keeps what workers tell, for a test to look at.</summary>
 public sealed class RecordingObserver : IJobObserver
 {
-    private readonly Lock gate = new();
-    private readonly List<string> lines = [];
-    private readonly List<RoundResult> rounds = [];
-    private readonly List<RoundResult> scored = [];
-    private readonly Dictionary<string, PersonalModel> personal = [];
-    private readonly List<(WorkerId Worker, JobEvent Event)> events = [];
+    private readonly Lock _gate = new();
+    private readonly List<string> _lines = [];
+    private readonly List<RoundResult> _rounds = [];
+    private readonly List<RoundResult> _scored = [];
+    private readonly Dictionary<string, PersonalModel> _personal = [];
+    private readonly List<(WorkerId Worker, JobEvent Event)> _events = [];
 
     /// <summary>What roles told, in order.</summary>
     public IReadOnlyList<(WorkerId Worker, JobEvent Event)> Events
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. events];
+                return [.. _events];
             }
         }
     }
@@ -31,9 +31,9 @@ public sealed class RecordingObserver : IJobObserver
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. lines];
+                return [.. _lines];
             }
         }
     }
@@ -46,9 +46,9 @@ public sealed class RecordingObserver : IJobObserver
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return new Dictionary<string, PersonalModel>(personal);
+                return new Dictionary<string, PersonalModel>(_personal);
             }
         }
     }
@@ -61,9 +61,9 @@ public sealed class RecordingObserver : IJobObserver
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. rounds];
+                return [.. _rounds];
             }
         }
     }
@@ -71,9 +71,9 @@ public sealed class RecordingObserver : IJobObserver
     /// <inheritdoc/>
     public void Say(WorkerId worker, string line)
     {
-        lock (gate)
+        lock (_gate)
         {
-            lines.Add(line);
+            _lines.Add(line);
         }
     }
 
@@ -83,9 +83,9 @@ public sealed class RecordingObserver : IJobObserver
     /// <inheritdoc/>
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
-        lock (gate)
+        lock (_gate)
         {
-            rounds.Add(round);
+            _rounds.Add(round);
         }
 
         OnRound?.Invoke(round);
@@ -96,9 +96,9 @@ public sealed class RecordingObserver : IJobObserver
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. scored];
+                return [.. _scored];
             }
         }
     }
@@ -106,9 +106,9 @@ public sealed class RecordingObserver : IJobObserver
     /// <inheritdoc/>
     public void RoundScored(WorkerId worker, RoundResult round)
     {
-        lock (gate)
+        lock (_gate)
         {
-            scored.Add(round);
+            _scored.Add(round);
         }
     }
 
@@ -121,18 +121,18 @@ public sealed class RecordingObserver : IJobObserver
     /// <inheritdoc/>
     public void Happened(WorkerId worker, JobEvent happened)
     {
-        lock (gate)
+        lock (_gate)
         {
-            events.Add((worker, happened));
+            _events.Add((worker, happened));
         }
     }
 
     /// <inheritdoc/>
     public void PersonalModelEnded(WorkerId worker, PersonalModel end)
     {
-        lock (gate)
+        lock (_gate)
         {
-            personal[worker.Value] = end;
+            _personal[worker.Value] = end;
         }
     }
 

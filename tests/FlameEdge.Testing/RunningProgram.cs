@@ -11,20 +11,20 @@ public sealed class RunningProgram : IAsyncDisposable
     /// <summary>What a shell calls death by SIGKILL.</summary>
     public const int Killed = 128 + 9;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
-    private static readonly string DotNet = Environment.ProcessPath is { } host && Path.GetFileNameWithoutExtension(host) == "dotnet" ? host : "dotnet";
-    private readonly Process process;
-    private readonly Action<string>? said;
-    private readonly StringBuilder output = new();
-    private readonly StringBuilder error = new();
-    private readonly Lock gate = new();
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
+    private static readonly string s_dotNet = Environment.ProcessPath is { } host && Path.GetFileNameWithoutExtension(host) == "dotnet" ? host : "dotnet";
+    private readonly Process _process;
+    private readonly Action<string>? _said;
+    private readonly StringBuilder _output = new();
+    private readonly StringBuilder _error = new();
+    private readonly Lock _gate = new();
 
     private RunningProgram(Process process, Action<string>? said)
     {
-        this.process = process;
-        this.said = said;
-        process.OutputDataReceived += (_, line) => Keep(output, line.Data);
-        process.ErrorDataReceived += (_, line) => Keep(error, line.Data);
+        _process = process;
+        _said = said;
+        process.OutputDataReceived += (_, line) => Keep(_output, line.Data);
+        process.ErrorDataReceived += (_, line) => Keep(_error, line.Data);
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         Ended = process.WaitForExitAsync();
@@ -37,7 +37,7 @@ public sealed class RunningProgram : IAsyncDisposable
     public bool HasEnded => Ended.IsCompleted;
 
     /// <summary>Its exit code, once it has ended.</summary>
-    public int ExitCode => process.ExitCode;
+    public int ExitCode => _process.ExitCode;
 
     /// <summary>Starts a program.</summary>
     /// <param name="program">An executable, or an assembly (<c>.dll</c>) that <c>dotnet</c> runs.</param>
@@ -46,7 +46,7 @@ public sealed class RunningProgram : IAsyncDisposable
     /// <param name="said">Told every line of either stream.</param>
     public static RunningProgram Start(string program, IEnumerable<string> arguments, Action<IDictionary<string, string?>>? environment = null, Action<string>? said = null)
     {
-        string[] command = program.EndsWith(".dll", StringComparison.Ordinal) ? [DotNet, program] : [program];
+        string[] command = program.EndsWith(".dll", StringComparison.Ordinal) ? [s_dotNet, program] : [program];
         var start = new ProcessStartInfo(command[0], [.. command[1..], .. arguments]) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
         environment?.Invoke(start.Environment);
         return new(Process.Start(start)!, said); // Started, or it has thrown.
@@ -62,7 +62,7 @@ public sealed class RunningProgram : IAsyncDisposable
     /// <summary>Waits for its end, two minutes at most.</summary>
     public async Task<(int Code, string Output, string Error)> EndAsync()
     {
-        using var bound = new CancellationTokenSource(Patience);
+        using var bound = new CancellationTokenSource(s_patience);
         return await EndAsync(bound.Token);
     }
 
@@ -70,9 +70,9 @@ public sealed class RunningProgram : IAsyncDisposable
     public async Task<(int Code, string Output, string Error)> EndAsync(CancellationToken cancellationToken)
     {
         await Ended.WaitAsync(cancellationToken);
-        lock (gate)
+        lock (_gate)
         {
-            return (process.ExitCode, output.ToString(), error.ToString());
+            return (_process.ExitCode, _output.ToString(), _error.ToString());
         }
     }
 
@@ -94,7 +94,7 @@ public sealed class RunningProgram : IAsyncDisposable
     {
         try
         {
-            var sizes = File.ReadLines($"/proc/{process.Id}/status")
+            var sizes = File.ReadLines($"/proc/{_process.Id}/status")
                 .Select(line => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
                 .Where(words => words is ["VmHWM:" or "RssFile:", _, "kB"])
                 .ToDictionary(words => words[0], words => long.Parse(words[1], CultureInfo.InvariantCulture) * 1024);
@@ -109,16 +109,16 @@ public sealed class RunningProgram : IAsyncDisposable
     /// <summary>Sends a signal, by name.</summary>
     public void Signal(string name)
     {
-        using var kill = Process.Start("kill", [$"-{name}", $"{process.Id}"]);
+        using var kill = Process.Start("kill", [$"-{name}", $"{_process.Id}"]);
         kill.WaitForExit();
     }
 
     /// <summary>SIGKILL; false where it had ended by itself.</summary>
     public async Task<bool> KillAsync()
     {
-        process.Kill();
+        _process.Kill();
         await Ended;
-        return process.ExitCode == Killed;
+        return _process.ExitCode == Killed;
     }
 
     /// <inheritdoc/>
@@ -129,14 +129,14 @@ public sealed class RunningProgram : IAsyncDisposable
             await KillAsync();
         }
 
-        process.Dispose();
+        _process.Dispose();
     }
 
     private string Written()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return output.ToString() + error;
+            return _output.ToString() + _error;
         }
     }
 
@@ -147,11 +147,11 @@ public sealed class RunningProgram : IAsyncDisposable
             return;
         }
 
-        lock (gate)
+        lock (_gate)
         {
             kept.Append(line).Append('\n');
         }
 
-        said?.Invoke(line);
+        _said?.Invoke(line);
     }
 }

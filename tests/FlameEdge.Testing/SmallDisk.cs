@@ -6,12 +6,12 @@ namespace FlameEdge.Testing;
 /// <summary>A filesystem of our own, in memory, that can be full or read-only. Only root on Linux may mount one: elsewhere the test is skipped.</summary>
 public sealed class SmallDisk : IDisposable
 {
-    private readonly string path;
+    private readonly string _path;
 
-    private SmallDisk(string path) => this.path = path;
+    private SmallDisk(string path) => _path = path;
 
     /// <summary>A path on it.</summary>
-    public string this[string name] => Path.Combine(path, name);
+    public string this[string name] => Path.Combine(_path, name);
 
     /// <summary>Mounts one of this size.</summary>
     public static SmallDisk Mount(int kilobytes)
@@ -27,10 +27,10 @@ public sealed class SmallDisk : IDisposable
     }
 
     /// <summary>Allows no more writing.</summary>
-    public void MakeReadOnly() => Assert.Equal(0, Run("mount", "-o", "remount,ro", path));
+    public void MakeReadOnly() => Assert.Equal(0, Run("mount", "-o", "remount,ro", _path));
 
     /// <summary>Gives it another size.</summary>
-    public void Grow(int kilobytes) => Assert.Equal(0, Run("mount", "-o", $"remount,size={kilobytes}k", path));
+    public void Grow(int kilobytes) => Assert.Equal(0, Run("mount", "-o", $"remount,size={kilobytes}k", _path));
 
     /// <summary>Leaves not a byte.</summary>
     public void Fill()
@@ -56,13 +56,13 @@ public sealed class SmallDisk : IDisposable
         // LiteDB leaves its file to the garbage collector when it cannot open it.
         GC.Collect();
         GC.WaitForPendingFinalizers();
-        if (Run("umount", path) != 0)
+        if (Run("umount", _path) != 0)
         {
             // Somebody still has a file open there: the test that failed says who.
-            Run("umount", "--lazy", path);
+            Run("umount", "--lazy", _path);
         }
 
-        Directory.Delete(path);
+        Directory.Delete(_path);
     }
 
     private static int Run(string program, params string[] arguments)

@@ -39,24 +39,24 @@ public sealed class SoftmaxEngine : IEngine
 
     private sealed class Trainer(SoftmaxEngine engine, int features, int classes, TrainingSpec training) : ITrainer, IGradientCorrection
     {
-        private float[] values = new float[(features + 1) * classes];
-        private float[] loaded = new float[(features + 1) * classes];
-        private float[] correction = [];
+        private float[] _values = new float[(features + 1) * classes];
+        private float[] _loaded = new float[(features + 1) * classes];
+        private float[] _correction = [];
 
         public ParameterLayout Layout { get; } = ParameterLayout.Of([("weight", [features, classes], ParameterKind.Trainable), ("bias", [classes], ParameterKind.Trainable)]);
 
-        public void Initialize(ulong seed) => values = new float[values.Length];
+        public void Initialize(ulong seed) => _values = new float[_values.Length];
 
         public void Load(ReadOnlySpan<float> parameters)
         {
-            values = parameters.ToArray();
-            loaded = parameters.ToArray();
-            engine.OnLoaded?.Invoke([.. values]);
+            _values = parameters.ToArray();
+            _loaded = parameters.ToArray();
+            engine.OnLoaded?.Invoke([.. _values]);
         }
 
-        public void SetCorrection(ReadOnlySpan<float> correction) => this.correction = correction.ToArray();
+        public void SetCorrection(ReadOnlySpan<float> correction) => _correction = correction.ToArray();
 
-        public void Save(Span<float> parameters) => values.CopyTo(parameters);
+        public void Save(Span<float> parameters) => _values.CopyTo(parameters);
 
         public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
         {
@@ -67,16 +67,16 @@ public sealed class SoftmaxEngine : IEngine
             for (var step = 0; step < steps; step++)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                var gradient = new double[values.Length];
+                var gradient = new double[_values.Length];
                 loss += data.HasNumbers ? PassNumbers(data, gradient) : Pass(data, gradient, out _);
-                for (var i = 0; i < values.Length; i++)
+                for (var i = 0; i < _values.Length; i++)
                 {
-                    var pull = (training.Proximal * (values[i] - loaded[i])) + (correction.Length == 0 ? 0 : correction[i]);
-                    values[i] = (float)(values[i] - (training.LearningRate * (gradient[i] + pull)));
+                    var pull = (training.Proximal * (_values[i] - _loaded[i])) + (_correction.Length == 0 ? 0 : _correction[i]);
+                    _values[i] = (float)(_values[i] - (training.LearningRate * (gradient[i] + pull)));
                 }
             }
 
-            engine.OnTrained?.Invoke(data.Name, values);
+            engine.OnTrained?.Invoke(data.Name, _values);
             return new TrainingResult(data.Count, steps, loss / steps);
         }
 
@@ -154,10 +154,10 @@ public sealed class SoftmaxEngine : IEngine
             var outputs = new double[classes];
             for (var k = 0; k < classes; k++)
             {
-                outputs[k] = values[(features * classes) + k];
+                outputs[k] = _values[(features * classes) + k];
                 for (var j = 0; j < features; j++)
                 {
-                    outputs[k] += x[j] * (double)values[(j * classes) + k];
+                    outputs[k] += x[j] * (double)_values[(j * classes) + k];
                 }
             }
 

@@ -6,12 +6,12 @@ namespace FlameEdge.Testing;
 /// <summary>Small jobs with their plans written out by hand, for tests that are not about topology.</summary>
 public static class TestJobs
 {
-    private static readonly ChannelName Param = new("param");
-    private static readonly ChannelName Global = new("global");
-    private static readonly ChannelName Circle = new("ring");
-    private static readonly RoleName Trainer = new("trainer");
-    private static readonly RoleName Middle = new("middle");
-    private static readonly RoleName Aggregator = new("aggregator");
+    private static readonly ChannelName s_param = new("param");
+    private static readonly ChannelName s_global = new("global");
+    private static readonly ChannelName s_circle = new("ring");
+    private static readonly RoleName s_trainer = new("trainer");
+    private static readonly RoleName s_middle = new("middle");
+    private static readonly RoleName s_aggregator = new("aggregator");
 
     /// <summary>Names of trainers' datasets: d-0, d-1, …</summary>
     public static DatasetId Data(int index) => new($"d-{index}");
@@ -22,16 +22,16 @@ public static class TestJobs
     /// <summary>Trainers under one aggregator.</summary>
     public static JobPlan Flat(int trainers, RoundSpec rounds, TrainingSpec training)
     {
-        var groups = Groups((Param, "default"));
+        var groups = Groups((s_param, "default"));
         var graph = new TopologyGraph
         {
-            Roles = [Role(Aggregator, "aggregator", false), Role(Trainer, "trainer", true)],
-            Channels = [Channel(Param, Trainer, Aggregator)],
+            Roles = [Role(s_aggregator, "aggregator", false), Role(s_trainer, "trainer", true)],
+            Channels = [Channel(s_param, s_trainer, s_aggregator)],
         };
         return Plan(graph, trainers, rounds, training,
         [
-            new() { Id = WorkerId.Of(Aggregator, 0), Role = Aggregator, Groups = groups },
-            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(Trainer, i), Role = Trainer, Dataset = Data(i), Groups = groups }),
+            new() { Id = WorkerId.Of(s_aggregator, 0), Role = s_aggregator, Groups = groups },
+            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = groups }),
         ]);
     }
 
@@ -40,28 +40,28 @@ public static class TestJobs
     {
         var graph = new TopologyGraph
         {
-            Roles = [Role(Aggregator, "aggregator", false), Role(Middle, "middle-aggregator", false), Role(Trainer, "trainer", true)],
-            Channels = [Channel(Param, Trainer, Middle), Channel(Global, Middle, Aggregator)],
+            Roles = [Role(s_aggregator, "aggregator", false), Role(s_middle, "middle-aggregator", false), Role(s_trainer, "trainer", true)],
+            Channels = [Channel(s_param, s_trainer, s_middle), Channel(s_global, s_middle, s_aggregator)],
         };
         return Plan(graph, trainers, rounds, training,
         [
-            new() { Id = WorkerId.Of(Aggregator, 0), Role = Aggregator, Groups = Groups((Global, "default")) },
-            .. Enumerable.Range(0, groups).Select(g => new WorkerPlan { Id = WorkerId.Of(Middle, g), Role = Middle, Groups = Groups((Param, $"g{g}"), (Global, "default")) }),
-            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(Trainer, i), Role = Trainer, Dataset = Data(i), Groups = Groups((Param, $"g{i % groups}")) }),
+            new() { Id = WorkerId.Of(s_aggregator, 0), Role = s_aggregator, Groups = Groups((s_global, "default")) },
+            .. Enumerable.Range(0, groups).Select(g => new WorkerPlan { Id = WorkerId.Of(s_middle, g), Role = s_middle, Groups = Groups((s_param, $"g{g}"), (s_global, "default")) }),
+            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = Groups((s_param, $"g{i % groups}")) }),
         ]);
     }
 
     /// <summary>Trainers that sum among themselves, without an aggregator.</summary>
     public static JobPlan Ring(int trainers, RoundSpec rounds, TrainingSpec training)
     {
-        var groups = Groups((Param, "default"));
+        var groups = Groups((s_param, "default"));
         var graph = new TopologyGraph
         {
-            Roles = [Role(Trainer, Programs.RingTrainer, true)],
-            Channels = [Channel(Param, Trainer, Trainer) with { FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [Trainer] = [FunctionTags.RingAllReduce] } }],
+            Roles = [Role(s_trainer, Programs.RingTrainer, true)],
+            Channels = [Channel(s_param, s_trainer, s_trainer) with { FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [s_trainer] = [FunctionTags.RingAllReduce] } }],
         };
         return Plan(graph, trainers, rounds, training,
-            [.. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(Trainer, i), Role = Trainer, Dataset = Data(i), Groups = groups })]);
+            [.. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = groups })]);
     }
 
     /// <summary>Trainers in groups that sum among themselves, one aggregator over all; trainer i belongs to group i mod groups.</summary>
@@ -69,17 +69,17 @@ public static class TestJobs
     {
         var graph = new TopologyGraph
         {
-            Roles = [Role(Aggregator, "aggregator", false), Role(Trainer, Programs.HybridTrainer, true)],
+            Roles = [Role(s_aggregator, "aggregator", false), Role(s_trainer, Programs.HybridTrainer, true)],
             Channels =
             [
-                Channel(Circle, Trainer, Trainer) with { FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [Trainer] = [FunctionTags.RingAllReduce] } },
-                Channel(Global, Trainer, Aggregator),
+                Channel(s_circle, s_trainer, s_trainer) with { FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [s_trainer] = [FunctionTags.RingAllReduce] } },
+                Channel(s_global, s_trainer, s_aggregator),
             ],
         };
         return Plan(graph, trainers, rounds, training,
         [
-            new() { Id = WorkerId.Of(Aggregator, 0), Role = Aggregator, Groups = Groups((Global, "default")) },
-            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(Trainer, i), Role = Trainer, Dataset = Data(i), Groups = Groups((Circle, $"g{i % groups}"), (Global, "default")) }),
+            new() { Id = WorkerId.Of(s_aggregator, 0), Role = s_aggregator, Groups = Groups((s_global, "default")) },
+            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = Groups((s_circle, $"g{i % groups}"), (s_global, "default")) }),
         ]);
     }
 

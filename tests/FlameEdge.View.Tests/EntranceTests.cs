@@ -14,11 +14,11 @@ namespace FlameEdge.View.Tests;
 public sealed class EntranceTests : IDisposable
 {
     private const string Password = "pump-in-the-yard";
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     public EntranceTests() => Certify();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("0.0.0.0", null, false, "needs a password and TLS")]
@@ -104,7 +104,7 @@ public sealed class EntranceTests : IDisposable
     private HttpClient BrowserOf(ViewServer server)
     {
         var trust = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
-        trust.CustomTrustStore.ImportFromPemFile(folder["page.pem"]);
+        trust.CustomTrustStore.ImportFromPemFile(_folder["page.pem"]);
         return new(new SocketsHttpHandler { CookieContainer = new CookieContainer(), SslOptions = { CertificateChainPolicy = trust, TargetHost = "127.0.0.1" } }) { BaseAddress = server.Address, Timeout = TimeSpan.FromSeconds(30) };
     }
 
@@ -122,14 +122,14 @@ public sealed class EntranceTests : IDisposable
 
     private IConfiguration SettingsOf(string address, string? password, bool isEncrypted)
     {
-        File.WriteAllText(folder["password"], $"{password}\n");
+        File.WriteAllText(_folder["password"], $"{password}\n");
         return new ConfigurationBuilder().AddInMemoryCollection(
         [
             new("FlameEdge:Mqtt:Broker", "mqtt://127.0.0.1:1"), // Nothing listens there.
             new("View:Address", address),
-            new("View:PasswordFile", password is null ? null : folder["password"]),
-            new("View:CertificateFile", isEncrypted ? folder["page.pem"] : null),
-            new("View:KeyFile", isEncrypted ? folder["page.key"] : null),
+            new("View:PasswordFile", password is null ? null : _folder["password"]),
+            new("View:CertificateFile", isEncrypted ? _folder["page.pem"] : null),
+            new("View:KeyFile", isEncrypted ? _folder["page.key"] : null),
         ]).Build();
     }
 
@@ -150,7 +150,7 @@ public sealed class EntranceTests : IDisposable
 
         request.CertificateExtensions.Add(names.Build());
         using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
-        File.WriteAllText(folder["page.pem"], certificate.ExportCertificatePem());
-        File.WriteAllText(folder["page.key"], key.ExportPkcs8PrivateKeyPem());
+        File.WriteAllText(_folder["page.pem"], certificate.ExportCertificatePem());
+        File.WriteAllText(_folder["page.key"], key.ExportPkcs8PrivateKeyPem());
     }
 }

@@ -6,9 +6,9 @@ namespace FlameEdge.View.Tests;
 /// <summary>Reads what the server sends to a page.</summary>
 internal sealed class EventReader : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
     private readonly Stream _stream;
-    private readonly CancellationTokenSource _bound = new(Patience);
+    private readonly CancellationTokenSource _bound = new(s_patience);
     private readonly IAsyncEnumerator<SseItem<string>> _events;
 
     private EventReader(Stream stream)

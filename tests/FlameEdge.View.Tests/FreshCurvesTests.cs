@@ -7,7 +7,7 @@ namespace FlameEdge.View.Tests;
 /// <summary>However many devices and pages there are, agents are asked for few curves.</summary>
 public sealed class FreshCurvesTests
 {
-    private static readonly LiveState Calm = new() { Device = "press", Since = OpenPage.Noon };
+    private static readonly LiveState s_calm = new() { Device = "press", Since = OpenPage.Noon };
     private readonly FakeTimeProvider _time = new();
     private int _reads;
 
@@ -16,12 +16,12 @@ public sealed class FreshCurvesTests
     {
         var curves = new FreshCurves(_time);
 
-        Assert.All(Enumerable.Range(0, 16), _ => Assert.True(Ask(curves, "press-1", Calm)));
+        Assert.All(Enumerable.Range(0, 16), _ => Assert.True(Ask(curves, "press-1", s_calm)));
         Assert.Equal(1, _reads);
-        Ask(curves, "press-1", Calm with { Alarm = true });
+        Ask(curves, "press-1", s_calm with { Alarm = true });
         Assert.Equal(2, _reads);
         _time.Advance(TimeSpan.FromSeconds(10));
-        Ask(curves, "press-1", Calm with { Alarm = true });
+        Ask(curves, "press-1", s_calm with { Alarm = true });
         Assert.Equal(3, _reads);
     }
 
@@ -30,12 +30,12 @@ public sealed class FreshCurvesTests
     {
         var curves = new FreshCurves(_time);
 
-        var served = Enumerable.Range(0, 1000).Count(number => Ask(curves, $"press-{number}", Calm));
+        var served = Enumerable.Range(0, 1000).Count(number => Ask(curves, $"press-{number}", s_calm));
 
         Assert.Equal((100, 100), (served, _reads));
-        Assert.True(Ask(curves, "press-0", Calm with { Alarm = true }), "the curve from before the alarm serves");
+        Assert.True(Ask(curves, "press-0", s_calm with { Alarm = true }), "the curve from before the alarm serves");
         _time.Advance(TimeSpan.FromSeconds(10));
-        Assert.True(Ask(curves, "press-999", Calm));
+        Assert.True(Ask(curves, "press-999", s_calm));
         Assert.Equal(101, _reads);
     }
 

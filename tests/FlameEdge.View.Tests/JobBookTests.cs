@@ -9,7 +9,7 @@ namespace FlameEdge.View.Tests;
 /// <summary>What the page remembers of a job.</summary>
 public class JobBookTests
 {
-    private static readonly DateTimeOffset Noon = OpenPage.Noon;
+    private static readonly DateTimeOffset s_noon = OpenPage.Noon;
 
     [Fact]
     public void Rounds_of_a_long_job_stay_few_and_reach_from_its_start_to_its_end()
@@ -17,7 +17,7 @@ public class JobBookTests
         var book = new RoundBook();
         for (var round = 1; round <= 20_000; round++)
         {
-            book.Take(Round(round), Noon.AddSeconds(round), round);
+            book.Take(Round(round), s_noon.AddSeconds(round), round);
         }
 
         var kept = book.Since(0);
@@ -32,11 +32,11 @@ public class JobBookTests
     public void A_new_run_replaces_the_rounds_and_an_old_message_does_not()
     {
         var book = new RoundBook();
-        book.Take(Round(8), Noon, 1);
-        book.Take(Round(3), Noon.AddHours(-1), 2);
+        book.Take(Round(8), s_noon, 1);
+        book.Take(Round(3), s_noon.AddHours(-1), 2);
         Assert.Equal([8], book.Since(0).Select(static round => round.Round));
 
-        book.Take(Round(1), Noon.AddSeconds(1), 3);
+        book.Take(Round(1), s_noon.AddSeconds(1), 3);
 
         Assert.Equal([1], book.Since(0).Select(static round => round.Round));
         Assert.Equal(3, book.Begun);
@@ -47,7 +47,7 @@ public class JobBookTests
     {
         var book = new RoundBook();
         book.Take(new VerdictsEvent("verdicts", 1, [new() { Worker = "a", Verdict = Verdict.Counted }, new() { Worker = "b", Verdict = Verdict.Refused, Reason = "too large" }]), 1);
-        book.Take(Round(1), Noon, 2);
+        book.Take(Round(1), s_noon, 2);
 
         var round = Assert.Single(book.Since(0));
 
@@ -77,10 +77,10 @@ public class JobBookTests
     {
         CanoeEvent step = new() { Event = "received", Site = "site_0", Batch = 0, Peer = "site_1", Request = 1 };
         var book = new HelpBook();
-        book.Take(step with { Bytes = 300, Content = "aa" }, Noon, 1);
-        book.Take(step with { Event = "verdict", Content = "aa", Classes = ["leak"], Accepted = true }, Noon, 2);
-        book.Take(step with { Bytes = 4000, Content = "bb" }, Noon, 3);
-        book.Take(step with { Event = "verdict", WholeModel = true, Accepted = false }, Noon, 4);
+        book.Take(step with { Bytes = 300, Content = "aa" }, s_noon, 1);
+        book.Take(step with { Event = "verdict", Content = "aa", Classes = ["leak"], Accepted = true }, s_noon, 2);
+        book.Take(step with { Bytes = 4000, Content = "bb" }, s_noon, 3);
+        book.Take(step with { Event = "verdict", WholeModel = true, Accepted = false }, s_noon, 4);
 
         Assert.True(book.Since(0)[0] is { Bytes: 300, IsUsed: true, Classes: ["leak"] });
     }
@@ -89,12 +89,12 @@ public class JobBookTests
     public void An_answer_that_is_reported_before_its_request_is_one_row_with_it()
     {
         var book = new HelpBook();
-        book.Take(new() { Event = "sent", Site = "site_2", Batch = 0, Peer = "site_0", Request = 7, Bytes = 500 }, Noon, 1);
-        book.Take(new() { Event = "request", Site = "site_0", Batch = 0, Request = 7, Classes = ["leak"] }, Noon, 2);
+        book.Take(new() { Event = "sent", Site = "site_2", Batch = 0, Peer = "site_0", Request = 7, Bytes = 500 }, s_noon, 1);
+        book.Take(new() { Event = "request", Site = "site_0", Batch = 0, Request = 7, Classes = ["leak"] }, s_noon, 2);
 
         var help = Assert.Single(book.Since(0));
 
-        Assert.Equal(("leak", 500, Noon), (Assert.Single(help.Classes), help.Bytes, help.Answered));
+        Assert.Equal(("leak", 500, s_noon), (Assert.Single(help.Classes), help.Bytes, help.Answered));
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public class JobBookTests
             new() { Event = "score", Site = "site_0", Batch = 26, Accuracy = 0.9 },
         }.Index())
         {
-            book.Take(step, Noon, version + 1);
+            book.Take(step, s_noon, version + 1);
         }
 
         var help = Assert.Single(book.Since(0));
@@ -126,10 +126,10 @@ public class JobBookTests
         var book = new EventBook();
         for (var worker = 0; worker < 200; worker++)
         {
-            book.Take(new("first", "controller", Noon) { Change = new() { Event = "place", Worker = $"trainer_{worker}", To = "press-1" } }, worker + 1);
+            book.Take(new("first", "controller", s_noon) { Change = new() { Event = "place", Worker = $"trainer_{worker}", To = "press-1" } }, worker + 1);
         }
 
-        book.Take(new("first", "controller", Noon) { Change = new() { Event = "phase", State = JobPhase.Failed, Why = "no data" } }, 201);
+        book.Take(new("first", "controller", s_noon) { Change = new() { Event = "phase", State = JobPhase.Failed, Why = "no data" } }, 201);
 
         Assert.Equal([("200 workers were given to agents.", false), ("The job has failed: no data.", true)], book.Since(0).Select(static row => (row.Text, row.IsProblem)));
     }

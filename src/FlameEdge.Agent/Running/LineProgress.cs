@@ -7,7 +7,7 @@ namespace FlameEdge.Agent.Running;
 /// <summary>Progress as lines: one a round, for pipes, logs and machines.</summary>
 internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserver
 {
-    private readonly Lock gate = new();
+    private readonly Lock _gate = new();
 
     public void Say(WorkerId worker, string line) => Write($"{worker}: {line}");
 
@@ -41,7 +41,7 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
 
     private void Write(string line)
     {
-        lock (gate)
+        lock (_gate)
         {
             output.WriteLine(line);
             output.Flush();

@@ -12,7 +12,7 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>The host around the agent: empty but for it, since every provider a host brings by default costs memory and start.</summary>
 internal static class ServeHost
 {
-    private static readonly TimeSpan ShutdownBound = TimeSpan.FromSeconds(9);
+    private static readonly TimeSpan s_shutdownBound = TimeSpan.FromSeconds(9);
 
     /// <summary>Serves until cancelled or told to stop by a signal.</summary>
     /// <exception cref="TopologyException">The configuration cannot work; the message has a line for each problem.</exception>
@@ -33,7 +33,7 @@ internal static class ServeHost
 
         using var service = new AgentService(parts, configuration, loggers, level => loggers.Least = level, notifier, TimeProvider.System);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
-        builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = ShutdownBound);
+        builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownBound);
         builder.Services.AddSingleton<IHostedService>(service);
         using (var host = builder.Build())
         {

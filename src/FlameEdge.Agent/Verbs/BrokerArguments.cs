@@ -10,16 +10,16 @@ internal sealed class BrokerArguments
     /// <summary>What <c>--cluster</c> does.</summary>
     public const string ClusterHelp = "the one address of --broker is a load balancer in front of a cluster";
 
-    private readonly Option<BrokerList?> broker;
-    private readonly Option<bool> cluster = new("--cluster") { Description = ClusterHelp };
-    private readonly Option<string> prefix = new("--prefix") { Description = "first level of every topic of FlameEdge", DefaultValueFactory = _ => "flameedge", HelpName = "NAME" };
-    private readonly Option<string?> user = new("--user") { Description = "user name at the broker; by default this program's own name, if there is a password", HelpName = "NAME" };
-    private readonly Option<string?> passwordFile = new("--password-file") { Description = "file whose first line is the password", HelpName = "FILE" };
-    private readonly Option<string?> caFile = new("--ca-file") { Description = "PEM file with the authorities that may have issued the broker's certificate; by default those of the system", HelpName = "FILE" };
-    private readonly Option<string?> certificateFile = new("--cert-file") { Description = "PEM file with this program's own certificate, for brokers that ask for one", HelpName = "FILE" };
-    private readonly Option<string?> keyFile = new("--key-file") { Description = "PEM file with the private key of that certificate", HelpName = "FILE" };
-    private readonly Option<string> protocol = new("--protocol") { Description = "version of MQTT; auto takes 5, or 3.1.1 if the broker does not know 5", DefaultValueFactory = _ => "auto" };
-    private readonly Option<string?> profile = new("--broker-profile") { Description = "file that describes what the broker can do, written by 'flame-edge broker probe'; by default it follows the MQTT standard", HelpName = "FILE" };
+    private readonly Option<BrokerList?> _broker;
+    private readonly Option<bool> _cluster = new("--cluster") { Description = ClusterHelp };
+    private readonly Option<string> _prefix = new("--prefix") { Description = "first level of every topic of FlameEdge", DefaultValueFactory = _ => "flameedge", HelpName = "NAME" };
+    private readonly Option<string?> _user = new("--user") { Description = "user name at the broker; by default this program's own name, if there is a password", HelpName = "NAME" };
+    private readonly Option<string?> _passwordFile = new("--password-file") { Description = "file whose first line is the password", HelpName = "FILE" };
+    private readonly Option<string?> _caFile = new("--ca-file") { Description = "PEM file with the authorities that may have issued the broker's certificate; by default those of the system", HelpName = "FILE" };
+    private readonly Option<string?> _certificateFile = new("--cert-file") { Description = "PEM file with this program's own certificate, for brokers that ask for one", HelpName = "FILE" };
+    private readonly Option<string?> _keyFile = new("--key-file") { Description = "PEM file with the private key of that certificate", HelpName = "FILE" };
+    private readonly Option<string> _protocol = new("--protocol") { Description = "version of MQTT; auto takes 5, or 3.1.1 if the broker does not know 5", DefaultValueFactory = _ => "auto" };
+    private readonly Option<string?> _profile = new("--broker-profile") { Description = "file that describes what the broker can do, written by 'flame-edge broker probe'; by default it follows the MQTT standard", HelpName = "FILE" };
 
     /// <param name="verb">The verb that gets the options.</param>
     /// <param name="isRequired">Whether it can do nothing without a broker.</param>
@@ -28,19 +28,19 @@ internal sealed class BrokerArguments
     /// <param name="hasSettings">Whether variables and a settings file complete the options.</param>
     public BrokerArguments(Command verb, bool isRequired = true, bool isArgument = false, string otherwise = "", bool hasSettings = true)
     {
-        broker = new("--broker")
+        _broker = new("--broker")
         {
             Description = $"address of the broker: {BrokerList.Form}{otherwise}",
             Required = isRequired,
             HelpName = "URL",
             CustomParser = RunOptionChecks.Brokers,
         };
-        prefix.Validators.Add(RunOptionChecks.Prefix);
-        passwordFile.Validators.Add(RunOptionChecks.PasswordFile);
-        protocol.AcceptOnlyFromAmong("auto", "5", "3.1.1");
+        _prefix.Validators.Add(RunOptionChecks.Prefix);
+        _passwordFile.Validators.Add(RunOptionChecks.PasswordFile);
+        _protocol.AcceptOnlyFromAmong("auto", "5", "3.1.1");
         if (!isArgument)
         {
-            verb.Add(broker);
+            verb.Add(_broker);
         }
 
         if (hasSettings)
@@ -48,17 +48,17 @@ internal sealed class BrokerArguments
             verb.Add(new SettingsOption());
         }
 
-        foreach (var option in new Option[] { prefix, user, passwordFile, caFile, certificateFile, keyFile, protocol, profile, cluster })
+        foreach (var option in new Option[] { _prefix, _user, _passwordFile, _caFile, _certificateFile, _keyFile, _protocol, _profile, _cluster })
         {
             verb.Add(option);
         }
     }
 
     /// <summary>True where a broker is named.</summary>
-    public bool IsGiven(ParseResult parsed) => parsed.GetValue(broker) is not null;
+    public bool IsGiven(ParseResult parsed) => parsed.GetValue(_broker) is not null;
 
     /// <summary>The first level of every topic.</summary>
-    public string Prefix(ParseResult parsed) => parsed.GetValue(prefix)!; // not null: it has a default
+    public string Prefix(ParseResult parsed) => parsed.GetValue(_prefix)!; // not null: it has a default
 
     /// <summary>The same for a broker that the verb takes in another way.</summary>
     public MqttOptions Read(ParseResult parsed, BrokerList address)
@@ -74,16 +74,16 @@ internal sealed class BrokerArguments
         var options = new MqttOptions
         {
             Prefix = Prefix(parsed),
-            User = parsed.GetValue(user),
-            PasswordFile = parsed.GetValue(passwordFile),
-            CaFile = parsed.GetValue(caFile),
-            CertificateFile = parsed.GetValue(certificateFile),
-            KeyFile = parsed.GetValue(keyFile),
-            Protocol = parsed.GetValue(protocol)!, // not null: it has a default
-            BrokerProfile = parsed.GetValue(profile),
-            IsCluster = parsed.GetValue(cluster),
+            User = parsed.GetValue(_user),
+            PasswordFile = parsed.GetValue(_passwordFile),
+            CaFile = parsed.GetValue(_caFile),
+            CertificateFile = parsed.GetValue(_certificateFile),
+            KeyFile = parsed.GetValue(_keyFile),
+            Protocol = parsed.GetValue(_protocol)!, // not null: it has a default
+            BrokerProfile = parsed.GetValue(_profile),
+            IsCluster = parsed.GetValue(_cluster),
         };
-        options.Brokers = parsed.GetValue(broker) ?? options.Brokers;
+        options.Brokers = parsed.GetValue(_broker) ?? options.Brokers;
         return options;
     }
 }

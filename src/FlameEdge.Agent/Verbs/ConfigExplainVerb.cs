@@ -16,7 +16,7 @@ namespace FlameEdge.Agent.Verbs;
 /// <summary><c>config explain</c>: every key of an agent's configuration, its value, and which layer it comes from.</summary>
 internal static class ConfigExplainVerb
 {
-    private static readonly TimeSpan ReadBound = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_readBound = TimeSpan.FromSeconds(3);
 
     public static Command Create(HostParts parts)
     {
@@ -84,7 +84,7 @@ var value = Math.Min(48, keys.Max(line => line.Value.Length));
         options.User ??= options.PasswordFile is null ? null : settings.Name;
         var asking = new AgentId($"{settings.Name[..Math.Min(settings.Name.Length, 27)]}-explain");
         await using var session = await MqttSession.ConnectAsync(options, asking, TimeProvider.System, NullLoggerFactory.Instance, cancellationToken);
-        var notice = await session.Bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId(settings.Name), BulletinKind.Config), ReadBound, cancellationToken);
+        var notice = await session.Bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId(settings.Name), BulletinKind.Config), s_readBound, cancellationToken);
         return notice?.Json ?? ReadOnlyMemory<byte>.Empty;
     }
 }

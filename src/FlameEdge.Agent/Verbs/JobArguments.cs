@@ -8,32 +8,32 @@ namespace FlameEdge.Agent.Verbs;
 /// <summary>The arguments that every verb over a job shares: where it is, and what stands above the file.</summary>
 internal sealed class JobArguments
 {
-    private readonly Argument<string> path = new("PATH");
-    private readonly Option<string[]> sets = new("--set") { Description = "set a parameter of the job, or a key by its path, such as rounds.count=3; can be given several times", HelpName = "name=value" };
-    private readonly Option<string> format = new("--format") { Description = "format of the output" };
+    private readonly Argument<string> _path = new("PATH");
+    private readonly Option<string[]> _sets = new("--set") { Description = "set a parameter of the job, or a key by its path, such as rounds.count=3; can be given several times", HelpName = "name=value" };
+    private readonly Option<string> _format = new("--format") { Description = "format of the output" };
 
-    private readonly Command verb;
-    private readonly JobSource source;
+    private readonly Command _verb;
+    private readonly JobSource _source;
 
     public JobArguments(Command verb, JobSource source, params string[] formats)
     {
-        this.verb = verb;
-        this.source = source;
-        path.Description = source.ReadsYaml
+        _verb = verb;
+        _source = source;
+        _path.Description = source.ReadsYaml
             ? "a job file (YAML or JSON), a folder with a job.yaml or job.json, or a job folder of Flame"
             : "a job file in JSON, a folder with a job.json, or a job folder of Flame; `flame-edge job json` converts YAML";
-        verb.Add(path);
-        verb.Add(sets);
+        verb.Add(_path);
+        verb.Add(_sets);
         if (formats.Length > 0)
         {
-            format.DefaultValueFactory = _ => formats[0];
-            format.AcceptOnlyFromAmong(formats);
-            verb.Add(format);
+            _format.DefaultValueFactory = _ => formats[0];
+            _format.AcceptOnlyFromAmong(formats);
+            verb.Add(_format);
         }
     }
 
     /// <summary>Makes the verb one that reads a job and shows it as a table or as JSON.</summary>
-    public void Show(IReadOnlySet<string>? programs, Action<TextWriter, JobPlan> table, Action<TextWriter, JobPlan> json) => verb.SetAction(parsed =>
+    public void Show(IReadOnlySet<string>? programs, Action<TextWriter, JobPlan> table, Action<TextWriter, JobPlan> json) => _verb.SetAction(parsed =>
     {
         if (Read(parsed, programs) is not { } plan)
         {
@@ -44,14 +44,14 @@ internal sealed class JobArguments
         return ExitCode.Ok;
     });
 
-    public string Path(ParseResult parsed) => parsed.GetValue(path)!;
+    public string Path(ParseResult parsed) => parsed.GetValue(_path)!;
 
-    public IReadOnlyList<string> Sets(ParseResult parsed) => parsed.GetValue(sets) ?? [];
+    public IReadOnlyList<string> Sets(ParseResult parsed) => parsed.GetValue(_sets) ?? [];
 
     /// <summary>Adds to the help text of the path, for a verb that takes more than jobs there.</summary>
-    public void DescribePath(string more) => path.Description += more;
+    public void DescribePath(string more) => _path.Description += more;
 
-    public string Format(ParseResult parsed) => parsed.GetValue(format)!;
+    public string Format(ParseResult parsed) => parsed.GetValue(_format)!;
 
     /// <summary>Reads the job and reports on standard error; null where it was refused.</summary>
     public JobPlan? Read(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null) => ReadWhole(parsed, programs, rolesHere).Plan;
@@ -59,7 +59,7 @@ internal sealed class JobArguments
     /// <summary>The same with all that the reading brought.</summary>
     public JobReading ReadWhole(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null)
     {
-        var reading = source.Read(parsed.GetValue(path) ?? "", Sets(parsed), programs, rolesHere);
+        var reading = _source.Read(parsed.GetValue(_path) ?? "", Sets(parsed), programs, rolesHere);
         Reports.Write(parsed.InvocationConfiguration.Error, reading.Found);
         return reading;
     }

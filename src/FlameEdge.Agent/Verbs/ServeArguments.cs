@@ -9,10 +9,10 @@ namespace FlameEdge.Agent.Verbs;
 /// <summary>The options that make an agent's configuration: the same for the agent and for whoever asks what it is configured to.</summary>
 internal sealed class ServeArguments
 {
-    private readonly Option<string?> file = new("--config") { Description = $"configuration file; by default {ConfigSources.DefaultFile}, if it exists", HelpName = "FILE" };
-    private readonly Option<string[]> sets = new("--set") { Description = "set a key of the configuration, such as limits.workers=2; can be given several times", HelpName = "key=value" };
-    private readonly Option<bool> cluster = new("--cluster") { Description = BrokerArguments.ClusterHelp };
-    private readonly (Option<string?> Option, string Key)[] named =
+    private readonly Option<string?> _file = new("--config") { Description = $"configuration file; by default {ConfigSources.DefaultFile}, if it exists", HelpName = "FILE" };
+    private readonly Option<string[]> _sets = new("--set") { Description = "set a key of the configuration, such as limits.workers=2; can be given several times", HelpName = "key=value" };
+    private readonly Option<bool> _cluster = new("--cluster") { Description = BrokerArguments.ClusterHelp };
+    private readonly (Option<string?> Option, string Key)[] _named =
     [
         (new("--broker") { Description = $"address of the broker: {BrokerList.Form}", HelpName = "URL" }, "broker.url"),
         (new("--name") { Description = "the agent's name; by default the machine's", HelpName = "NAME" }, "name"),
@@ -25,15 +25,15 @@ internal sealed class ServeArguments
     /// <param name="verb">Gets the options.</param>
     public ServeArguments(Command verb)
     {
-        verb.Add(file);
-        verb.Add(sets);
-        foreach (var (option, _) in named)
+        verb.Add(_file);
+        verb.Add(_sets);
+        foreach (var (option, _) in _named)
         {
             verb.Add(option);
         }
 
-        verb.Add(cluster);
-        sets.Validators.Add(result =>
+        verb.Add(_cluster);
+        _sets.Validators.Add(result =>
         {
             foreach (var token in result.Tokens.Where(token => token.Value.IndexOf('=', StringComparison.Ordinal) <= 0))
             {
@@ -46,13 +46,13 @@ internal sealed class ServeArguments
     public AgentConfiguration Read(ParseResult parsed, KindCatalog kinds) => new ConfigSources
     {
         Kinds = kinds,
-        File = parsed.GetValue(file),
+        File = parsed.GetValue(_file),
         Environment = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(entry => KeyValuePair.Create((string)entry.Key, (string?)entry.Value ?? string.Empty)),
         CommandLine =
         [
-            .. named.Where(pair => parsed.GetValue(pair.Option) is not null).Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: looked at before
-            .. parsed.GetValue(cluster) ? [("broker.cluster", "true", cluster.Name)] : Array.Empty<(string, string, string)>(),
-            .. (parsed.GetValue(sets) ?? []).Select(set => (set[..set.IndexOf('=', StringComparison.Ordinal)], set[(set.IndexOf('=', StringComparison.Ordinal) + 1)..], $"--set {set.Split('=')[0]}")),
+            .. _named.Where(pair => parsed.GetValue(pair.Option) is not null).Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: looked at before
+            .. parsed.GetValue(_cluster) ? [("broker.cluster", "true", _cluster.Name)] : Array.Empty<(string, string, string)>(),
+            .. (parsed.GetValue(_sets) ?? []).Select(set => (set[..set.IndexOf('=', StringComparison.Ordinal)], set[(set.IndexOf('=', StringComparison.Ordinal) + 1)..], $"--set {set.Split('=')[0]}")),
         ],
     }.Read();
 }

@@ -9,12 +9,12 @@ namespace FlameEdge.Cli.Canoe;
 /// <summary>Progress of a bench: a bar on a terminal; else a line on standard error when a method has run all its seeds.</summary>
 internal sealed class CanoeProgress(TextWriter error, int total)
 {
-    private readonly Lock gate = new();
-    private ProgressTask? bar;
-    private (string Dataset, string Workload, string Method) open;
-    private int seeds;
-    private int done;
-    private long since = TimeProvider.System.GetTimestamp();
+    private readonly Lock _gate = new();
+    private ProgressTask? _bar;
+    private (string Dataset, string Workload, string Method) _open;
+    private int _seeds;
+    private int _done;
+    private long _since = TimeProvider.System.GetTimestamp();
 
     /// <summary>Runs <paramref name="work"/> with the bar where there is a terminal.</summary>
     public async Task AroundAsync(Func<Task> work)
@@ -29,7 +29,7 @@ internal sealed class CanoeProgress(TextWriter error, int total)
 
         await AnsiConsole.Progress().AutoClear(true).Columns(new TaskDescriptionColumn { Alignment = Justify.Left }, new ProgressBarColumn(), new PercentageColumn(), new RemainingTimeColumn()).StartAsync(async context =>
         {
-            bar = context.AddTask("streams are read", maxValue: total);
+            _bar = context.AddTask("streams are read", maxValue: total);
             await work();
         });
     }
@@ -37,36 +37,36 @@ internal sealed class CanoeProgress(TextWriter error, int total)
     /// <summary>A run has ended.</summary>
     public void Report(BenchStep step)
     {
-        lock (gate)
+        lock (_gate)
         {
-            done++;
+            _done++;
             var now = (step.Dataset, step.Workload, step.Method);
-            if (bar is not null)
+            if (_bar is not null)
             {
-                bar.Value = Math.Min(done, total);
-                bar.Description = Terminal.Cell($"{step.Dataset} {step.Workload} {step.Method}");
+                _bar.Value = Math.Min(_done, total);
+                _bar.Description = Terminal.Cell($"{step.Dataset} {step.Workload} {step.Method}");
                 return;
             }
 
-            if (open != now)
+            if (_open != now)
             {
                 Flush();
-                open = now;
-seeds = 0;
+                _open = now;
+_seeds = 0;
             }
 
-            seeds++;
+            _seeds++;
         }
     }
 
     private void Flush()
     {
-        if (seeds > 0)
+        if (_seeds > 0)
         {
-            error.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{open.Dataset} {open.Workload} {open.Method}: {seeds} seeds in {TimeProvider.System.GetElapsedTime(since).TotalSeconds:0.0} s"));
+            error.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{_open.Dataset} {_open.Workload} {_open.Method}: {_seeds} seeds in {TimeProvider.System.GetElapsedTime(_since).TotalSeconds:0.0} s"));
         }
 
-        since = TimeProvider.System.GetTimestamp();
-seeds = 0;
+        _since = TimeProvider.System.GetTimestamp();
+_seeds = 0;
     }
 }

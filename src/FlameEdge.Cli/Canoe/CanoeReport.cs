@@ -9,8 +9,8 @@ namespace FlameEdge.Cli.Canoe;
 internal sealed class CanoeReport(string folder)
 {
     private static readonly string[] s_drawn = ["canoe", "full_replace", "fedavg_E10", "20", "50", "100"];
-    private readonly StringBuilder text = new();
-    private readonly HashSet<string> drawn = new(StringComparer.Ordinal);
+    private readonly StringBuilder _text = new();
+    private readonly HashSet<string> _drawn = new(StringComparer.Ordinal);
 
     /// <summary>The report's file.</summary>
     public string Path => System.IO.Path.Combine(folder, "canoe.md");
@@ -22,7 +22,7 @@ internal sealed class CanoeReport(string folder)
     /// <param name="broker">What was counted at a broker; null where none was used.</param>
     public void Write(string head, IReadOnlyDictionary<string, float> rates, IReadOnlyList<StreamFigures> figures, BrokerReport? broker = null)
     {
-        this.text.Clear();
+        _text.Clear();
         Line($"# Canoe bench");
         Line($"");
         Line($"{head}");
@@ -37,7 +37,7 @@ internal sealed class CanoeReport(string folder)
             WriteDataset(dataset.Key, rates[dataset.Key], [.. dataset]);
         }
 
-        File.WriteAllText(Path, this.text.ToString());
+        File.WriteAllText(Path, _text.ToString());
     }
 
     private void WriteClaims(ClaimResult[] claims)
@@ -118,7 +118,7 @@ internal sealed class CanoeReport(string folder)
 
     private void Picture(string name, string what, Action<string> draw)
     {
-        if (this.drawn.Add(name))
+        if (_drawn.Add(name))
         {
             draw(System.IO.Path.Combine(folder, "canoe", $"{name}.png"));
         }
@@ -129,5 +129,5 @@ internal sealed class CanoeReport(string folder)
 
     private static string Text(Interval interval) => string.Create(CultureInfo.InvariantCulture, $"[{interval.Low:0.0}, {interval.High:0.0}]");
 
-    private void Line(FormattableString line) => this.text.Append(line.ToString(CultureInfo.InvariantCulture)).Append('\n');
+    private void Line(FormattableString line) => _text.Append(line.ToString(CultureInfo.InvariantCulture)).Append('\n');
 }

@@ -11,18 +11,18 @@ internal sealed class CanoeStory
     private const string FileName = "events.jsonl";
     private const string DataEvent = """{"event":"data",""";
     private const long LargestFileBytes = 256 << 20;
-    private readonly IReadOnlyList<CanoeEvent> events;
+    private readonly IReadOnlyList<CanoeEvent> _events;
 
-    private CanoeStory(IReadOnlyList<CanoeEvent> events) => this.events = events;
+    private CanoeStory(IReadOnlyList<CanoeEvent> events) => _events = events;
 
     /// <summary>The site that asked first; the first that was scored where nobody asked.</summary>
-    public string? Target => this.events.FirstOrDefault(line => line.Event == "request")?.Site ?? this.events.FirstOrDefault(line => line.Event == "score")?.Site;
+    public string? Target => _events.FirstOrDefault(line => line.Event == "request")?.Site ?? _events.FirstOrDefault(line => line.Event == "score")?.Site;
 
     /// <summary>Bytes of all packets that arrived.</summary>
-    public long PacketBytes => this.events.Where(line => line.Event == "received").Sum(line => (long)(line.Bytes ?? 0));
+    public long PacketBytes => _events.Where(line => line.Event == "received").Sum(line => (long)(line.Bytes ?? 0));
 
     /// <summary>Requests made.</summary>
-    public int Requests => this.events.Count(line => line.Event == "request");
+    public int Requests => _events.Count(line => line.Event == "request");
 
     /// <summary>Reads the story of a job.</summary>
     /// <exception cref="DatasetException">The folder holds no events, or something else.</exception>
@@ -50,12 +50,12 @@ internal sealed class CanoeStory
     /// <summary>Batches, from 1, and a site's accuracy after each.</summary>
     public (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) Curve(string site)
     {
-        CanoeEvent[] scores = [.. this.events.Where(line => line.Event == "score" && line.Site == site && line.Accuracy is not null).OrderBy(line => line.Batch)];
+        CanoeEvent[] scores = [.. _events.Where(line => line.Event == "score" && line.Site == site && line.Accuracy is not null).OrderBy(line => line.Batch)];
         return ([.. scores.Select(line => line.Batch + 1.0)], [.. scores.Select(line => line.Accuracy!.Value)]); // Filtered above.
     }
 
     /// <summary>What happened, a sentence each: when, and what.</summary>
-    public IEnumerable<(long Batch, string Text)> Sentences() => this.events.Select(line => (line.Batch + 1, Sentence(line))).Where(line => line.Item2 is not null)!;
+    public IEnumerable<(long Batch, string Text)> Sentences() => _events.Select(line => (line.Batch + 1, Sentence(line))).Where(line => line.Item2 is not null)!;
 
     private static string? Sentence(CanoeEvent line)
     {

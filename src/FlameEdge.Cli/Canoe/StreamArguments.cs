@@ -8,12 +8,12 @@ namespace FlameEdge.Cli.Canoe;
 internal sealed class StreamArguments
 {
     private const int MostSeeds = 1000;
-    private readonly Argument<string> workload = new("WORKLOAD") { Description = $"what changes in the data: {string.Join(", ", Workloads)}, or all" };
-    private readonly Option<string?> data = new("--data") { Description = "folder with the files of the datasets; the generated dataset 'sensors' needs none", HelpName = "FOLDER" };
-    private readonly Option<string[]> dataset = new("--dataset") { Description = $"one or more of {string.Join(", ", Datasets)}; by default all", HelpName = "NAME", AllowMultipleArgumentsPerToken = true };
-    private readonly Option<int> seeds = new("--seeds") { Description = "number of streams, each with a seed of its own; use ten or more for a comparison that counts", HelpName = "N", DefaultValueFactory = _ => 10 };
-    private readonly Option<int> first = new("--first-seed") { Description = "the first seed", HelpName = "N", DefaultValueFactory = _ => 0 };
-    private Option<string> target = null!; // Given with the verb.
+    private readonly Argument<string> _workload = new("WORKLOAD") { Description = $"what changes in the data: {string.Join(", ", Workloads)}, or all" };
+    private readonly Option<string?> _data = new("--data") { Description = "folder with the files of the datasets; the generated dataset 'sensors' needs none", HelpName = "FOLDER" };
+    private readonly Option<string[]> _dataset = new("--dataset") { Description = $"one or more of {string.Join(", ", Datasets)}; by default all", HelpName = "NAME", AllowMultipleArgumentsPerToken = true };
+    private readonly Option<int> _seeds = new("--seeds") { Description = "number of streams, each with a seed of its own; use ten or more for a comparison that counts", HelpName = "N", DefaultValueFactory = _ => 10 };
+    private readonly Option<int> _first = new("--first-seed") { Description = "the first seed", HelpName = "N", DefaultValueFactory = _ => 0 };
+    private Option<string> _target = null!; // Given with the verb.
 
     /// <summary>Datasets of which streams can be made.</summary>
     public static IReadOnlyList<string> Datasets { get; } = StreamBench.Fresh("", []).Datasets;
@@ -24,9 +24,9 @@ internal sealed class StreamArguments
     /// <summary>Adds the arguments to a verb.</summary>
     public void AddTo(Command verb, string folder, string what)
     {
-        target = new Option<string>("--out") { Description = what, HelpName = "FOLDER", DefaultValueFactory = _ => folder };
-        verb.Add(workload);
-        foreach (var option in new Option[] { data, dataset, seeds, first, target })
+        _target = new Option<string>("--out") { Description = what, HelpName = "FOLDER", DefaultValueFactory = _ => folder };
+        verb.Add(_workload);
+        foreach (var option in new Option[] { _data, _dataset, _seeds, _first, _target })
         {
             verb.Add(option);
         }
@@ -36,12 +36,12 @@ internal sealed class StreamArguments
     /// <exception cref="TopologyException">A number is out of its bounds.</exception>
     public BenchPlan Read(ParseResult parsed) => new()
     {
-        Workload = OneOf("workload", parsed.GetValue(workload)!, [.. Workloads, "all"]), // An argument that must be given.
-        Data = parsed.GetValue(data),
-        Datasets = parsed.GetValue(dataset)!, // Defaults stand in, here and below.
-        Seeds = Within("--seeds", parsed.GetValue(seeds), 1, MostSeeds),
-        FirstSeed = Within("--first-seed", parsed.GetValue(first), 0, 1_000_000),
-        Out = parsed.GetValue(target)!,
+        Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]), // An argument that must be given.
+        Data = parsed.GetValue(_data),
+        Datasets = parsed.GetValue(_dataset)!, // Defaults stand in, here and below.
+        Seeds = Within("--seeds", parsed.GetValue(_seeds), 1, MostSeeds),
+        FirstSeed = Within("--first-seed", parsed.GetValue(_first), 0, 1_000_000),
+        Out = parsed.GetValue(_target)!,
     };
 
     /// <summary>A name that is known.</summary>

@@ -11,7 +11,7 @@ namespace FlameEdge.Cli.Checking;
 internal static class ModelFit
 {
     // The programs that train the job's model with an engine; sites of Canoe have networks of their own.
-    private static readonly string[] Learners = ["trainer", "ring-trainer", "hybrid-trainer"];
+    private static readonly string[] s_learners = ["trainer", "ring-trainer", "hybrid-trainer"];
 
     /// <summary>Returns if all learning roles can open it.</summary>
     /// <param name="job">The job.</param>
@@ -21,7 +21,7 @@ internal static class ModelFit
     /// <exception cref="FlameEdgeException">The line that a run would end with.</exception>
     public static void Require(JobSpec job, IReadOnlyList<IEngine> engines, IReadOnlyList<int> sampleShape, int classCount)
     {
-        foreach (var role in job.Graph.Roles.Where(role => Learners.Contains(role.Program)))
+        foreach (var role in job.Graph.Roles.Where(role => s_learners.Contains(role.Program)))
         {
             var model = job.Model ?? throw new TopologyException($"job '{job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}");
             var training = job.TrainingOf(role.Name);

@@ -6,22 +6,22 @@ namespace FlameEdge.Cli.Live;
 /// <summary>Devices on a screen: alarms first, one of them selected. The selection stays with its device wherever that moves.</summary>
 internal sealed class DeviceList
 {
-    private readonly Dictionary<DeviceId, DeviceReading> devices = [];
-    private List<DeviceReading> order = [];
-    private int first;
-    private int shownCount = 1;
-    private bool hasMoved;
+    private readonly Dictionary<DeviceId, DeviceReading> _devices = [];
+    private List<DeviceReading> _order = [];
+    private int _first;
+    private int _shownCount = 1;
+    private bool _hasMoved;
 
     /// <summary>All of them, what needs attention first.</summary>
-    public IReadOnlyList<DeviceReading> All => order;
+    public IReadOnlyList<DeviceReading> All => _order;
 
     /// <summary>The device that keys act on; null where there is none.</summary>
     public DeviceReading? Selected { get; private set; }
 
     /// <summary>Whether the selected device is among those last shown.</summary>
-    public bool IsSelectedShown => SelectedIndex is var index && index >= first && index < first + shownCount;
+    public bool IsSelectedShown => SelectedIndex is var index && index >= _first && index < _first + _shownCount;
 
-    private int SelectedIndex => Selected is { } device ? order.FindIndex(other => other.Id == device.Id) : -1;
+    private int SelectedIndex => Selected is { } device ? _order.FindIndex(other => other.Id == device.Id) : -1;
 
     /// <summary>Devices in the order in which people should look at them.</summary>
     public static IEnumerable<DeviceReading> Sorted(IEnumerable<DeviceReading> devices) => devices
@@ -41,42 +41,42 @@ internal sealed class DeviceList
         {
             if (device.Condition == DeviceCondition.Gone)
             {
-                devices.Remove(device.Id);
+                _devices.Remove(device.Id);
             }
             else
             {
-                devices[device.Id] = device;
+                _devices[device.Id] = device;
             }
         }
 
-        order = [.. Sorted(devices.Values)];
-        if (!hasMoved && Selected is null or { Id.Device: LiveTopic.All })
+        _order = [.. Sorted(_devices.Values)];
+        if (!_hasMoved && Selected is null or { Id.Device: LiveTopic.All })
         {
             // An answer for all devices together must be meant.
-            Selected = order.Find(static device => device.Id.Device != LiveTopic.All) ?? order.FirstOrDefault();
+            Selected = _order.Find(static device => device.Id.Device != LiveTopic.All) ?? _order.FirstOrDefault();
             return;
         }
 
-        Selected = Selected is { } selected && devices.TryGetValue(selected.Id, out var same) ? same : order.ElementAtOrDefault(Math.Clamp(at, 0, Math.Max(0, order.Count - 1)));
+        Selected = Selected is { } selected && _devices.TryGetValue(selected.Id, out var same) ? same : _order.ElementAtOrDefault(Math.Clamp(at, 0, Math.Max(0, _order.Count - 1)));
     }
 
     /// <summary>Selects another device, so many lines further down, and shows it.</summary>
     public void Move(int lines)
     {
-        hasMoved = true;
-        if (order.Count > 0)
+        _hasMoved = true;
+        if (_order.Count > 0)
         {
-            var index = (int)Math.Clamp((long)SelectedIndex + lines, 0, order.Count - 1);
-            Selected = order[index];
-            first = Math.Clamp(first, index - shownCount + 1, index);
+            var index = (int)Math.Clamp((long)SelectedIndex + lines, 0, _order.Count - 1);
+            Selected = _order[index];
+            _first = Math.Clamp(_first, index - _shownCount + 1, index);
         }
     }
 
     /// <summary>The devices that so many lines show. Only keys move them, so that new alarms appear at the top.</summary>
     public IReadOnlyList<DeviceReading> Show(int lines)
     {
-        shownCount = Math.Max(1, lines);
-        first = Math.Clamp(first, 0, Math.Max(0, order.Count - shownCount));
-        return order.GetRange(first, Math.Min(shownCount, order.Count - first));
+        _shownCount = Math.Max(1, lines);
+        _first = Math.Clamp(_first, 0, Math.Max(0, _order.Count - _shownCount));
+        return _order.GetRange(_first, Math.Min(_shownCount, _order.Count - _first));
     }
 }

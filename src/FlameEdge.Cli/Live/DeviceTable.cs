@@ -17,7 +17,7 @@ internal sealed class DeviceTable(DeviceText text)
     private const string Why = "why";
 
     // In a narrow terminal the first of these go first.
-    private static readonly string[] Dispensable = ["since", "unusual", "dataset"];
+    private static readonly string[] s_dispensable = ["since", "unusual", "dataset"];
 
     /// <summary>The table of these devices, in this order.</summary>
     /// <param name="devices">What is shown.</param>
@@ -26,7 +26,7 @@ internal sealed class DeviceTable(DeviceText text)
     public Table Of(IReadOnlyList<DeviceReading> devices, DeviceId? selected = null, int? width = null)
     {
         var columns = ColumnsOf(devices, selected);
-        foreach (var name in width is null ? [] : Dispensable)
+        foreach (var name in width is null ? [] : s_dispensable)
         {
             if (WidthOf(columns.Select(column => column.Name == Why ? Math.Min(LeastWhy, column.Width) : column.Width)) > width)
             {

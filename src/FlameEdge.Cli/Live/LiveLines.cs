@@ -10,10 +10,10 @@ namespace FlameEdge.Cli.Live;
 /// <param name="time">The clock.</param>
 internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, TimeProvider time)
 {
-    private readonly DeviceText text = new(time);
-    private readonly Dictionary<DeviceId, string> last = [];
-    private readonly Dictionary<DeviceId, string> refused = [];
-    private readonly TextWriter output = PipedOutput.Of(streams.Output);
+    private readonly DeviceText _text = new(time);
+    private readonly Dictionary<DeviceId, string> _last = [];
+    private readonly Dictionary<DeviceId, string> _refused = [];
+    private readonly TextWriter _output = PipedOutput.Of(streams.Output);
 
     /// <summary>Writes until cancelled, or only what stands.</summary>
     public async Task WriteAsync(LiveFeed feed, bool isList, CancellationToken cancellationToken)
@@ -24,7 +24,7 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
             {
                 if (isList && !isJson)
                 {
-                    Terminal.Show(streams.Output, new DeviceTable(text).Of([.. DeviceList.Sorted(devices)]));
+                    Terminal.Show(streams.Output, new DeviceTable(_text).Of([.. DeviceList.Sorted(devices)]));
                 }
                 else
                 {
@@ -64,23 +64,23 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
         {
             if (isJson)
             {
-                output.WriteLine(DeviceJson.Line(device));
+                _output.WriteLine(DeviceJson.Line(device));
                 continue;
             }
 
-            if (text.Line(device) is var line && last.GetValueOrDefault(device.Id) != line)
+            if (_text.Line(device) is var line && _last.GetValueOrDefault(device.Id) != line)
             {
-                output.WriteLine(line);
-                last[device.Id] = line;
+                _output.WriteLine(line);
+                _last[device.Id] = line;
             }
 
-            if (device.Refusal?.Value is { } refusal && refused.GetValueOrDefault(device.Id) != refusal.Id)
+            if (device.Refusal?.Value is { } refusal && _refused.GetValueOrDefault(device.Id) != refusal.Id)
             {
-                output.WriteLine($"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {text.Refusal(refusal)}");
-                refused[device.Id] = refusal.Id;
+                _output.WriteLine($"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {_text.Refusal(refusal)}");
+                _refused[device.Id] = refusal.Id;
             }
         }
 
-        output.Flush();
+        _output.Flush();
     }
 }

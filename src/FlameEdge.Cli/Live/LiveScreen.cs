@@ -16,9 +16,9 @@ internal sealed class LiveScreen(DeviceText text)
     private const int PartForReasons = 3;
     private const int LinesOfRefusal = 3;
     private const string Keys = "up, down: select  u: usual  t: test  p: pause 8 h  r: resume  f: forget  q: end";
-    private readonly DeviceTable table = new(text);
-    private DeviceReading? forgotten;
-    private string? askedId;
+    private readonly DeviceTable _table = new(text);
+    private DeviceReading? _forgotten;
+    private string? _askedId;
 
     /// <summary>What is shown.</summary>
     public DeviceList Devices { get; } = new();
@@ -36,9 +36,9 @@ internal sealed class LiveScreen(DeviceText text)
     public DeviceRequest? Press(ConsoleKeyInfo key)
     {
         Notice = string.Empty;
-        if (forgotten is { } device)
+        if (_forgotten is { } device)
         {
-            forgotten = null;
+            _forgotten = null;
             return char.ToLowerInvariant(key.KeyChar) == 'y' ? new(device, LiveKind.Command, "forget") : null;
         }
 
@@ -77,8 +77,8 @@ internal sealed class LiveScreen(DeviceText text)
 
         var details = Details(Devices.Selected, width - 1, Math.Max(1, (height - OtherLines) / PartForReasons));
         var shown = Devices.Show(height - OtherLines - details.Length);
-        string[] below = [.. details, Counts(shown.Count), forgotten is { } device ? $"Forget {(device.Id.Device == LiveTopic.All ? $"all devices of {device.Id.Dataset}" : PlainText.Of(device.Name))} on {device.Id.Agent}, and what is usual? y: yes  any other key: no" : Notice, Keys];
-        return new Rows([table.Of(shown, Devices.Selected?.Id, width), .. below.Select(line => new Text(PlainText.Cut(line, width - 1)))]);
+        string[] below = [.. details, Counts(shown.Count), _forgotten is { } device ? $"Forget {(device.Id.Device == LiveTopic.All ? $"all devices of {device.Id.Dataset}" : PlainText.Of(device.Name))} on {device.Id.Agent}, and what is usual? y: yes  any other key: no" : Notice, Keys];
+        return new Rows([_table.Of(shown, Devices.Selected?.Id, width), .. below.Select(line => new Text(PlainText.Cut(line, width - 1)))]);
     }
 
     private string[] Details(DeviceReading? device, int width, int lines)
@@ -86,13 +86,13 @@ internal sealed class LiveScreen(DeviceText text)
         var alarm = device?.Alarm?.Value;
 var question = device?.Question?.Value;
         var asked = AnswerKeys.Asked(device);
-        askedId = asked?.Id;
+        _askedId = asked?.Id;
         return
         [
             .. alarm is null ? [] : new[] { PlainText.Of(alarm.Text) },
             .. alarm?.Checks is { } checks ? new[] { DeviceText.Ready(checks) } : [],
             .. (alarm?.Because ?? question?.Because ?? []).Take(lines).Select(DeviceText.Reason),
-            .. question is not null && question.Id == askedId ? new[] { text.Question(question) } : [],
+            .. question is not null && question.Id == _askedId ? new[] { text.Question(question) } : [],
             .. asked is var (_, classes) ? AnswerKeys.Lines(classes, width, lines) : [],
             .. device?.State?.Value.Answer is { Class: not null } kept ? new[] { text.Answer(kept) } : [],
             .. device?.Refusal?.Value is { } refusal ? Fold(text.Refusal(refusal), width).Take(Math.Min(lines, LinesOfRefusal)) : [],
@@ -130,7 +130,7 @@ var question = device?.Question?.Value;
             return null;
         }
 
-        if (char.IsAsciiDigit(letter) && AnswerKeys.Asked(device)?.Id != askedId)
+        if (char.IsAsciiDigit(letter) && AnswerKeys.Asked(device)?.Id != _askedId)
         {
             // The same digit may mean another class there.
             Notice = $"this is a new question; press {letter} again";
@@ -139,7 +139,7 @@ var question = device?.Question?.Value;
 
         if (letter == 'f')
         {
-            forgotten = device;
+            _forgotten = device;
             return null;
         }
 

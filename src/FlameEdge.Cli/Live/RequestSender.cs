@@ -15,18 +15,18 @@ namespace FlameEdge.Cli.Live;
 internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
 {
     private const int Capacity = 16;
-    private readonly Channel<DeviceRequest> requests = Queues.DropNewest<DeviceRequest>(Capacity, "requests");
-    private readonly ConcurrentDictionary<string, DeviceReading> asked = new(StringComparer.Ordinal);
+    private readonly Channel<DeviceRequest> _requests = Queues.DropNewest<DeviceRequest>(Capacity, "requests");
+    private readonly ConcurrentDictionary<string, DeviceReading> _asked = new(StringComparer.Ordinal);
 
     /// <summary>Takes a request; without a broker the newest of many are dropped.</summary>
-    public void Send(DeviceRequest request) => requests.Writer.TryWrite(request);
+    public void Send(DeviceRequest request) => _requests.Writer.TryWrite(request);
 
     /// <summary>Sends until cancelled, a line for each request.</summary>
     public async IAsyncEnumerable<string> SentAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var request in requests.Reader.ReadAllAsync(cancellationToken))
+        await foreach (var request in _requests.Reader.ReadAllAsync(cancellationToken))
         {
-            asked[live.TextOf(request.Topic)] = request.Device;
+            _asked[live.TextOf(request.Topic)] = request.Device;
             yield return $"{PlainText.Of(request.Device.Name)}: {await SendAsync(request, cancellationToken)}";
         }
     }
@@ -36,7 +36,7 @@ internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
     {
         await foreach (var notice in bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken))
         {
-            if (FleetJson.Read(notice.Json.Span, FleetJson.Default.JsonObject) is { } told && $"{told["event"]}" == "refused" && asked.TryGetValue($"{told["topic"]}", out var device))
+            if (FleetJson.Read(notice.Json.Span, FleetJson.Default.JsonObject) is { } told && $"{told["event"]}" == "refused" && _asked.TryGetValue($"{told["topic"]}", out var device))
             {
                 yield return PlainText.Of($"{device.Name}: refused by {device.Id.Agent}: {told["why"]}");
             }

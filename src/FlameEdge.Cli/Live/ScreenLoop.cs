@@ -15,10 +15,10 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
     private const int Capacity = 256;
 
     // The terminal may get another size, and the connection may break.
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan NoticeStays = TimeSpan.FromSeconds(10);
-    private readonly Channel<ScreenEvent> events = Channel.CreateBounded<ScreenEvent>(Capacity);
-    private long noticeAt;
+    private static readonly TimeSpan s_lookAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_noticeStays = TimeSpan.FromSeconds(10);
+    private readonly Channel<ScreenEvent> _events = Channel.CreateBounded<ScreenEvent>(Capacity);
+    private long _noticeAt;
 
     /// <summary>Runs until the person ends it or it is cancelled.</summary>
     /// <param name="screen">What is kept up to date.</param>
@@ -27,7 +27,7 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
     /// <param name="cancellationToken">Ends it.</param>
     public async Task RunAsync(LiveScreen screen, ChannelReader<ConsoleKeyInfo> keys, Action show, CancellationToken cancellationToken)
     {
-        await using var pumps = new TaskGroup(error => events.Writer.TryComplete(error), cancellationToken);
+        await using var pumps = new TaskGroup(error => _events.Writer.TryComplete(error), cancellationToken);
         pumps.Add(token => PumpAsync(feed.WatchAsync(token), static changed => new() { Changed = changed }, token));
         pumps.Add(token => PumpAsync(keys.ReadAllAsync(token), static key => new() { Key = key }, token));
         pumps.Add(token => PumpAsync(sender.SentAsync(token), static line => new() { Notice = line }, token));
@@ -35,9 +35,9 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
         pumps.Add(TickAsync);
         try
         {
-            while (!screen.IsOver && await events.Reader.WaitToReadAsync(cancellationToken))
+            while (!screen.IsOver && await _events.Reader.WaitToReadAsync(cancellationToken))
             {
-                while (!screen.IsOver && events.Reader.TryRead(out var next))
+                while (!screen.IsOver && _events.Reader.TryRead(out var next))
                 {
                     Take(screen, next);
                 }
@@ -57,9 +57,9 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
         if (next.Notice is { } notice)
         {
             screen.Notice = notice;
-noticeAt = time.GetTimestamp();
+_noticeAt = time.GetTimestamp();
         }
-        else if (time.GetElapsedTime(noticeAt) > NoticeStays)
+        else if (time.GetElapsedTime(_noticeAt) > s_noticeStays)
         {
             screen.Notice = string.Empty;
         }
@@ -77,10 +77,10 @@ noticeAt = time.GetTimestamp();
 
     private async Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(LookAgain, time);
+        using var timer = new PeriodicTimer(s_lookAgain, time);
         while (await timer.WaitForNextTickAsync(cancellationToken))
         {
-            events.Writer.TryWrite(new());
+            _events.Writer.TryWrite(new());
         }
     }
 
@@ -100,7 +100,7 @@ noticeAt = time.GetTimestamp();
     {
         await foreach (var item in source)
         {
-            await events.Writer.WriteAsync(make(item), cancellationToken);
+            await _events.Writer.WriteAsync(make(item), cancellationToken);
         }
     }
 }

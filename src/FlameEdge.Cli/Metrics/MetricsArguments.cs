@@ -9,20 +9,20 @@ namespace FlameEdge.Cli.Metrics;
 internal sealed class MetricsArguments
 {
     private const int MostPort = 65535;
-    private readonly Option<int?> port = new("--metrics-port") { Description = "port on this machine for /metrics, /health/live and /health/ready; without it, there is none", HelpName = "N" };
-    private readonly Option<int> agents = new("--metrics-agents") { Description = "most agents with metrics of their own; totals count all agents", HelpName = "N", DefaultValueFactory = static _ => 1000 };
+    private readonly Option<int?> _port = new("--metrics-port") { Description = "port on this machine for /metrics, /health/live and /health/ready; without it, there is none", HelpName = "N" };
+    private readonly Option<int> _agents = new("--metrics-agents") { Description = "most agents with metrics of their own; totals count all agents", HelpName = "N", DefaultValueFactory = static _ => 1000 };
 
     /// <param name="verb">Gets the options.</param>
     public MetricsArguments(Command verb)
     {
-        port.Validators.Add(static result => RequireBetween(result, 1, MostPort));
-        agents.Validators.Add(static result => RequireBetween(result, 0, 100_000));
-        verb.Add(port);
-        verb.Add(agents);
+        _port.Validators.Add(static result => RequireBetween(result, 1, MostPort));
+        _agents.Validators.Add(static result => RequireBetween(result, 0, 100_000));
+        verb.Add(_port);
+        verb.Add(_agents);
     }
 
     /// <summary>What the command line says.</summary>
-    public MetricsSettings Read(ParseResult parsed) => new(parsed.GetValue(port), parsed.GetValue(agents));
+    public MetricsSettings Read(ParseResult parsed) => new(parsed.GetValue(_port), parsed.GetValue(_agents));
 
     private static void RequireBetween(System.CommandLine.Parsing.OptionResult result, int least, int most)
     {

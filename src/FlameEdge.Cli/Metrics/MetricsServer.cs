@@ -9,23 +9,23 @@ namespace FlameEdge.Cli.Metrics;
 /// <summary>Serves metrics and health to programs on this machine. Requests for other host names get 404, so that no page in a browser can read them under a name of its own.</summary>
 internal sealed class MetricsServer : IAsyncDisposable
 {
-    private readonly HttpListener listener = new();
-    private readonly PrometheusExporter exporter = new();
-    private readonly BaseExportingMetricReader reader;
-    private readonly MeterProvider metrics;
-    private readonly Task serving;
+    private readonly HttpListener _listener = new();
+    private readonly PrometheusExporter _exporter = new();
+    private readonly BaseExportingMetricReader _reader;
+    private readonly MeterProvider _metrics;
+    private readonly Task _serving;
 
     /// <summary>Begins to serve, and to measure.</summary>
     /// <param name="port">The port.</param>
     /// <exception cref="HttpListenerException">The port is taken.</exception>
     public MetricsServer(int port)
     {
-        reader = new(exporter);
-        listener.Prefixes.Add(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}/"));
-        listener.Prefixes.Add(string.Create(CultureInfo.InvariantCulture, $"http://localhost:{port}/"));
-        listener.Start();
-        metrics = Sdk.CreateMeterProviderBuilder().AddMeter("FlameEdge").AddReader(reader).Build();
-        serving = ServeAsync();
+        _reader = new(_exporter);
+        _listener.Prefixes.Add(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}/"));
+        _listener.Prefixes.Add(string.Create(CultureInfo.InvariantCulture, $"http://localhost:{port}/"));
+        _listener.Start();
+        _metrics = Sdk.CreateMeterProviderBuilder().AddMeter("FlameEdge").AddReader(_reader).Build();
+        _serving = ServeAsync();
     }
 
     /// <summary>False where a restart would help.</summary>
@@ -37,9 +37,9 @@ internal sealed class MetricsServer : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        listener.Close();
-        await serving;
-        metrics.Dispose();
+        _listener.Close();
+        await _serving;
+        _metrics.Dispose();
     }
 
     private async Task ServeAsync()
@@ -49,7 +49,7 @@ internal sealed class MetricsServer : IAsyncDisposable
             HttpListenerContext context;
             try
             {
-                context = await listener.GetContextAsync();
+                context = await _listener.GetContextAsync();
             }
             catch (Exception exception) when (exception is HttpListenerException or ObjectDisposedException)
             {
@@ -71,7 +71,7 @@ internal sealed class MetricsServer : IAsyncDisposable
     {
         var (status, text) = (request.HttpMethod, request.Url?.AbsolutePath) switch
         {
-            ("GET", "/metrics") => (HttpStatusCode.OK, exporter.Read()),
+            ("GET", "/metrics") => (HttpStatusCode.OK, _exporter.Read()),
             ("GET", "/health/live") => Health(IsLive()),
             ("GET", "/health/ready") => Health(IsReady()),
             ("GET", _) => (HttpStatusCode.NotFound, "There are /metrics, /health/live and /health/ready.\n"),

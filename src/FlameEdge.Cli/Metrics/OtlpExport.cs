@@ -8,20 +8,20 @@ namespace FlameEdge.Cli.Metrics;
 /// <summary>Sends metrics and traces as the variables <c>OTEL_…</c> set it; does nothing without an address.</summary>
 internal sealed class OtlpExport : IDisposable
 {
-    private readonly MeterProvider? metrics;
-    private readonly TracerProvider? traces;
+    private readonly MeterProvider? _metrics;
+    private readonly TracerProvider? _traces;
 
     private OtlpExport()
     {
         if (OtlpSignal.Read("METRICS") is { } figures)
         {
-            metrics = Sdk.CreateMeterProviderBuilder().ConfigureServices(figures.AddTo).ConfigureResource(Describe)
+            _metrics = Sdk.CreateMeterProviderBuilder().ConfigureServices(figures.AddTo).ConfigureResource(Describe)
                 .AddMeter("FlameEdge").AddOtlpExporter(figures.Configure).Build();
         }
 
         if (OtlpSignal.Read("TRACES") is { } spans)
         {
-            traces = Sdk.CreateTracerProviderBuilder().ConfigureServices(spans.AddTo).ConfigureResource(Describe)
+            _traces = Sdk.CreateTracerProviderBuilder().ConfigureServices(spans.AddTo).ConfigureResource(Describe)
                 .AddSource("FlameEdge").AddOtlpExporter(spans.Configure).Build();
         }
     }
@@ -32,8 +32,8 @@ internal sealed class OtlpExport : IDisposable
     /// <summary>Sends what is left, for a few seconds at most.</summary>
     public void Dispose()
     {
-        traces?.Dispose();
-        metrics?.Dispose();
+        _traces?.Dispose();
+        _metrics?.Dispose();
     }
 
     // OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES stand above this.

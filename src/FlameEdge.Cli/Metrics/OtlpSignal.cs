@@ -10,7 +10,7 @@ internal sealed class OtlpSignal
 {
     private const string General = "OTEL_EXPORTER_OTLP_";
     private const string Endpoint = "ENDPOINT";
-    private static readonly string[] Settings = [Endpoint, "PROTOCOL", "HEADERS", "TIMEOUT", "COMPRESSION"];
+    private static readonly string[] s_settings = [Endpoint, "PROTOCOL", "HEADERS", "TIMEOUT", "COMPRESSION"];
     private readonly string _own;
 
     private OtlpSignal(string signal) => _own = $"{General}{signal}_";
@@ -25,7 +25,7 @@ internal sealed class OtlpSignal
 
     public void AddTo(IServiceCollection services) => services.AddSingleton<IConfiguration>(_ => new ConfigurationBuilder()
         .AddEnvironmentVariables()
-        .AddInMemoryCollection(Settings.Select(setting => KeyValuePair.Create(General + setting, ValueOf(setting))))
+        .AddInMemoryCollection(s_settings.Select(setting => KeyValuePair.Create(General + setting, ValueOf(setting))))
         .Build());
 
     /// <summary>A signal's own address is used as it is, without the path that follows the general one.</summary>

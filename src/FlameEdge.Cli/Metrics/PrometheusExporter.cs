@@ -7,8 +7,8 @@ namespace FlameEdge.Cli.Metrics;
 [ExportModes(ExportModes.Pull)]
 internal sealed class PrometheusExporter : BaseExporter<Metric>, IPullMetricExporter
 {
-    private readonly Lock gate = new();
-    private string text = string.Empty;
+    private readonly Lock _gate = new();
+    private string _text = string.Empty;
 
     /// <inheritdoc/>
     public Func<int, bool>? Collect { get; set; }
@@ -16,11 +16,11 @@ internal sealed class PrometheusExporter : BaseExporter<Metric>, IPullMetricExpo
     /// <summary>The figures of now.</summary>
     public string Read()
     {
-        lock (gate)
+        lock (_gate)
         {
-            text = string.Empty;
+            _text = string.Empty;
             Collect?.Invoke(Timeout.Infinite);
-            return text;
+            return _text;
         }
     }
 
@@ -33,7 +33,7 @@ internal sealed class PrometheusExporter : BaseExporter<Metric>, IPullMetricExpo
             written.Add(metric);
         }
 
-        text = written.ToString();
+        _text = written.ToString();
         return ExportResult.Success;
     }
 }

@@ -13,13 +13,13 @@ internal sealed class PrometheusText
     /// <summary>What the text is, for the header of an answer.</summary>
     public const string ContentType = "text/plain; version=0.0.4; charset=utf-8";
 
-    private readonly StringBuilder text = new();
+    private readonly StringBuilder _text = new();
 
     /// <summary>Adds a metric with all its series.</summary>
     public void Add(Metric metric)
     {
         var name = NameOf(metric);
-        text.Append(CultureInfo.InvariantCulture, $"# HELP {name} {Escape(metric.Description, isLabel: false)}\n# TYPE {name} {TypeOf(metric.MetricType)}\n");
+        _text.Append(CultureInfo.InvariantCulture, $"# HELP {name} {Escape(metric.Description, isLabel: false)}\n# TYPE {name} {TypeOf(metric.MetricType)}\n");
         foreach (ref readonly var point in metric.GetMetricPoints())
         {
             var labels = LabelsOf(point.Tags);
@@ -45,7 +45,7 @@ internal sealed class PrometheusText
     }
 
     /// <inheritdoc/>
-    public override string ToString() => text.ToString();
+    public override string ToString() => _text.ToString();
 
     /// <summary>The metric's name in Prometheus: its unit follows, and a counter ends with <c>_total</c>.</summary>
     private static string NameOf(Metric metric)
@@ -109,7 +109,7 @@ var before = labels.Length > 0 ? labels + "," : labels;
     }
 
     private void AddLine(string name, string labels, double value) =>
-        text.Append(name).Append(labels.Length > 0 ? $"{{{labels}}}" : string.Empty).Append(' ').Append(NumberOf(value)).Append('\n');
+        _text.Append(name).Append(labels.Length > 0 ? $"{{{labels}}}" : string.Empty).Append(' ').Append(NumberOf(value)).Append('\n');
 
     private static string NumberOf(double value) =>
         double.IsPositiveInfinity(value) ? "+Inf" : double.IsNegativeInfinity(value) ? "-Inf" : value.ToString("R", CultureInfo.InvariantCulture);

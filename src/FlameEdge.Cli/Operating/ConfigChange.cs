@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>Keys that are set or removed in the text of an agent's <c>config</c> topic; all others stay as they are written there.</summary>
 internal sealed class ConfigChange
 {
-    private readonly List<(string Path, SpecNode? Value)> steps = [];
+    private readonly List<(string Path, SpecNode? Value)> _steps = [];
 
     /// <summary>Reads and checks the options.</summary>
     /// <param name="set">Each <c>key=value</c>; lists and mappings are JSON.</param>
@@ -20,20 +20,20 @@ internal sealed class ConfigChange
         foreach (var text in set)
         {
             var (path, value) = text.Split('=', 2) is [{ Length: > 0 } key, var given] ? (key, given) : throw new TopologyException($"--set '{text}' is not key=value, such as labels.room=kitchen");
-            change.steps.Add((path, ValueOf(path, value)));
+            change._steps.Add((path, ValueOf(path, value)));
         }
 
         foreach (var path in removed)
         {
             RequireKey("--remove", path);
-            change.steps.Add((path, null));
+            change._steps.Add((path, null));
         }
 
         return change;
     }
 
     /// <summary>True where there is nothing to change.</summary>
-    public bool IsEmpty => steps.Count == 0;
+    public bool IsEmpty => _steps.Count == 0;
 
     /// <summary>The text with the changes.</summary>
     /// <param name="json">The present text; empty for none.</param>
@@ -48,7 +48,7 @@ internal sealed class ConfigChange
             throw new TopologyException($"the configuration posted for {agent} is not a JSON object{(problems.IsEmpty ? string.Empty : $" ({problems.All[0]})")}. Nothing was changed; --replace writes a new text");
         }
 
-        foreach (var (path, value) in steps)
+        foreach (var (path, value) in _steps)
         {
             root = PostedItems.WithoutChangesBelow(Without(root, string.Empty, path), path);
             root = ItemKey.Of(path) is { } item ? PostedItems.Change(root, path, item, value, agent)
@@ -56,7 +56,7 @@ internal sealed class ConfigChange
                 : With(root, path, value);
         }
 
-        PostedItems.RequireValid(root, steps.Select(step => ItemKey.Of(step.Path)).OfType<ItemKey>(), agent);
+        PostedItems.RequireValid(root, _steps.Select(step => ItemKey.Of(step.Path)).OfType<ItemKey>(), agent);
         return Encoding.UTF8.GetBytes(ConfigText.Json(root));
     }
 

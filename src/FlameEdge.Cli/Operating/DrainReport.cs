@@ -10,13 +10,13 @@ namespace FlameEdge.Cli.Operating;
 internal static class DrainReport
 {
     private const int MostNamed = 5;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
 
     /// <summary>Waits until the agent has no work, for a moment, and says what is left.</summary>
     public static async Task<string> WaitAsync(OperatorSession session, string agent, CancellationToken cancellationToken)
     {
         AgentState? state = null;
-        using var deadline = new Deadline(Patience, TimeProvider.System, cancellationToken);
+        using var deadline = new Deadline(s_patience, TimeProvider.System, cancellationToken);
         try
         {
             await foreach (var notice in session.Bulletin.WatchAsync(

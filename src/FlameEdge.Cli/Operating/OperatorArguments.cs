@@ -12,54 +12,54 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>What every verb over a running fleet shares: the broker, who asks, whom, how long, and how the answer is written.</summary>
 internal sealed class OperatorArguments
 {
-    private readonly BrokerArguments broker;
-    private readonly Option<string?> name = new("--name") { Description = "your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" };
-    private readonly Option<string> controller = new("--controller")
+    private readonly BrokerArguments _broker;
+    private readonly Option<string?> _name = new("--name") { Description = "your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" };
+    private readonly Option<string> _controller = new("--controller")
     {
         Description = "name of the controller; without it, a standby that has taken over is found too",
         DefaultValueFactory = _ => "controller",
         HelpName = "NAME",
     };
 
-    private readonly Option<string?> policy = new("--policy") { Description = "the fleet's policy file; what a controller posts counts only if the file lists it", HelpName = "FILE" };
-    private readonly Option<double> timeout = new("--timeout") { Description = "seconds to wait for the broker and for an answer", DefaultValueFactory = _ => 10, HelpName = "SECONDS", CustomParser = RunOptionChecks.Number(0.001, 86_400) };
-    private readonly Option<string> format = new("--format") { Description = "format of the output", DefaultValueFactory = _ => "table" };
+    private readonly Option<string?> _policy = new("--policy") { Description = "the fleet's policy file; what a controller posts counts only if the file lists it", HelpName = "FILE" };
+    private readonly Option<double> _timeout = new("--timeout") { Description = "seconds to wait for the broker and for an answer", DefaultValueFactory = _ => 10, HelpName = "SECONDS", CustomParser = RunOptionChecks.Number(0.001, 86_400) };
+    private readonly Option<string> _format = new("--format") { Description = "format of the output", DefaultValueFactory = _ => "table" };
 
     public OperatorArguments(Command verb, bool isBrokerRequired = true, bool hasFormat = true)
     {
-        broker = new(verb, isBrokerRequired);
-        name.Validators.Add(result => Safe("--name", result));
-        controller.Validators.Add(result => Safe("--controller", result));
-        verb.Add(name);
-        verb.Add(controller);
-        verb.Add(policy);
-        verb.Add(timeout);
+        _broker = new(verb, isBrokerRequired);
+        _name.Validators.Add(result => Safe("--name", result));
+        _controller.Validators.Add(result => Safe("--controller", result));
+        verb.Add(_name);
+        verb.Add(_controller);
+        verb.Add(_policy);
+        verb.Add(_timeout);
         if (hasFormat)
         {
-            format.AcceptOnlyFromAmong("table", "json");
-            verb.Add(format);
+            _format.AcceptOnlyFromAmong("table", "json");
+            verb.Add(_format);
         }
     }
 
     /// <summary>The broker's options alone.</summary>
-    public BrokerArguments Broker => broker;
+    public BrokerArguments Broker => _broker;
 
-    public bool HasBroker(ParseResult parsed) => broker.IsGiven(parsed);
+    public bool HasBroker(ParseResult parsed) => _broker.IsGiven(parsed);
 
-    public bool IsJson(ParseResult parsed) => parsed.GetValue(format) == "json";
+    public bool IsJson(ParseResult parsed) => parsed.GetValue(_format) == "json";
 
-    public AgentId Controller(ParseResult parsed) => new(parsed.GetValue(controller)!); // not null: it has a default
+    public AgentId Controller(ParseResult parsed) => new(parsed.GetValue(_controller)!); // not null: it has a default
 
-    public TimeSpan Timeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(timeout));
+    public TimeSpan Timeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
 
     /// <summary>Connects to the broker.</summary>
     public async Task<OperatorSession> ConnectAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
-        var senders = parsed.GetValue(policy) is { } path ? AgentPolicy.ReadOfFleet(path).Senders : SenderRules.Open;
-        var session = await OperatorSession.VisitAsync(broker.Read(parsed), parsed.GetValue(name), Timeout(parsed), TimeProvider.System, loggers: null, cancellationToken);
+        var senders = parsed.GetValue(_policy) is { } path ? AgentPolicy.ReadOfFleet(path).Senders : SenderRules.Open;
+        var session = await OperatorSession.VisitAsync(_broker.Read(parsed), parsed.GetValue(_name), Timeout(parsed), TimeProvider.System, loggers: null, cancellationToken);
         try
         {
-            var isNamed = parsed.GetResult(controller) is { Implicit: false };
+            var isNamed = parsed.GetResult(_controller) is { Implicit: false };
             var asked = isNamed ? Controller(parsed) : await ActiveController.FindAsync(session, senders, Timeout(parsed), cancellationToken);
             return new(session, asked, Timeout(parsed)) { Senders = senders };
         }

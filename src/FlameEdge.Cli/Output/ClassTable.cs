@@ -11,14 +11,14 @@ internal static class ClassTable
     private const int MostColumns = 10;
     private const int MostLines = 20;
     private const int LongestName = 16;
-    private static readonly string[] Heads = ["class", "rows", "precision", "recall"];
+    private static readonly string[] s_heads = ["class", "rows", "precision", "recall"];
 
     /// <summary>Writes it under a line with the accuracy of all rows.</summary>
     public static void Write(TextWriter output, ConfusionMatrix matrix)
     {
         var isLong = matrix.Classes.Count > MostLines;
         output.WriteLine($"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}{(isLong ? $"; the {MostLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}");
-        Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == Heads.Length));
+        Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == s_heads.Length));
         if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
         {
             var more = untested.Count > MostColumns ? $" and {untested.Count - MostColumns} more" : string.Empty;
@@ -41,7 +41,7 @@ internal static class ClassTable
 
     private static Table Form(ConfusionMatrix matrix, Func<ClassScore, int, string> name, string[] predicted)
     {
-        var table = Terminal.Table([.. Heads, .. predicted]);
+        var table = Terminal.Table([.. s_heads, .. predicted]);
         foreach (var (index, one) in matrix.Classes.Count > MostLines ? matrix.Classes.Index().Where(pair => pair.Item.Rows > 0).OrderBy(pair => pair.Item.Recall).Take(MostLines) : matrix.Classes.Index())
         {
             table.AddRow([name(one, index), $"{one.Rows}", Figures.Score(one.Precision), Figures.Score(one.Recall), .. predicted.Select((_, column) => $"{matrix[index, column]}")]);

@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Output;
 internal static class PipedOutput
 {
     private const int StandardOutput = 1;
-    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
+    private static readonly UTF8Encoding s_utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
     /// <summary>The same output, but a write fails when the reader of a pipe has ended. The console's own writer ignores that, and the program would run on.</summary>
     public static TextWriter Of(TextWriter output)
@@ -20,6 +20,6 @@ internal static class PipedOutput
 
         // A file has a position that this process shares with others, and always takes what is written.
         var stream = new FileStream(new SafeFileHandle(StandardOutput, ownsHandle: false), FileAccess.Write, bufferSize: 0);
-        return stream.CanSeek ? output : new PlainWriter(new StreamWriter(stream, Utf8));
+        return stream.CanSeek ? output : new PlainWriter(new StreamWriter(stream, s_utf8));
     }
 }

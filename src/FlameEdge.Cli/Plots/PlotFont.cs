@@ -9,14 +9,14 @@ internal sealed class PlotFont : IFontResolver
     /// <summary>What plots call it.</summary>
     public const string Name = "FlameEdge Plot";
 
-    private static readonly Lazy<bool> Registration = new(Register);
+    private static readonly Lazy<bool> s_registration = new(Register);
 
     private PlotFont()
     {
     }
 
     /// <summary>Makes the font known to the drawing library, once per process; its list of fonts is static.</summary>
-    public static void Ensure() => _ = Registration.Value;
+    public static void Ensure() => _ = s_registration.Value;
 
     /// <summary>The font, for text beside a plot.</summary>
     public static SKTypeface Open()

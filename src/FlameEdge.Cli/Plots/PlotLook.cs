@@ -5,7 +5,7 @@ namespace FlameEdge.Cli.Plots;
 /// <summary>The look that all our pictures share.</summary>
 internal static class PlotLook
 {
-    private static readonly Color Ink = Color.FromHex("#333333");
+    private static readonly Color s_ink = Color.FromHex("#333333");
 
     /// <summary>A plot with our font.</summary>
     public static Plot Begin()
@@ -31,7 +31,7 @@ internal static class PlotLook
         plot.Axes.Left.MinimumSize = 76;
         plot.Axes.Bottom.MinorTickStyle.Length = 0;
         plot.Axes.Left.MinorTickStyle.Length = 0;
-        plot.Axes.Color(Ink);
+        plot.Axes.Color(s_ink);
         plot.Font.Set(PlotFont.Name);
         plot.Axes.Right.FrameLineStyle.Width = 0;
         plot.Axes.Top.FrameLineStyle.Width = 0;

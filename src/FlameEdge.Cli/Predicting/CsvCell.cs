@@ -8,15 +8,15 @@ namespace FlameEdge.Cli.Predicting;
 /// <remarks>The rule is that of the page's export, in <c>charts/table.js</c>: change both together.</remarks>
 internal static class CsvCell
 {
-    private static readonly SearchValues<char> Signs = SearchValues.Create("=+-@＝＋－＠");
-    private static readonly SearchValues<char> Separators = SearchValues.Create(",;\t\r\n");
+    private static readonly SearchValues<char> s_signs = SearchValues.Create("=+-@＝＋－＠");
+    private static readonly SearchValues<char> s_separators = SearchValues.Create(",;\t\r\n");
 
     /// <summary>The cell, quoted if it must be. What a spreadsheet would compute gets an apostrophe before it.</summary>
     public static string Of(string text, char separator)
     {
         var isPlain = !text.Contains(separator) && !text.Contains('"') && text.Length == text.AsSpan().Trim().Length;
-        var hasParts = text.AsSpan().ContainsAny(Separators);
-        if (isPlain && ((!hasParts && (text.Length == 0 || !Signs.Contains(text[0]))) || IsValue(text)))
+        var hasParts = text.AsSpan().ContainsAny(s_separators);
+        if (isPlain && ((!hasParts && (text.Length == 0 || !s_signs.Contains(text[0]))) || IsValue(text)))
         {
             return text;
         }
@@ -38,8 +38,8 @@ internal static class CsvCell
         var isStart = true;
         foreach (var next in text)
         {
-            safe.Append(isStart && Signs.Contains(next) ? "'" : string.Empty).Append(next);
-            isStart = (Separators.Contains(next) && !(next == ',' && separator == ',')) || (isStart && char.IsWhiteSpace(next));
+            safe.Append(isStart && s_signs.Contains(next) ? "'" : string.Empty).Append(next);
+            isStart = (s_separators.Contains(next) && !(next == ',' && separator == ',')) || (isStart && char.IsWhiteSpace(next));
         }
 
         return safe.ToString();

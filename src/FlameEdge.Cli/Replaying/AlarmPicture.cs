@@ -20,9 +20,9 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     // Known faults are a bar of this share of a panel's height.
     private const double BarShare = 0.08;
 
-    private static readonly Color Signal = Color.FromHex("#1f5fa8"), Ink = Color.FromHex("#333333");
-    private static readonly Color Alarm = Color.FromHex("#e4572e").WithAlpha(.35), Silence = Colors.Black.WithAlpha(.09);
-    private static readonly Color Fault = Color.FromHex("#1b9e77");
+    private static readonly Color s_signal = Color.FromHex("#1f5fa8"), s_ink = Color.FromHex("#333333");
+    private static readonly Color s_alarm = Color.FromHex("#e4572e").WithAlpha(.35), s_silence = Colors.Black.WithAlpha(.09);
+    private static readonly Color s_fault = Color.FromHex("#1b9e77");
 
     private readonly double _first = XOf(outcome.Setup.Rows.First);
     private readonly double _length = Math.Max(XOf(outcome.Setup.Rows.Last) - XOf(outcome.Setup.Rows.First), 1.0 / TimeSpan.MinutesPerDay);
@@ -78,12 +78,12 @@ var fields = outcome.Setup.Rows.Fields;
         using var paint = new SKPaint { IsAntialias = true };
         var x = (float)Left;
 var y = (HeadHeight + TextSize) / 2f;
-        (Color Color, string Text)[] keys = [(Alarm, "alarm"), (Silence, "values missing"), (Fault, "known fault"), (Colors.White, remark)];
-        foreach (var (color, text) in keys.Where(key => key.Color != Fault || outcome.Score is not null))
+        (Color Color, string Text)[] keys = [(s_alarm, "alarm"), (s_silence, "values missing"), (s_fault, "known fault"), (Colors.White, remark)];
+        foreach (var (color, text) in keys.Where(key => key.Color != s_fault || outcome.Score is not null))
         {
             paint.Color = color.ToSKColor();
             canvas.DrawRect(x, y - TextSize + 2, TextSize, TextSize, paint);
-            paint.Color = Ink.ToSKColor();
+            paint.Color = s_ink.ToSKColor();
             canvas.DrawText(text, x + (1.5f * TextSize), y, SKTextAlign.Left, font, paint);
             x += font.MeasureText(text) + (3 * TextSize);
         }
@@ -107,19 +107,19 @@ var y = (HeadHeight + TextSize) / 2f;
         plot.Layout.Fixed(new PixelPadding(Left, Right, Below, Above));
         foreach (var alarm in outcome.Alarms.Where(alarm => alarm.Device == name))
         {
-            Shade(plot, (alarm.From, alarm.To, alarm.IsUnusual ? Narrowest : 0), (low, high), alarm.IsUnusual ? Alarm : Silence);
+            Shade(plot, (alarm.From, alarm.To, alarm.IsUnusual ? Narrowest : 0), (low, high), alarm.IsUnusual ? s_alarm : s_silence);
         }
 
         // Smooth edges would take most of the time for a long recording.
-        plot.Add.ScatterLine(points, isScore ? Ink : Signal).LineStyle.AntiAlias = false;
+        plot.Add.ScatterLine(points, isScore ? s_ink : s_signal).LineStyle.AntiAlias = false;
         if (isScore)
         {
-            plot.Add.HorizontalLine(1, 1, Alarm.WithAlpha(1.0), LinePattern.Dashed);
+            plot.Add.HorizontalLine(1, 1, s_alarm.WithAlpha(1.0), LinePattern.Dashed);
         }
 
         foreach (var fault in (outcome.Score?.Faults ?? []).Select(static one => one.Fault).Where(fault => fault.Device == name))
         {
-            Shade(plot, (fault.From, fault.To, Narrowest), (high - (BarShare * (high - low)), high), Fault);
+            Shade(plot, (fault.From, fault.To, Narrowest), (high - (BarShare * (high - low)), high), s_fault);
         }
 
         plot.Axes.SetLimits(_first, _first + _length, low, high);

@@ -8,8 +8,8 @@ namespace FlameEdge.Cli.Replaying;
 internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDisposable
 {
     private const int LineWidth = 30;
-    private static readonly TimeSpan OnTerminal = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Elsewhere = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_onTerminal = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_elsewhere = TimeSpan.FromSeconds(10);
 
     private readonly bool _isTerminal = PlainWriter.Unwrapped(error) == Console.Error && !Console.IsErrorRedirected;
     private long _shownAt = time.GetTimestamp();
@@ -18,7 +18,7 @@ internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDis
     /// <summary>Reports a share from 0 to 1. Short work shows nothing.</summary>
     public void Report(string work, double share)
     {
-        if (time.GetElapsedTime(_shownAt) < (_isTerminal ? OnTerminal : Elsewhere))
+        if (time.GetElapsedTime(_shownAt) < (_isTerminal ? s_onTerminal : s_elsewhere))
         {
             return;
         }

@@ -10,9 +10,9 @@ namespace FlameEdge.Cli.Running;
 /// <summary>Progress on a terminal: a bar over the rounds with the newest score, and one over the workers of the open round; a pair for each of several experiments.</summary>
 internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 {
-    private readonly Dictionary<WorkerId, (ProgressTask All, ProgressTask Open)> bars = [];
-    private readonly Lock gate = new();
-    private ProgressContext? shown;
+    private readonly Dictionary<WorkerId, (ProgressTask All, ProgressTask Open)> _bars = [];
+    private readonly Lock _gate = new();
+    private ProgressContext? _shown;
 
     private int Rounds => plan.Job.Rounds.Count;
 
@@ -25,7 +25,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
         .Columns(new TaskDescriptionColumn { Alignment = Justify.Left }, new ProgressBarColumn(), new PercentageColumn(), new ElapsedTimeColumn())
         .StartAsync(context =>
         {
-            shown = context;
+            _shown = context;
             foreach (var server in plan.Servers.Count > 0 ? plan.Servers : plan.Workers.Take(1))
             {
                 BarsOf(server.Id);
@@ -44,13 +44,13 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     // Whoever of several equals tells, the bars are the same.
     private (ProgressTask All, ProgressTask Open) BarsOf(WorkerId worker)
     {
-        lock (gate)
+        lock (_gate)
         {
-            var owner = plan.Servers.Count > 1 || bars.Count == 0 ? worker : bars.Keys.First();
-            if (!bars.TryGetValue(owner, out var pair))
+            var owner = plan.Servers.Count > 1 || _bars.Count == 0 ? worker : _bars.Keys.First();
+            if (!_bars.TryGetValue(owner, out var pair))
             {
-                pair = (shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)), shown.AddTask($"{Name(worker)}waiting for workers", maxValue: 1)); // shown before the work began
-                bars[owner] = pair;
+                pair = (_shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)), _shown.AddTask($"{Name(worker)}waiting for workers", maxValue: 1)); // shown before the work began
+                _bars[owner] = pair;
             }
 
             return pair;

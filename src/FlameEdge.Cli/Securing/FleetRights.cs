@@ -8,14 +8,14 @@ namespace FlameEdge.Cli.Securing;
 /// <param name="Bare">The same without any of them.</param>
 internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessList Bare)
 {
-    private static readonly IAccessWriter Writer = AccessWriters.All["mosquitto"];
+    private static readonly IAccessWriter s_writer = AccessWriters.All["mosquitto"];
 
     /// <summary>The file's new text, and a description of each kind of change.</summary>
     /// <param name="text">The present text; null if there is no file.</param>
     /// <param name="isRetired">Whether a member was retired.</param>
     public (string Text, IReadOnlyList<string> Changes) Update(string? text, Predicate<string> isRetired)
     {
-        var whole = Writer.Write(Wanted); // It also refuses filters that the file cannot hold.
+        var whole = s_writer.Write(Wanted); // It also refuses filters that the file cannot hold.
         text = text?.ReplaceLineEndings("\n");
         var present = RetiredUser.NamesOfMosquitto(text ?? string.Empty);
         var added = Wanted.Users.Where(user => !present.Contains(user.User)).ToList();
@@ -29,7 +29,7 @@ internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessL
             .ToList();
         foreach (var name in removed)
         {
-            text = RetiredUser.TakeFrom(text, Writer.Product, name) ?? text;
+            text = RetiredUser.TakeFrom(text, s_writer.Product, name) ?? text;
         }
 
         var lines = text.TrimEnd('\n').Split('\n').ToList();

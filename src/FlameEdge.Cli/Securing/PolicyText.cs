@@ -7,8 +7,8 @@ namespace FlameEdge.Cli.Securing;
 /// <summary>Policy files as text: only what concerns the whole fleet is changed, what else an owner has written stays.</summary>
 internal static class PolicyText
 {
-    private static readonly string[] OfFleet = ["controllers", "operators", "requireSigned"];
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+    private static readonly string[] s_ofFleet = ["controllers", "operators", "requireSigned"];
+    private static readonly JsonSerializerOptions s_indented = new() { WriteIndented = true };
 
     /// <summary>The fleet's policy with these names.</summary>
     /// <param name="present">Its present text; null for a new fleet.</param>
@@ -20,7 +20,7 @@ internal static class PolicyText
         var policy = present is null ? [] : Read(present);
         policy["controllers"] = List(controllers);
         policy["operators"] = List(operators);
-        return policy.ToJsonString(Indented);
+        return policy.ToJsonString(s_indented);
     }
 
     /// <summary>A member's policy with what holds for the whole fleet.</summary>
@@ -29,12 +29,12 @@ internal static class PolicyText
     {
         var policy = Read(member);
 var common = Read(fleet);
-        foreach (var key in OfFleet.Where(common.ContainsKey))
+        foreach (var key in s_ofFleet.Where(common.ContainsKey))
         {
             policy[key] = common[key]?.DeepClone();
         }
 
-        return policy.ToJsonString(Indented);
+        return policy.ToJsonString(s_indented);
     }
 
     private static JsonObject Read(string text)

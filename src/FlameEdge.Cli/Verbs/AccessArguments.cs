@@ -10,33 +10,33 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary>Which broker product it is, and how its administrator changes rights while it runs: the same options for every verb that changes them.</summary>
 internal sealed class AccessArguments
 {
-    private readonly Option<string?> product;
-    private readonly Option<string?> apply;
-    private readonly Option<Uri?> management = new("--management") { Description = "address of RabbitMQ's management plugin, for --apply: http://host:15672 or https://host:15671", HelpName = "URL", CustomParser = Web };
+    private readonly Option<string?> _product;
+    private readonly Option<string?> _apply;
+    private readonly Option<Uri?> _management = new("--management") { Description = "address of RabbitMQ's management plugin, for --apply: http://host:15672 or https://host:15671", HelpName = "URL", CustomParser = Web };
 
     /// <param name="isProductRequired">Whether the verb can do nothing without the product.</param>
     /// <param name="apply">What <c>--apply</c> does, for people.</param>
     public AccessArguments(bool isProductRequired, string apply)
     {
-        product = new("--broker-type") { Description = "the broker's product, which decides the form of the rights", Required = isProductRequired };
-        product.AcceptOnlyFromAmong([.. AccessWriters.All.Keys.Order(StringComparer.Ordinal)]);
-        this.apply = new("--apply") { Description = apply, HelpName = "NAME" };
+        _product = new("--broker-type") { Description = "the broker's product, which decides the form of the rights", Required = isProductRequired };
+        _product.AcceptOnlyFromAmong([.. AccessWriters.All.Keys.Order(StringComparer.Ordinal)]);
+        _apply = new("--apply") { Description = apply, HelpName = "NAME" };
     }
 
-    public IEnumerable<Option> All => [product, apply, management];
+    public IEnumerable<Option> All => [_product, _apply, _management];
 
     /// <summary>The product.</summary>
     /// <exception cref="TopologyException">It is not named.</exception>
-    public string Product(ParseResult parsed) => parsed.GetValue(product) ?? throw new TopologyException($"--broker-type is missing: name one of {string.Join(", ", AccessWriters.All.Keys.Order(StringComparer.Ordinal))}");
+    public string Product(ParseResult parsed) => parsed.GetValue(_product) ?? throw new TopologyException($"--broker-type is missing: name one of {string.Join(", ", AccessWriters.All.Keys.Order(StringComparer.Ordinal))}");
 
     /// <summary>True where the rights of a running broker are to be changed.</summary>
-    public bool IsApplied(ParseResult parsed) => parsed.GetValue(apply) is not null;
+    public bool IsApplied(ParseResult parsed) => parsed.GetValue(_apply) is not null;
 
     /// <summary>The rights of the running broker.</summary>
     /// <exception cref="TopologyException">No administrator or address is named, or the product's rights stand in a file.</exception>
     public async Task<IAccessStore> OpenAsync(BrokerArguments broker, ParseResult parsed, CancellationToken cancellationToken)
     {
-        var administrator = parsed.GetValue(apply) ?? throw new TopologyException("--apply is missing: name the broker's administrator");
+        var administrator = parsed.GetValue(_apply) ?? throw new TopologyException("--apply is missing: name the broker's administrator");
         return Product(parsed) switch
         {
             "mosquitto-dynsec" => await DynamicSecurityStore.ConnectAsync(ReadBroker(broker, parsed, "--apply"), administrator, cancellationToken),
@@ -51,7 +51,7 @@ internal sealed class AccessArguments
         broker.IsGiven(parsed) ? broker.Read(parsed) : throw new TopologyException($"{what} needs the broker's address: --broker mqtts://host:port");
 
     private MqttOptions ReadManagement(BrokerArguments broker, ParseResult parsed) =>
-        parsed.GetValue(management) is { } address
+        parsed.GetValue(_management) is { } address
             ? broker.Read(parsed, new([address]))
             : throw new TopologyException("--apply to RabbitMQ needs the address of its management plugin: --management http://host:15672");
 

@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Verbs;
 internal static class ViewProgram
 {
     private const string Framework = "Microsoft.AspNetCore.App";
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(10);
 
     /// <summary>Runs it until it ends or is cancelled. It also ends if this process does, because its input ends then.</summary>
     /// <param name="settings">What it reads as its configuration; those without a value are left out.</param>
@@ -71,7 +71,7 @@ internal static class ViewProgram
     private static async Task EndAsync(Process process)
     {
         process.StandardInput.Close();
-        using var patience = new CancellationTokenSource(Farewell, TimeProvider.System);
+        using var patience = new CancellationTokenSource(s_farewell, TimeProvider.System);
         try
         {
             await process.WaitForExitAsync(patience.Token);

@@ -9,14 +9,14 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>Makes the list of rights that agents, controllers, operators, people and sensors need, and no others.</summary>
 public static class AccessRules
 {
-    private static readonly string[] AgentNotices = ["alive", "birth", "state", "metrics", "event"];
-    private static readonly string[] JobNotices = ["spec", "state", "round", "event"];
+    private static readonly string[] s_agentNotices = ["alive", "birth", "state", "metrics", "event"];
+    private static readonly string[] s_jobNotices = ["spec", "state", "round", "event"];
 
     // What stands retained of an agent: a controller clears it when the agent is forgotten.
-    private static readonly string[] ClearedNotices = ["birth", "state", "alive", "config"];
+    private static readonly string[] s_clearedNotices = ["birth", "state", "alive", "config"];
 
     // A person's answer or command concerns one device.
-    private static readonly string[] Wishes = ["answer", "command"];
+    private static readonly string[] s_wishes = ["answer", "command"];
 
     /// <summary>The rights of everybody named.</summary>
     /// <exception cref="TopologyException">A name cannot stand in a topic, or stands for two parts; or a telemetry filter is none.</exception>
@@ -49,7 +49,7 @@ var name = agent.Value;
                 .. Own(prefix, name),
                 $"{prefix}/data/+/+/+/{name}/+/+",
                 $"{prefix}/here/+/+/+/{name}/+",
-                .. JobNotices.Select(notice => $"{prefix}/job/+/{name}/{notice}"),
+                .. s_jobNotices.Select(notice => $"{prefix}/job/+/{name}/{notice}"),
                 $"{prefix}/live/{name}/#",
                 announcements,
             ],
@@ -73,8 +73,8 @@ var name = agent.Value;
         [
             .. Own(prefix, name),
             $"{prefix}/fleet/+/task",
-            .. ClearedNotices.Select(notice => $"{prefix}/fleet/+/{notice}"),
-            .. JobNotices.Select(notice => $"{prefix}/job/+/+/{notice}"),
+            .. s_clearedNotices.Select(notice => $"{prefix}/fleet/+/{notice}"),
+            .. s_jobNotices.Select(notice => $"{prefix}/job/+/+/{notice}"),
             $"{prefix}/data/+/spec/default/{name}/+/+",
 
             // It clears the presence of workers whose agent was lost.
@@ -107,14 +107,14 @@ var name = agent.Value;
             $"{prefix}/data/+/spec/default/{name}/+/+",
             $"{prefix}/here/+/spec/default/{name}/+",
             $"{prefix}/fleet/{name}/probe/#",
-            .. Wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"),
+            .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"),
         ],
         [.. Watching(prefix), $"{prefix}/live/#", $"{prefix}/data/+/spec/default/+/+/agent", $"{prefix}/data/+/spec/default/+/+/{name}_0"]);
 
     // People and dashboards: they see sensors and answer, and touch no work.
     private static UserAccess OfPerson(string prefix, string discovery, string name) => new(
         name,
-        [$"{prefix}/fleet/{name}/alive", .. Wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"), "homeassistant/status"],
+        [$"{prefix}/fleet/{name}/alive", .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"), "homeassistant/status"],
         [$"{prefix}/live/#", $"{prefix}/fleet/+/alive", .. new[] { "homeassistant/#", $"{discovery}/#" }.Distinct()]);
 
     // Firmware also subscribes below its own topics, for commands.
@@ -129,7 +129,7 @@ var name = agent.Value;
     /// <summary>Everything but what models travel on.</summary>
     private static string[] Watching(string prefix) => [$"{prefix}/fleet/#", $"{prefix}/job/#", $"{prefix}/here/#"];
 
-    private static IEnumerable<string> Own(string prefix, string name) => AgentNotices.Select(notice => $"{prefix}/fleet/{name}/{notice}");
+    private static IEnumerable<string> Own(string prefix, string name) => s_agentNotices.Select(notice => $"{prefix}/fleet/{name}/{notice}");
 
     // People may read everything below it.
     private static void RequireDiscovery(AccessRequest request)

@@ -20,16 +20,16 @@ internal sealed class DynamicSecurityStore : IAccessStore
 
     private const int RolesPerAnswer = 50;
 
-    private readonly Channel<byte[]> answers = Queues.DropNewest<byte[]>(1, "broker answers");
-    private readonly MqttConnection connection;
-    private readonly MqttOptions options;
-    private readonly string administrator;
+    private readonly Channel<byte[]> _answers = Queues.DropNewest<byte[]>(1, "broker answers");
+    private readonly MqttConnection _connection;
+    private readonly MqttOptions _options;
+    private readonly string _administrator;
 
     private DynamicSecurityStore(MqttOptions options, string administrator)
     {
-        this.options = options;
-this.administrator = administrator;
-        connection = new MqttConnection(1, message => answers.Writer.TryWrite(message.Payload.ToArray()), static () => { }, new MqttTrafficCounter());
+        _options = options;
+_administrator = administrator;
+        _connection = new MqttConnection(1, message => _answers.Writer.TryWrite(message.Payload.ToArray()), static () => { }, new MqttTrafficCounter());
     }
 
     public string Notice => "mosquitto disconnects the clients whose rights change; FlameEdge's programs connect again by themselves";
@@ -45,15 +45,15 @@ this.administrator = administrator;
             {
                 var version = options.Protocol == "3.1.1" ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
                 var attempt = new ClientOptionsBuilder(options, new AgentId(administrator), TimeProvider.System).Passing($"{administrator}-acl", version);
-                await store.connection.ConnectAsync(attempt, options, cancellationToken);
-                await store.connection.SubscribeAsync([DynamicSecurityAccess.AnswerTopic], cancellationToken);
+                await store._connection.ConnectAsync(attempt, options, cancellationToken);
+                await store._connection.SubscribeAsync([DynamicSecurityAccess.AnswerTopic], cancellationToken);
                 return true;
             }, cancellationToken);
             return store;
         }
         catch
         {
-            await store.connection.DisposeAsync();
+            await store._connection.DisposeAsync();
             throw;
         }
     }
@@ -69,9 +69,9 @@ this.administrator = administrator;
 
     public async Task<IReadOnlyList<string>> GiveAsync(IReadOnlyList<UserAccess> users, CancellationToken cancellationToken)
     {
-        if (users.Any(user => user.User == administrator))
+        if (users.Any(user => user.User == _administrator))
         {
-            throw new TopologyException($"'{administrator}' administers the broker and would lose that right: choose other names for agents, controllers and operators");
+            throw new TopologyException($"'{_administrator}' administers the broker and would lose that right: choose other names for agents, controllers and operators");
         }
 
         List<string> refusals = [];
@@ -97,12 +97,12 @@ this.administrator = administrator;
 
     public async ValueTask DisposeAsync()
     {
-        await connection.CloseAsync(options.ConnectTimeout);
-        await connection.DisposeAsync();
+        await _connection.CloseAsync(_options.ConnectTimeout);
+        await _connection.DisposeAsync();
     }
 
     /// <summary>Several fleets may share a broker, each under a prefix of its own.</summary>
-    private bool IsOfFleet(UserAccess access) => access.Write.Contains(new TopicScheme(options.Prefix).Alive(new AgentId(access.User)));
+    private bool IsOfFleet(UserAccess access) => access.Write.Contains(new TopicScheme(_options.Prefix).Alive(new AgentId(access.User)));
 
     private async Task<List<JsonElement>> ListAsync(string command, string items, CancellationToken cancellationToken)
     {
@@ -121,13 +121,13 @@ this.administrator = administrator;
 
     private Task<byte[]> AskAsync(string commands, CancellationToken cancellationToken) => GuardAsync(async () =>
     {
-        await connection.PublishAsync(new MqttApplicationMessage
+        await _connection.PublishAsync(new MqttApplicationMessage
         {
             Topic = DynamicSecurityAccess.CommandTopic,
             Payload = new(Encoding.UTF8.GetBytes(commands)),
             QualityOfServiceLevel = MqttQualityOfServiceLevel.AtLeastOnce,
         });
-        return await answers.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(options.StartTimeout, TimeProvider.System, cancellationToken);
+        return await _answers.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(_options.StartTimeout, TimeProvider.System, cancellationToken);
     }, cancellationToken);
 
     private async Task<T> GuardAsync<T>(Func<Task<T>> step, CancellationToken cancellationToken)
@@ -138,15 +138,15 @@ this.administrator = administrator;
         }
         catch (TimeoutException exception)
         {
-            throw new ChannelException($"the broker at {options.Host}:{options.Port} does not answer on {DynamicSecurityAccess.CommandTopic}; load the dynamic security plugin and use an administrator of it", exception) { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException($"the broker at {_options.Host}:{_options.Port} does not answer on {DynamicSecurityAccess.CommandTopic}; load the dynamic security plugin and use an administrator of it", exception) { Fault = ChannelFault.BrokerUnreachable };
         }
         catch (Exception exception) when (exception is MqttRefusedException or CredentialsException)
         {
-            throw ConnectFault.Refused(exception, administrator, options);
+            throw ConnectFault.Refused(exception, _administrator, _options);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
         {
-            throw ConnectFault.Unreachable(exception, options);
+            throw ConnectFault.Unreachable(exception, _options);
         }
     }
 }

@@ -10,14 +10,14 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>The rights in a RabbitMQ node, over its management plugin, on the virtual host <c>/</c>.</summary>
 internal sealed class RabbitMqStore : IAccessStore
 {
-    private readonly MqttOptions options;
-    private readonly string administrator;
-    private readonly HttpClient client;
+    private readonly MqttOptions _options;
+    private readonly string _administrator;
+    private readonly HttpClient _client;
 
     private RabbitMqStore(MqttOptions options, string administrator, HttpClient client) {
-this.options = options;
-this.administrator = administrator;
-this.client = client;
+_options = options;
+_administrator = administrator;
+_client = client;
 }
 
     public string? Notice => null;
@@ -56,7 +56,7 @@ this.client = client;
         using var users = await ListAsync("users", cancellationToken);
         using var permissions = await ListAsync("permissions/", cancellationToken);
         using var topics = await ListAsync("topic-permissions", cancellationToken);
-        return RabbitMqReading.Of(users, permissions, topics, list, options.Prefix);
+        return RabbitMqReading.Of(users, permissions, topics, list, _options.Prefix);
     }, cancellationToken);
 
     public Task<IReadOnlyList<string>> GiveAsync(IReadOnlyList<UserAccess> users, CancellationToken cancellationToken) => GuardAsync(async () =>
@@ -76,7 +76,7 @@ this.client = client;
         foreach (var user in users)
         {
             // The node closes the connections of a deleted user by itself.
-            using var answer = await client.DeleteAsync($"users/{user}", cancellationToken);
+            using var answer = await _client.DeleteAsync($"users/{user}", cancellationToken);
             if (answer.StatusCode != HttpStatusCode.NotFound)
             {
                 Note($"users/{user}", answer, refusals);
@@ -88,7 +88,7 @@ this.client = client;
 
     public ValueTask DisposeAsync()
     {
-        client.Dispose();
+        _client.Dispose();
         return ValueTask.CompletedTask;
     }
 
@@ -119,14 +119,14 @@ this.client = client;
 
     private async Task<JsonDocument> ListAsync(string path, CancellationToken cancellationToken)
     {
-        using var answer = await client.GetAsync(path, cancellationToken);
+        using var answer = await _client.GetAsync(path, cancellationToken);
         answer.EnsureSuccessStatusCode();
         return JsonDocument.Parse(await answer.Content.ReadAsByteArrayAsync(cancellationToken));
     }
 
     private async Task GiveAsync(UserAccess user, List<string> refusals, CancellationToken cancellationToken)
     {
-        using var known = await client.GetAsync($"users/{user.User}", cancellationToken);
+        using var known = await _client.GetAsync($"users/{user.User}", cancellationToken);
         if (known.StatusCode != HttpStatusCode.NotFound)
         {
             known.EnsureSuccessStatusCode();
@@ -145,7 +145,7 @@ this.client = client;
         {
             using var content = new ByteArrayContent(Json(fields));
             content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
-            using var answer = await client.PutAsync(path, content, cancellationToken);
+            using var answer = await _client.PutAsync(path, content, cancellationToken);
             Note(path, answer, refusals);
         }
     }
@@ -159,9 +159,9 @@ this.client = client;
         catch (Exception exception) when (exception is HttpRequestException or JsonException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {
             var why = exception is HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden }
-                ? $"it does not accept {administrator}: use a user with the tag administrator, and its password file"
+                ? $"it does not accept {_administrator}: use a user with the tag administrator, and its password file"
                 : $"{exception.Message.TrimEnd('.')}; enable the plugin rabbitmq_management and check its address";
-            throw new ChannelException($"RabbitMQ's management at {options.Broker} gives no rights ({why})", exception) { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException($"RabbitMQ's management at {_options.Broker} gives no rights ({why})", exception) { Fault = ChannelFault.BrokerUnreachable };
         }
     }
 }

@@ -34,10 +34,10 @@ internal sealed partial class ConnectionKeeper(
     // The node that it leaves may be silent.
     private static readonly TimeSpan s_leaving = TimeSpan.FromMilliseconds(500);
 
-    private readonly ReconnectPolicy policy = options.NewReconnectPolicy();
-    private bool hasToldOfName;
-    private long failures;
-    private long nextLogged = 1;
+    private readonly ReconnectPolicy _policy = options.NewReconnectPolicy();
+    private bool _hasToldOfName;
+    private long _failures;
+    private long _nextLogged = 1;
 
     /// <summary>The last time a connection was lost; null for never.</summary>
     public ConnectionLoss? LastLoss { get; private set; }
@@ -55,7 +55,7 @@ internal sealed partial class ConnectionKeeper(
         Exception? last = null;
         try
         {
-            var connection = await Retries(policy.AtStart, ConnectionTrouble.Is).ExecuteAsync(
+            var connection = await Retries(_policy.AtStart, ConnectionTrouble.Is).ExecuteAsync(
                 async token => await ConnectOrRefuseAsync(exception => last = MoreTelling(last, exception), token), deadline.Token);
             tasks.Add(stopping => RunAsync(connection, stopping));
         }
@@ -95,7 +95,7 @@ internal sealed partial class ConnectionKeeper(
     private async Task RunAsync(MqttConnection connection, CancellationToken stopping)
     {
         // No error ends the attempts: without a connection, the agent cannot be reached or repaired.
-        var retries = Retries(policy.AfterFailure, static _ => true);
+        var retries = Retries(_policy.AfterFailure, static _ => true);
         long? lostBefore = null;
         while (true)
         {
@@ -123,8 +123,8 @@ internal sealed partial class ConnectionKeeper(
             }
 
             connection = await retries.ExecuteAsync(async token => await ReconnectAsync(token), stopping);
-            failures = 0;
-nextLogged = 1;
+            _failures = 0;
+_nextLogged = 1;
 LastFailure = null;
             LogBack(clientId, At, connection.Number);
         }
@@ -156,10 +156,10 @@ LastFailure = null;
     // The 1st, the 10th, the 100th and so on: a broker may be away for days.
     private void CountFailure()
     {
-        if (++failures == nextLogged)
+        if (++_failures == _nextLogged)
         {
-            nextLogged *= LoggedFactor;
-            LogFailure(clientId, failures, LastFailure, nextLogged);
+            _nextLogged *= LoggedFactor;
+            LogFailure(clientId, _failures, LastFailure, _nextLogged);
         }
     }
 
@@ -183,18 +183,18 @@ LastFailure = null;
         NetworkMetrics.Connection("lost");
         refusedTopics.Forget();
         var isTaken = name.IsLostToOther(connection.End.Kind, connection.Opened, lostBefore);
-        var pause = policy.AfterLoss(isTaken ? LossKind.NameTaken : connection.End.Kind, time.GetElapsedTime(connection.Opened));
+        var pause = _policy.AfterLoss(isTaken ? LossKind.NameTaken : connection.End.Kind, time.GetElapsedTime(connection.Opened));
         LastLoss = new ConnectionLoss(time.GetUtcNow(), isTaken ? $"another client uses the name {clientId}" : connection.End.Reason);
         if (!isTaken)
         {
-            hasToldOfName = false;
+            _hasToldOfName = false;
             LogLost(clientId, connection.End.Reason, pause.TotalSeconds);
             connector.Leave();
         }
-        else if (!hasToldOfName)
+        else if (!_hasToldOfName)
         {
             // Once: the two may throw each other out for days.
-            hasToldOfName = true;
+            _hasToldOfName = true;
             LogTakenOver(clientId, pause.TotalSeconds);
         }
 

@@ -15,15 +15,15 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     private const int BeingWritten = -1;
 
     // A packet this old is not late but lost.
-    private static readonly TimeSpan AnswerBound = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan WithoutKeepAlive = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_answerBound = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_withoutKeepAlive = TimeSpan.FromSeconds(10);
 
-    private readonly Lock gate = new();
-    private readonly Dictionary<ushort, int> unanswered = [];
-    private long heardAt = time.GetTimestamp();
-    private long largeSince;
-    private int looksSinceHeard;
-    private int looksSinceSent;
+    private readonly Lock _gate = new();
+    private readonly Dictionary<ushort, int> _unanswered = [];
+    private long _heardAt = time.GetTimestamp();
+    private long _largeSince;
+    private int _looksSinceHeard;
+    private int _looksSinceSent;
 
     /// <summary>The keep-alive period agreed with the broker; zero for none.</summary>
     public TimeSpan KeepAlive { get; set; }
@@ -35,27 +35,27 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     public TimeSpan PacketTime { get; private set; }
 
     /// <summary>When bytes last came from the broker, answers to pings included (a timestamp).</summary>
-    public long HeardAt => Interlocked.Read(ref heardAt);
+    public long HeardAt => Interlocked.Read(ref _heardAt);
 
     /// <summary>Time between two looks.</summary>
-    public TimeSpan LookEvery => (KeepAlive > TimeSpan.Zero ? KeepAlive : WithoutKeepAlive) / LooksPerPeriod;
+    public TimeSpan LookEvery => (KeepAlive > TimeSpan.Zero ? KeepAlive : s_withoutKeepAlive) / LooksPerPeriod;
 
     /// <summary>Bytes have come from the broker.</summary>
     public void Heard()
     {
-        Volatile.Write(ref looksSinceHeard, 0);
-        Interlocked.Exchange(ref heardAt, time.GetTimestamp());
+        Volatile.Write(ref _looksSinceHeard, 0);
+        Interlocked.Exchange(ref _heardAt, time.GetTimestamp());
     }
 
     /// <summary>A large packet begins.</summary>
     public void BeginsLarge() {
-largeSince = time.GetTimestamp();
+_largeSince = time.GetTimestamp();
 IsReceiving = true;
 }
 
     /// <summary>A large packet has ended, or its connection has.</summary>
     public void EndsLarge() {
-PacketTime = time.GetElapsedTime(largeSince);
+PacketTime = time.GetElapsedTime(_largeSince);
 IsReceiving = false;
 }
 
@@ -69,13 +69,13 @@ IsReceiving = false;
     /// <summary>A packet has been written; 0 for one that is not acknowledged.</summary>
     public void Wrote(ushort identifier)
     {
-        Volatile.Write(ref looksSinceSent, 0);
-        lock (gate)
+        Volatile.Write(ref _looksSinceSent, 0);
+        lock (_gate)
         {
             // The answer may have been read before the write returned.
-            if (unanswered.ContainsKey(identifier))
+            if (_unanswered.ContainsKey(identifier))
             {
-                unanswered[identifier] = 0;
+                _unanswered[identifier] = 0;
             }
         }
     }
@@ -88,19 +88,19 @@ IsReceiving = false;
             return;
         }
 
-        lock (gate)
+        lock (_gate)
         {
             // It is not late before it is written, however long that takes.
-            unanswered[identifier] = BeingWritten;
+            _unanswered[identifier] = BeingWritten;
         }
     }
 
     /// <summary>A packet has been acknowledged.</summary>
     public void Answered(ushort identifier)
     {
-        lock (gate)
+        lock (_gate)
         {
-            unanswered.Remove(identifier);
+            _unanswered.Remove(identifier);
         }
 
         progressed();
@@ -110,22 +110,22 @@ IsReceiving = false;
     /// <param name="mustAsk">True where the broker should be asked whether it is there.</param>
     public string? Look(out bool mustAsk)
     {
-        var quiet = Interlocked.Increment(ref looksSinceHeard);
-var unsent = Interlocked.Increment(ref looksSinceSent);
+        var quiet = Interlocked.Increment(ref _looksSinceHeard);
+var unsent = Interlocked.Increment(ref _looksSinceSent);
         mustAsk = KeepAlive > TimeSpan.Zero && (quiet == AskAfter || unsent >= AskAfter);
         if (KeepAlive > TimeSpan.Zero && quiet >= 2 * LooksPerPeriod)
         {
             return $"nothing came from the broker for {(2 * KeepAlive).TotalSeconds:0.#} s";
         }
 
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var (identifier, looks) in unanswered)
+            foreach (var (identifier, looks) in _unanswered)
             {
-                unanswered[identifier] = looks == BeingWritten ? looks : looks + 1;
-                if (looks * LookEvery >= AnswerBound)
+                _unanswered[identifier] = looks == BeingWritten ? looks : looks + 1;
+                if (looks * LookEvery >= s_answerBound)
                 {
-                    return $"the broker has not acknowledged a packet for {AnswerBound.TotalSeconds:0} s";
+                    return $"the broker has not acknowledged a packet for {s_answerBound.TotalSeconds:0} s";
                 }
             }
         }

@@ -22,8 +22,8 @@ internal sealed partial class Connector(
     // The next node may be there. If none answers so soon, the line is slow, and later passes wait longer.
     private static readonly TimeSpan s_openInFirstPass = TimeSpan.FromSeconds(2);
 
-    private int count;
-    private int misses;
+    private int _count;
+    private int _misses;
 
     /// <summary>False for a client that uses the address which another client of the program has chosen.</summary>
     public bool Leads { get; init; } = true;
@@ -45,14 +45,14 @@ internal sealed partial class Connector(
     /// <param name="cancellationToken">Ends the attempt.</param>
     public async Task<MqttConnection> ConnectAsync(Action<Exception> failed, CancellationToken cancellationToken)
     {
-        if (misses++ > 0)
+        if (_misses++ > 0)
         {
             Leave();
         }
 
         Left = options.IsCluster && !Leads ? options.Turn.Follow(options.OtherBrokers.Count + 1) : null;
         var connection = await NegotiateAsync(failed, cancellationToken);
-        misses = 0;
+        _misses = 0;
         if (Leads)
         {
             options.Turn.Settle();
@@ -85,10 +85,10 @@ internal sealed partial class Connector(
 
     private async Task<MqttConnection> ConnectAsync(MqttProtocolVersion version, Action<Exception> failed, CancellationToken cancellationToken)
     {
-        var connection = create(++count);
+        var connection = create(++_count);
         try
         {
-            var isFirstPass = options.OtherBrokers.Count > 0 && misses <= options.OtherBrokers.Count + 1;
+            var isFirstPass = options.OtherBrokers.Count > 0 && _misses <= options.OtherBrokers.Count + 1;
             var attempt = configure(connection.Number, version) with { OpenTimeout = isFirstPass ? s_openInFirstPass : null };
             await connection.ConnectAsync(attempt, options, cancellationToken);
             await prepare(connection, cancellationToken);

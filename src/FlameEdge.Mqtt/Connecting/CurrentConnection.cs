@@ -3,18 +3,18 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <summary>The connection that may be used at present. Who needs one while there is none waits for the next.</summary>
 internal sealed class CurrentConnection(TimeProvider time)
 {
-    private readonly Lock gate = new();
-    private TaskCompletionSource<MqttConnection> next = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private MqttConnection? live;
+    private readonly Lock _gate = new();
+    private TaskCompletionSource<MqttConnection> _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private MqttConnection? _live;
 
     /// <summary>The connection; null while there is none.</summary>
     public MqttConnection? Live
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return live;
+                return _live;
             }
         }
     }
@@ -28,33 +28,33 @@ internal sealed class CurrentConnection(TimeProvider time)
     /// <summary>Waits until there is one.</summary>
     public Task<MqttConnection> WaitAsync(CancellationToken cancellationToken)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return next.Task.WaitAsync(cancellationToken);
+            return _next.Task.WaitAsync(cancellationToken);
         }
     }
 
     /// <summary>A connection may be used from here on.</summary>
     public void Set(MqttConnection connection)
     {
-        lock (gate)
+        lock (_gate)
         {
-            Last = live = connection;
+            Last = _live = connection;
             ChangedAt = time.GetTimestamp();
-            next.TrySetResult(connection);
+            _next.TrySetResult(connection);
         }
     }
 
     /// <summary>A connection may not be used any more.</summary>
     public void Forget(MqttConnection connection)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (live == connection)
+            if (_live == connection)
             {
-                live = null;
+                _live = null;
                 ChangedAt = time.GetTimestamp();
-                next = new TaskCompletionSource<MqttConnection>(TaskCreationOptions.RunContinuationsAsynchronously);
+                _next = new TaskCompletionSource<MqttConnection>(TaskCreationOptions.RunContinuationsAsynchronously);
             }
         }
     }

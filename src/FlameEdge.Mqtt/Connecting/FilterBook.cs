@@ -3,17 +3,17 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <summary>The filters that somebody in this process holds, to be subscribed to on every new connection. Not thread-safe.</summary>
 internal sealed class FilterBook
 {
-    private readonly Dictionary<string, int> holders = [];
+    private readonly Dictionary<string, int> _holders = [];
 
     /// <summary>All of them.</summary>
-    public IReadOnlyCollection<string> Held => holders.Keys;
+    public IReadOnlyCollection<string> Held => _holders.Keys;
 
     /// <summary>One more holds each of these.</summary>
     public void Hold(IEnumerable<string> filters)
     {
         foreach (var filter in filters)
         {
-            holders[filter] = holders.GetValueOrDefault(filter) + 1;
+            _holders[filter] = _holders.GetValueOrDefault(filter) + 1;
         }
     }
 
@@ -23,9 +23,9 @@ internal sealed class FilterBook
         List<string> unused = [];
         foreach (var filter in filters)
         {
-            if (--holders[filter] == 0)
+            if (--_holders[filter] == 0)
             {
-                holders.Remove(filter);
+                _holders.Remove(filter);
                 unused.Add(filter);
             }
         }
@@ -34,5 +34,5 @@ internal sealed class FilterBook
     }
 
     /// <summary>True where somebody holds it.</summary>
-    public bool Holds(string filter) => holders.ContainsKey(filter);
+    public bool Holds(string filter) => _holders.ContainsKey(filter);
 }

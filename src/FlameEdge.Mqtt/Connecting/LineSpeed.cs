@@ -14,15 +14,15 @@ internal sealed class LineSpeed(TimeProvider time)
     private const int LeastBytes = 4 * 1024;
     private const int MostBytes = 1 << 30;
 
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(4);
 
     // A line that becomes slower is noticed within this.
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(10);
 
-    private readonly Lock gate = new();
-    private int underWay;
-    private long acknowledged;
-    private long since;
+    private readonly Lock _gate = new();
+    private int _underWay;
+    private long _acknowledged;
+    private long _since;
 
     /// <summary>The largest packet to send. Powers of two: a message that is sent again is then mostly cut as before.</summary>
     public int PacketBytes { get; private set; } = FirstBytes;
@@ -33,9 +33,9 @@ internal sealed class LineSpeed(TimeProvider time)
     /// <summary>A packet is about to be written.</summary>
     public void Sends()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (underWay++ == 0)
+            if (_underWay++ == 0)
             {
                 Begin();
             }
@@ -46,14 +46,14 @@ internal sealed class LineSpeed(TimeProvider time)
     /// <param name="bytes">Its bytes; 0 where it was not acknowledged.</param>
     public void Done(long bytes)
     {
-        lock (gate)
+        lock (_gate)
         {
-            underWay--;
-            acknowledged += bytes;
-            var elapsed = time.GetElapsedTime(since);
-            if (bytes == 0 || acknowledged < LeastSample)
+            _underWay--;
+            _acknowledged += bytes;
+            var elapsed = time.GetElapsedTime(_since);
+            if (bytes == 0 || _acknowledged < LeastSample)
             {
-                if (bytes > 0 && underWay == 0)
+                if (bytes > 0 && _underWay == 0)
 {
 RoundTrip = elapsed;
 }
@@ -61,9 +61,9 @@ RoundTrip = elapsed;
                 return;
             }
 
-            var carried = elapsed > TimeSpan.Zero ? Math.Min(MostBytes, acknowledged * (Longest / elapsed)) : MostBytes;
+            var carried = elapsed > TimeSpan.Zero ? Math.Min(MostBytes, _acknowledged * (s_longest / elapsed)) : MostBytes;
             PacketBytes = Math.Max(LeastBytes, 1 << BitOperations.Log2((uint)carried));
-            if (elapsed >= Window)
+            if (elapsed >= s_window)
             {
                 Begin();
             }
@@ -71,7 +71,7 @@ RoundTrip = elapsed;
     }
 
     private void Begin() {
-acknowledged = 0;
-since = time.GetTimestamp();
+_acknowledged = 0;
+_since = time.GetTimestamp();
 }
 }

@@ -5,23 +5,23 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed class NameClaim(TimeProvider time)
 {
     // Two clients that each wait up to a minute throw each other out within this.
-    private static readonly TimeSpan Recent = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_recent = TimeSpan.FromMinutes(2);
 
     // After so long without a further loss the other one is taken to have stopped.
-    private static readonly TimeSpan Settled = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_settled = TimeSpan.FromMinutes(5);
 
-    private readonly Lock gate = new();
-    private long? otherSeen;
-    private long? disputed;
+    private readonly Lock _gate = new();
+    private long? _otherSeen;
+    private long? _disputed;
 
     /// <summary>True while another client uses the name.</summary>
     public bool IsDisputed
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return IsWithin(disputed, Settled);
+                return IsWithin(_disputed, s_settled);
             }
         }
     }
@@ -29,9 +29,9 @@ internal sealed class NameClaim(TimeProvider time)
     /// <summary>The broker shows another session as online under this name.</summary>
     public void SawOther()
     {
-        lock (gate)
+        lock (_gate)
         {
-            otherSeen = time.GetTimestamp();
+            _otherSeen = time.GetTimestamp();
         }
     }
 
@@ -41,16 +41,16 @@ internal sealed class NameClaim(TimeProvider time)
     /// <param name="lostBefore">When the one before it was lost; null for none.</param>
     public bool IsLostToOther(LossKind kind, long opened, long? lostBefore)
     {
-        lock (gate)
+        lock (_gate)
         {
             // A restarted process sees its own former session once, so one loss proves nothing.
-            var isRhythm = otherSeen >= opened && IsWithin(lostBefore, Recent);
-            if (kind != LossKind.NameTaken && (kind != LossKind.Broker || !(isRhythm || IsWithin(disputed, Recent))))
+            var isRhythm = _otherSeen >= opened && IsWithin(lostBefore, s_recent);
+            if (kind != LossKind.NameTaken && (kind != LossKind.Broker || !(isRhythm || IsWithin(_disputed, s_recent))))
             {
                 return false;
             }
 
-            disputed = time.GetTimestamp();
+            _disputed = time.GetTimestamp();
             return true;
         }
     }

@@ -12,15 +12,15 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     public static readonly TimeSpan Proved = TimeSpan.FromSeconds(10);
 
     // 1,000 connections that come back evenly within 7 s are about 140 a second.
-    private static readonly (TimeSpan Least, TimeSpan Most) ThrownOut = (TimeSpan.Zero, TimeSpan.FromSeconds(7));
-    private static readonly (TimeSpan Least, TimeSpan Most) LineFailed = (TimeSpan.Zero, TimeSpan.FromSeconds(0.5));
-    private static readonly (TimeSpan Least, TimeSpan Most) Further = (TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(12));
-    private static readonly (TimeSpan Least, TimeSpan Most) Longest = (TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(60));
-    private static readonly (TimeSpan Least, TimeSpan Most) NextNode = (TimeSpan.FromSeconds(0.5), TimeSpan.FromSeconds(1));
+    private static readonly (TimeSpan Least, TimeSpan Most) s_thrownOut = (TimeSpan.Zero, TimeSpan.FromSeconds(7));
+    private static readonly (TimeSpan Least, TimeSpan Most) s_lineFailed = (TimeSpan.Zero, TimeSpan.FromSeconds(0.5));
+    private static readonly (TimeSpan Least, TimeSpan Most) s_further = (TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(12));
+    private static readonly (TimeSpan Least, TimeSpan Most) s_longest = (TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(60));
+    private static readonly (TimeSpan Least, TimeSpan Most) s_nextNode = (TimeSpan.FromSeconds(0.5), TimeSpan.FromSeconds(1));
 
-    private int unproved;
-    private int attempts;
-    private int quickUsed;
+    private int _unproved;
+    private int _attempts;
+    private int _quickUsed;
 
     /// <summary>Number of addresses. A pause that doubles does so once in each pass.</summary>
     public int Addresses { get; init; } = 1;
@@ -32,7 +32,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     public TimeSpan AtStart()
     {
         var pause = Grown();
-        attempts++;
+        _attempts++;
         return pause;
     }
 
@@ -41,7 +41,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     /// <param name="lifetime">How long it lasted.</param>
     public TimeSpan AfterLoss(LossKind kind, TimeSpan lifetime)
     {
-        (unproved, attempts, quickUsed) = lifetime < Proved ? (unproved + 1, 0, quickUsed) : (0, 0, 0);
+        (_unproved, _attempts, _quickUsed) = lifetime < Proved ? (_unproved + 1, 0, _quickUsed) : (0, 0, 0);
         if (isSet)
         {
             return kind == LossKind.NameTaken ? atMost : Grown();
@@ -49,39 +49,39 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
 
         if (kind != LossKind.NameTaken && TakeQuick())
         {
-            return Within((TimeSpan.Zero, NextNode.Most));
+            return Within((TimeSpan.Zero, s_nextNode.Most));
         }
 
-        return Within(kind == LossKind.NameTaken ? Longest : unproved > 0 ? Doubled() : kind == LossKind.Line ? LineFailed : ThrownOut);
+        return Within(kind == LossKind.NameTaken ? s_longest : _unproved > 0 ? Doubled() : kind == LossKind.Line ? s_lineFailed : s_thrownOut);
     }
 
     /// <summary>The pause after an attempt to connect has failed.</summary>
     public TimeSpan AfterFailure()
     {
-        attempts++;
-        return isSet ? Grown() : Within(TakeQuick() ? NextNode : Doubled());
+        _attempts++;
+        return isSet ? Grown() : Within(TakeQuick() ? s_nextNode : Doubled());
     }
 
     private bool TakeQuick()
     {
-        var isLeft = quickUsed < QuickAttempts;
-        quickUsed += isLeft ? 1 : 0;
+        var isLeft = _quickUsed < QuickAttempts;
+        _quickUsed += isLeft ? 1 : 0;
         return isLeft;
     }
 
     // Only connections that end too soon double the pause: an outage of the broker must not keep its clients away for longer.
     private (TimeSpan Least, TimeSpan Most) Doubled()
     {
-        var factor = 1 << Math.Clamp(unproved - 1, 0, 3);
-        var least = Further.Least * factor;
-var most = Further.Most * factor;
-        return most < Longest.Most ? (least, most) : Longest;
+        var factor = 1 << Math.Clamp(_unproved - 1, 0, 3);
+        var least = s_further.Least * factor;
+var most = s_further.Most * factor;
+        return most < s_longest.Most ? (least, most) : s_longest;
     }
 
     private TimeSpan Grown()
     {
         // Up to 30 doublings, which is more than any sensible limit needs.
-        var pause = first * Math.Pow(2, Math.Min(30, (attempts + Math.Max(0, unproved - 1)) / Addresses));
+        var pause = first * Math.Pow(2, Math.Min(30, (_attempts + Math.Max(0, _unproved - 1)) / Addresses));
         return Within((Least(pause) / 2, Least(pause)));
     }
 

@@ -4,43 +4,43 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed class RefusedTopics(TimeProvider time)
 {
     // Rights may be changed meanwhile.
-    private static readonly TimeSpan Remembered = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_remembered = TimeSpan.FromMinutes(5);
 
     // An agent without any rights still posts on few topics.
     private const int Most = 1000;
 
-    private readonly Lock gate = new();
-    private readonly Dictionary<string, (long Since, string Refusal)> topics = [];
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, (long Since, string Refusal)> _topics = [];
 
     /// <summary>What the broker said of a topic; null where a message may be tried.</summary>
     public string? Find(string topic)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return topics.TryGetValue(topic, out var known) && time.GetElapsedTime(known.Since) < Remembered ? known.Refusal : null;
+            return _topics.TryGetValue(topic, out var known) && time.GetElapsedTime(known.Since) < s_remembered ? known.Refusal : null;
         }
     }
 
     /// <summary>The broker has refused a message.</summary>
     public void Add(string topic, string refusal)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (topics.Count >= Most)
+            if (_topics.Count >= Most)
             {
-                topics.Clear();
+                _topics.Clear();
             }
 
-            topics[topic] = (time.GetTimestamp(), refusal);
+            _topics[topic] = (time.GetTimestamp(), refusal);
         }
     }
 
     /// <summary>The rights may be others: brokers end connections when they change them.</summary>
     public void Forget()
     {
-        lock (gate)
+        lock (_gate)
         {
-            topics.Clear();
+            _topics.Clear();
         }
     }
 }

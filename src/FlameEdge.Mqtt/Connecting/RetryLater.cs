@@ -11,19 +11,19 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed class RetryLater(
     TimeSpan first, TimeSpan atMost, Func<string, CancellationToken, Task<bool>> attempt, TimeProvider time, TaskGroup tasks)
 {
-    private readonly Lock gate = new();
-    private readonly HashSet<string> refused = [];
-    private readonly Wakeup added = new();
-    private Task? trying;
+    private readonly Lock _gate = new();
+    private readonly HashSet<string> _refused = [];
+    private readonly Wakeup _added = new();
+    private Task? _trying;
 
     /// <summary>Adds a topic; false where it waits already.</summary>
     public bool Add(string topic)
     {
-        lock (gate)
+        lock (_gate)
         {
-            trying ??= tasks.Start(RunAsync);
-            added.Send();
-            return refused.Add(topic);
+            _trying ??= tasks.Start(RunAsync);
+            _added.Send();
+            return _refused.Add(topic);
         }
     }
 
@@ -31,7 +31,7 @@ internal sealed class RetryLater(
     {
         while (true)
         {
-            await added.WaitAsync(stopping);
+            await _added.WaitAsync(stopping);
             for (var pause = first; Waiting() is { Length: > 0 } topics; pause = pause * 2 < atMost ? pause * 2 : atMost)
             {
                 await Task.Delay(pause, time, stopping);
@@ -49,18 +49,18 @@ internal sealed class RetryLater(
         stopping.ThrowIfCancellationRequested();
         if (await attempt(topic, stopping))
         {
-            lock (gate)
+            lock (_gate)
             {
-                refused.Remove(topic);
+                _refused.Remove(topic);
             }
         }
     }
 
     private string[] Waiting()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return [.. refused];
+            return [.. _refused];
         }
     }
 }

@@ -13,10 +13,10 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> postAgain, TimeProvider time, TaskGroup tasks)
 {
     // A broker may notice the end of the former connection only after it has accepted the new one, and post the will then.
-    private static readonly TimeSpan OnceMore = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_onceMore = TimeSpan.FromSeconds(5);
 
-    private readonly Wakeup connected = new();
-    private Task? posting;
+    private readonly Wakeup _connected = new();
+    private Task? _posting;
 
     /// <summary>The message. Readers take the incarnation 0 for older than any state that the agent posts itself.</summary>
     public byte[] Message { get; } = Encoding.UTF8.GetBytes($$"""{"agent":"{{agent}}","incarnation":0,"state":"lost"}""");
@@ -24,18 +24,18 @@ internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> pos
     /// <summary>The connection may be used again.</summary>
     public void Connected()
     {
-        posting ??= tasks.Start(RunAsync);
+        _posting ??= tasks.Start(RunAsync);
         PostAgain();
     }
 
     /// <summary>The broker may have posted the will.</summary>
-    public void PostAgain() => connected.Send();
+    public void PostAgain() => _connected.Send();
 
     private async Task RunAsync(CancellationToken stopping)
     {
         while (true)
         {
-            await connected.WaitAsync(stopping);
+            await _connected.WaitAsync(stopping);
 
             // The group reports a failure, and the loop continues.
             await tasks.Start(PostTwiceAsync);
@@ -47,7 +47,7 @@ internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> pos
         try
         {
             await postAgain(stopping);
-            await Task.Delay(OnceMore, time, stopping);
+            await Task.Delay(s_onceMore, time, stopping);
             await postAgain(stopping);
         }
         catch (ChannelException)

@@ -7,20 +7,20 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <summary>The subscriptions of one client, renewed on every new connection. What the broker refuses then is tried again later.</summary>
 internal sealed partial class Subscriptions
 {
-    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(1);
 
     // Missing rights need a person who changes them. Pauses after other refusals grow to this length.
-    private static readonly TimeSpan FilterAgain = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_filterAgain = TimeSpan.FromMinutes(5);
 
-    private readonly string clientId;
-    private readonly CurrentConnection current;
-    private readonly TimeProvider time;
-    private readonly ILogger logger;
-    private readonly Lock gate = new();
-    private readonly FilterBook filters = new();
-    private readonly Dictionary<string, (RefusedFilter Refusal, long Since)> refused = new(StringComparer.Ordinal);
-    private readonly RetryLater soon;
-    private readonly RetryLater seldom;
+    private readonly string _clientId;
+    private readonly CurrentConnection _current;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly Lock _gate = new();
+    private readonly FilterBook _filters = new();
+    private readonly Dictionary<string, (RefusedFilter Refusal, long Since)> _refused = new(StringComparer.Ordinal);
+    private readonly RetryLater _soon;
+    private readonly RetryLater _seldom;
 
     /// <param name="clientId">The MQTT client id.</param>
     /// <param name="current">The connection in use.</param>
@@ -29,12 +29,12 @@ internal sealed partial class Subscriptions
     /// <param name="tasks">Owns the retries.</param>
     public Subscriptions(string clientId, CurrentConnection current, TimeProvider time, ILogger logger, TaskGroup tasks)
     {
-        this.clientId = clientId;
-        this.current = current;
-        this.time = time;
-        this.logger = logger;
-        soon = new RetryLater(FirstPause, FilterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: true, token), time, tasks);
-        seldom = new RetryLater(FilterAgain, FilterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: false, token), time, tasks);
+        _clientId = clientId;
+        _current = current;
+        _time = time;
+        _logger = logger;
+        _soon = new RetryLater(s_firstPause, s_filterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: true, token), time, tasks);
+        _seldom = new RetryLater(s_filterAgain, s_filterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: false, token), time, tasks);
     }
 
     /// <summary>Called when the broker begins to refuse a held filter.</summary>
@@ -43,18 +43,18 @@ internal sealed partial class Subscriptions
     /// <summary>One more holds each of these.</summary>
     public void Hold(IReadOnlyCollection<string> added)
     {
-        lock (gate)
+        lock (_gate)
         {
-            filters.Hold(added);
+            _filters.Hold(added);
         }
     }
 
     /// <summary>One fewer holds each of these; returns those that nobody holds any more.</summary>
     public IReadOnlyList<string> Release(IReadOnlyCollection<string> removed)
     {
-        lock (gate)
+        lock (_gate)
         {
-            var unused = filters.Release(removed);
+            var unused = _filters.Release(removed);
             EndRetries(unused);
             return unused;
         }
@@ -63,9 +63,9 @@ internal sealed partial class Subscriptions
     /// <summary>Those of some filters that are still held.</summary>
     public string[] StillHeld(IReadOnlyCollection<string> known)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return [.. known.Where(filters.Holds)];
+            return [.. known.Where(_filters.Holds)];
         }
     }
 
@@ -73,9 +73,9 @@ internal sealed partial class Subscriptions
     public async Task<string[]> RenewAsync(MqttConnection connection, CancellationToken cancellationToken)
     {
         string[] held;
-        lock (gate)
+        lock (_gate)
         {
-            held = [.. filters.Held];
+            held = [.. _filters.Held];
         }
 
         await SubscribeAsync(connection, held, cancellationToken);
@@ -92,12 +92,12 @@ internal sealed partial class Subscriptions
         while (true)
         {
             string[] late;
-            lock (gate)
+            lock (_gate)
             {
-                late = [.. filters.Held.Where(known.Add)];
+                late = [.. _filters.Held.Where(known.Add)];
                 if (late.Length == 0)
                 {
-                    current.Set(connection);
+                    _current.Set(connection);
                     return;
                 }
             }
@@ -120,11 +120,11 @@ internal sealed partial class Subscriptions
     /// <summary>Ends the retries of filters that the broker has accepted, or that are no longer held.</summary>
     public void EndRetries(IEnumerable<string> settled)
     {
-        lock (gate)
+        lock (_gate)
         {
             foreach (var filter in settled)
             {
-                refused.Remove(filter);
+                _refused.Remove(filter);
             }
         }
     }
@@ -135,9 +135,9 @@ internal sealed partial class Subscriptions
     public RefusedFilter? FindRefused(TimeSpan lasting, Func<string, bool> matters)
     {
         List<RefusedFilter> found;
-        lock (gate)
+        lock (_gate)
         {
-            found = [.. refused.Values.Where(one => time.GetElapsedTime(one.Since) >= lasting).Select(static one => one.Refusal)];
+            found = [.. _refused.Values.Where(one => _time.GetElapsedTime(one.Since) >= lasting).Select(static one => one.Refusal)];
         }
 
         return found.Find(refusal => matters(refusal.Filter));
@@ -146,18 +146,18 @@ internal sealed partial class Subscriptions
     private void Retry(RefusedFilter refusal)
     {
         bool isNew;
-        lock (gate)
+        lock (_gate)
         {
-            if (!filters.Holds(refusal.Filter))
+            if (!_filters.Holds(refusal.Filter))
             {
                 return;
             }
 
-            isNew = !refused.TryGetValue(refusal.Filter, out var known);
-            refused[refusal.Filter] = (refusal, isNew ? time.GetTimestamp() : known.Since);
+            isNew = !_refused.TryGetValue(refusal.Filter, out var known);
+            _refused[refusal.Filter] = (refusal, isNew ? _time.GetTimestamp() : known.Since);
         }
 
-        (refusal.IsTemporary ? soon : seldom).Add(refusal.Filter);
+        (refusal.IsTemporary ? _soon : _seldom).Add(refusal.Filter);
         if (isNew)
         {
             Log(refusal);
@@ -169,11 +169,11 @@ internal sealed partial class Subscriptions
     {
         if (refusal.IsTemporary)
         {
-            LogRefusedForNow(clientId, refusal.Filter, refusal.Code, refusal.ToException().Remedy);
+            LogRefusedForNow(_clientId, refusal.Filter, refusal.Code, refusal.ToException().Remedy);
             return;
         }
 
-        LogFilterRefused(clientId, refusal.Filter, refusal.Code, FilterAgain.TotalMinutes);
+        LogFilterRefused(_clientId, refusal.Filter, refusal.Code, s_filterAgain.TotalMinutes);
     }
 
     // True if these retries are done with the filter.
@@ -182,7 +182,7 @@ internal sealed partial class Subscriptions
         try
         {
             // While disconnected there is nothing to do: the next connection tries it too.
-            if (IsWaiting(filter, isTemporary) && current.Live is { } connection)
+            if (IsWaiting(filter, isTemporary) && _current.Live is { } connection)
             {
                 await SubscribeAsync(connection, [filter], cancellationToken);
             }
@@ -197,9 +197,9 @@ internal sealed partial class Subscriptions
 
     private bool IsWaiting(string filter, bool isTemporary)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return refused.TryGetValue(filter, out var known) && known.Refusal.IsTemporary == isTemporary;
+            return _refused.TryGetValue(filter, out var known) && known.Refusal.IsTemporary == isTemporary;
         }
     }
 

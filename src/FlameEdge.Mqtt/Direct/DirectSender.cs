@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Direct;
 /// <summary>Sends a channel's packets to the agents of their addressees, each agent once.</summary>
 internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint, PresenceTable presence, Func<IReadOnlyList<Peer>> peers)
 {
-    private static readonly WorkerId?[] Everybody = [null];
+    private static readonly WorkerId?[] s_everybody = [null];
 
     /// <summary>Sends; those whom only the broker reaches are left over (null: all of the role).</summary>
     public IReadOnlyList<WorkerId?> Send(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk)
@@ -39,7 +39,7 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
         }
 
         copy?.Release();
-        return to is null && left.Count > 1 && left.Count == addressees.Count ? Everybody : left;
+        return to is null && left.Count > 1 && left.Count == addressees.Count ? s_everybody : left;
     }
 
     private DataTopic Topic(WorkerId? to) => new(endpoint.Job, endpoint.Channel, endpoint.Group, endpoint.Agent, endpoint.Self, to?.Value ?? endpoint.OtherRole.Value);

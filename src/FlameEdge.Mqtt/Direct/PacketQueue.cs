@@ -8,15 +8,15 @@ internal sealed class PacketQueue(long bulkBytes)
     // Answers and small messages; thousands of them.
     private const long SmallBytes = 2 * 1024 * 1024;
 
-    private readonly Queue<QueuedPacket> small = [];
-    private readonly Queue<QueuedPacket> bulk = [];
-    private long waitingSmall;
-    private long waitingBulk;
+    private readonly Queue<QueuedPacket> _small = [];
+    private readonly Queue<QueuedPacket> _bulk = [];
+    private long _waitingSmall;
+    private long _waitingBulk;
 
     /// <summary>Adds and holds a packet; false where there is no room.</summary>
     public bool TryAdd(QueuedPacket packet)
     {
-        ref var waiting = ref packet.IsBulk ? ref waitingBulk : ref waitingSmall;
+        ref var waiting = ref packet.IsBulk ? ref _waitingBulk : ref _waitingSmall;
         var length = packet.Packet.Bytes.Length;
         if (waiting + length > (packet.IsBulk ? bulkBytes : SmallBytes))
         {
@@ -26,20 +26,20 @@ internal sealed class PacketQueue(long bulkBytes)
 
         waiting += length;
         packet.Packet.Hold();
-        (packet.IsBulk ? bulk : small).Enqueue(packet);
+        (packet.IsBulk ? _bulk : _small).Enqueue(packet);
         return true;
     }
 
     /// <summary>The next to go, the taker's to release; null where nothing waits.</summary>
     public QueuedPacket? Take()
     {
-        if (small.TryDequeue(out var packet))
+        if (_small.TryDequeue(out var packet))
         {
-            waitingSmall -= packet.Packet.Bytes.Length;
+            _waitingSmall -= packet.Packet.Bytes.Length;
         }
-        else if (bulk.TryDequeue(out packet))
+        else if (_bulk.TryDequeue(out packet))
         {
-            waitingBulk -= packet.Packet.Bytes.Length;
+            _waitingBulk -= packet.Packet.Bytes.Length;
         }
 
         return packet;

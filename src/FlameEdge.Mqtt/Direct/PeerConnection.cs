@@ -12,9 +12,9 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
     // What is written at once: on the slowest link it is through before it is taken for stuck.
     private const int PieceBytes = 64 * 1024;
 
-    private readonly byte[] head = new byte[PeerFrame.HeaderBytes + PeerFrame.LongestTopic];
-    private long heardAt = time.GetTimestamp();
-    private long writingSince;
+    private readonly byte[] _head = new byte[PeerFrame.HeaderBytes + PeerFrame.LongestTopic];
+    private long _heardAt = time.GetTimestamp();
+    private long _writingSince;
 
     /// <summary>Who is at the other end.</summary>
     public AgentId Agent => agent;
@@ -27,14 +27,14 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
 
     /// <summary>True where nothing has come, or could be written, for so long.</summary>
     public bool IsStuck(TimeSpan atMost) =>
-        time.GetElapsedTime(Interlocked.Read(ref heardAt)) > atMost || (Interlocked.Read(ref writingSince) is var since and not 0 && time.GetElapsedTime(since) > atMost);
+        time.GetElapsedTime(Interlocked.Read(ref _heardAt)) > atMost || (Interlocked.Read(ref _writingSince) is var since and not 0 && time.GetElapsedTime(since) > atMost);
 
     /// <summary>Writes a packet; completes when it has left for the network.</summary>
     public async Task WriteAsync(string topic, ReadOnlyMemory<byte> packet, CancellationToken cancellationToken)
     {
         try
         {
-            await WritePieceAsync(head.AsMemory(0, PeerFrame.WriteHead(head, topic, packet.Length)), cancellationToken);
+            await WritePieceAsync(_head.AsMemory(0, PeerFrame.WriteHead(_head, topic, packet.Length)), cancellationToken);
             for (; !packet.IsEmpty; packet = packet[Math.Min(PieceBytes, packet.Length)..])
             {
                 await WritePieceAsync(packet[..Math.Min(PieceBytes, packet.Length)], cancellationToken);
@@ -42,7 +42,7 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
         }
         finally
         {
-            Interlocked.Exchange(ref writingSince, 0);
+            Interlocked.Exchange(ref _writingSince, 0);
         }
     }
 
@@ -83,7 +83,7 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
 
     private async Task WritePieceAsync(ReadOnlyMemory<byte> piece, CancellationToken cancellationToken)
     {
-        Interlocked.Exchange(ref writingSince, time.GetTimestamp());
+        Interlocked.Exchange(ref _writingSince, time.GetTimestamp());
         await stream.WriteAsync(piece, cancellationToken);
     }
 
@@ -97,7 +97,7 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
                 return false;
             }
 
-            Interlocked.Exchange(ref heardAt, time.GetTimestamp());
+            Interlocked.Exchange(ref _heardAt, time.GetTimestamp());
             memory = memory[count..];
         }
 

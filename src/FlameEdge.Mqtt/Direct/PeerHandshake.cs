@@ -14,13 +14,13 @@ namespace FlameEdge.Mqtt.Direct;
 /// <summary>How two agents come to know each other: mutual TLS, then each says its name and the run of its process with the life sign it also posts at the broker.</summary>
 internal sealed class PeerHandshake(AgentId self, string session, TopicScheme topics, PeerTrust trust, DirectOptions options, TimeProvider time)
 {
-    private readonly string aliveTopic = topics.Alive(self);
+    private readonly string _aliveTopic = topics.Alive(self);
 
     /// <summary>What a side says first, and now and then.</summary>
     public byte[] Greeting { get; } = JsonSerializer.SerializeToUtf8Bytes(new AliveNote(session, 1, AliveNote.Online), PresenceJson.Default.AliveNote);
 
     /// <summary>The topic of <see cref="Greeting"/>.</summary>
-    public string GreetingTopic => aliveTopic;
+    public string GreetingTopic => _aliveTopic;
 
     /// <summary>Connects to an agent where its presence says.</summary>
     public async Task<PeerConnection> DialAsync(AgentId agent, HereNote note, CancellationToken cancellationToken)
@@ -57,7 +57,7 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
             }
 
             var connection = new PeerConnection(socket, stream, agent, note.Session, isDialed: true, time);
-            await connection.WriteAsync(aliveTopic, Greeting, deadline.Token);
+            await connection.WriteAsync(_aliveTopic, Greeting, deadline.Token);
             var greeted = await GreetingAsync(connection, deadline.Token);
             return greeted == (agent, note.Session) ? connection : throw new ChannelException($"{greeted.Agent}, or another run of it, answers there");
         }
@@ -100,7 +100,7 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
             }
 
             var connection = new PeerConnection(socket, stream, agent, run, isDialed: false, time);
-            await connection.WriteAsync(aliveTopic, Greeting, deadline.Token);
+            await connection.WriteAsync(_aliveTopic, Greeting, deadline.Token);
             return connection;
         }
         catch

@@ -17,27 +17,27 @@ internal sealed partial class PeerLink : IAsyncDisposable
     // Then it is left alone until there is something to send.
     private const int MaximumAttempts = 10;
 
-    private readonly AgentId self;
-    private readonly AgentId agent;
-    private readonly PeerHandshake handshake;
-    private readonly Action<PeerLink, string, ReadOnlyMemory<byte>> received;
-    private readonly Func<string, QueuedPacket, CancellationToken, ValueTask> relay;
-    private readonly Action<int> sent;
-    private readonly DirectOptions options;
-    private readonly ILogger logger;
-    private readonly ResiliencePipeline redial;
-    private readonly Lock gate = new();
-    private readonly PacketQueue queue;
-    private readonly Wakeup work = new();
-    private readonly TaskGroup tasks;
-    private readonly List<PeerConnection> open = [];
-    private PeerConnection? best;
-    private HereNote? note;
-    private Task dialing = Task.CompletedTask;
-    private TaskCompletionSource reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private bool isUnreachable;
-    private bool isBeatDue;
-    private bool isClosed;
+    private readonly AgentId _self;
+    private readonly AgentId _agent;
+    private readonly PeerHandshake _handshake;
+    private readonly Action<PeerLink, string, ReadOnlyMemory<byte>> _received;
+    private readonly Func<string, QueuedPacket, CancellationToken, ValueTask> _relay;
+    private readonly Action<int> _sent;
+    private readonly DirectOptions _options;
+    private readonly ILogger _logger;
+    private readonly ResiliencePipeline _redial;
+    private readonly Lock _gate = new();
+    private readonly PacketQueue _queue;
+    private readonly Wakeup _work = new();
+    private readonly TaskGroup _tasks;
+    private readonly List<PeerConnection> _open = [];
+    private PeerConnection? _best;
+    private HereNote? _note;
+    private Task _dialing = Task.CompletedTask;
+    private TaskCompletionSource _reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private bool _isUnreachable;
+    private bool _isBeatDue;
+    private bool _isClosed;
 
     /// <param name="self">This agent.</param>
     /// <param name="agent">The other.</param>
@@ -59,16 +59,16 @@ internal sealed partial class PeerLink : IAsyncDisposable
         TimeProvider time,
         ILogger logger)
     {
-        this.self = self;
-this.agent = agent;
-this.handshake = handshake;
-this.received = received;
-this.relay = relay;
-this.sent = sent;
-this.options = options;
-this.logger = logger;
-        queue = new PacketQueue(options.QueueBytes);
-        redial = new ResiliencePipelineBuilder { TimeProvider = time, Name = $"dial {agent}" }
+        _self = self;
+_agent = agent;
+_handshake = handshake;
+_received = received;
+_relay = relay;
+_sent = sent;
+_options = options;
+_logger = logger;
+        _queue = new PacketQueue(options.QueueBytes);
+        _redial = new ResiliencePipelineBuilder { TimeProvider = time, Name = $"dial {agent}" }
             .AddRetry(new RetryStrategyOptions
             {
                 ShouldHandle = static attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && PeerTrouble.Is(exception)),
@@ -79,34 +79,34 @@ this.logger = logger;
                 MaxDelay = options.RetryAtMost,
             })
             .Build();
-        tasks = new TaskGroup(FailureLog.Of(logger, $"The direct connection with {agent}"));
-        tasks.StartAndRestart(options.RetryAfter, time, WriteAllAsync);
+        _tasks = new TaskGroup(FailureLog.Of(logger, $"The direct connection with {agent}"));
+        _tasks.StartAndRestart(options.RetryAfter, time, WriteAllAsync);
     }
 
     /// <summary>The agent at the other end.</summary>
-    public AgentId Agent => agent;
+    public AgentId Agent => _agent;
 
     /// <summary>Takes a packet for the agent; false where it must go over the broker, because the agent is not reached at present.</summary>
     /// <param name="present">What the agent has posted last.</param>
     /// <param name="packet">The packet; its bytes are held for as long as they are needed.</param>
     public bool TrySend(HereNote present, QueuedPacket packet)
     {
-        lock (gate)
+        lock (_gate)
         {
-            note = present;
-            if (best is null && isUnreachable)
+            _note = present;
+            if (_best is null && _isUnreachable)
             {
                 Dial();
                 return false;
             }
 
-            if (isClosed || !queue.TryAdd(packet))
+            if (_isClosed || !_queue.TryAdd(packet))
             {
-                return !isClosed;
+                return !_isClosed;
             }
         }
 
-        work.Send();
+        _work.Send();
         return true;
     }
 
@@ -115,64 +115,64 @@ this.logger = logger;
     {
         PeerConnection? surplus;
         bool isNews;
-        lock (gate)
+        lock (_gate)
         {
-            if (isClosed)
+            if (_isClosed)
             {
                 connection.Dispose();
                 return;
             }
 
-            open.Add(connection);
-            tasks.Add(stopping => ReadAsync(connection, stopping));
+            _open.Add(connection);
+            _tasks.Add(stopping => ReadAsync(connection, stopping));
             Choose();
-            surplus = open.Count > MaximumConnections ? open.First(other => other != best) : null;
-            isNews = isUnreachable;
-isUnreachable = false;
-            reached.TrySetResult();
+            surplus = _open.Count > MaximumConnections ? _open.First(other => other != _best) : null;
+            isNews = _isUnreachable;
+_isUnreachable = false;
+            _reached.TrySetResult();
         }
 
         surplus?.Dispose();
         if (isNews)
         {
-            LogReached(agent);
+            LogReached(_agent);
         }
     }
 
     /// <summary>Time has passed: says that this side lives, and gives up what is stuck.</summary>
     public void Beat()
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var connection in open.Where(one => one.IsStuck(options.SilentAfter)).ToList())
+            foreach (var connection in _open.Where(one => one.IsStuck(_options.SilentAfter)).ToList())
             {
                 connection.Dispose();
             }
 
-            if (best is null || isBeatDue)
+            if (_best is null || _isBeatDue)
             {
                 return;
             }
 
-            isBeatDue = true;
+            _isBeatDue = true;
         }
 
-        work.Send();
+        _work.Send();
     }
 
     public async ValueTask DisposeAsync()
     {
-        lock (gate)
+        lock (_gate)
         {
-            isClosed = true;
-            foreach (var connection in open)
+            _isClosed = true;
+            foreach (var connection in _open)
             {
                 connection.Dispose();
             }
         }
 
-        await tasks.DisposeAsync();
-        while (queue.Take() is { } packet)
+        await _tasks.DisposeAsync();
+        while (_queue.Take() is { } packet)
         {
             packet.Packet.Release();
         }
@@ -184,16 +184,16 @@ isUnreachable = false;
         {
             bool mustBeat;
             QueuedPacket? packet;
-            lock (gate)
+            lock (_gate)
             {
-                mustBeat = isBeatDue;
-                isBeatDue = false;
-                packet = mustBeat ? null : queue.Take();
+                mustBeat = _isBeatDue;
+                _isBeatDue = false;
+                packet = mustBeat ? null : _queue.Take();
             }
 
             if (packet is null)
             {
-                await (mustBeat ? WriteAsync(best, handshake.GreetingTopic, handshake.Greeting) : work.WaitAsync(stopping));
+                await (mustBeat ? WriteAsync(_best, _handshake.GreetingTopic, _handshake.Greeting) : _work.WaitAsync(stopping));
                 continue;
             }
 
@@ -217,7 +217,7 @@ isUnreachable = false;
             {
                 foreach (var topic in packet.Relays)
                 {
-                    await relay(topic, packet, tasks.Stopping);
+                    await _relay(topic, packet, _tasks.Stopping);
                 }
 
                 return;
@@ -225,7 +225,7 @@ isUnreachable = false;
 
             if (await WriteAsync(connection, packet.Topic, packet.Packet.Bytes))
             {
-                sent(packet.Packet.Bytes.Length);
+                _sent(packet.Packet.Bytes.Length);
                 return;
             }
         }
@@ -240,12 +240,12 @@ isUnreachable = false;
 
         try
         {
-            await connection.WriteAsync(topic, packet, tasks.Stopping);
+            await connection.WriteAsync(topic, packet, _tasks.Stopping);
             return true;
         }
         catch (Exception exception) when (PeerTrouble.Is(exception))
         {
-            tasks.Stopping.ThrowIfCancellationRequested();
+            _tasks.Stopping.ThrowIfCancellationRequested();
             Remove(connection, PeerTrouble.Of(exception));
             return false;
         }
@@ -255,27 +255,27 @@ isUnreachable = false;
     private async Task<PeerConnection?> ReachAsync()
     {
         Task attempt;
-        lock (gate)
+        lock (_gate)
         {
-            if (best is not null || isUnreachable)
+            if (_best is not null || _isUnreachable)
             {
-                return best;
+                return _best;
             }
 
             Dial();
-            attempt = reached.Task;
+            attempt = _reached.Task;
         }
 
-        await attempt.WaitAsync(tasks.Stopping);
-        return best;
+        await attempt.WaitAsync(_tasks.Stopping);
+        return _best;
     }
 
     private void Dial()
     {
-        if (dialing.IsCompleted && !isClosed)
+        if (_dialing.IsCompleted && !_isClosed)
         {
-            reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            dialing = tasks.Start(DialAsync);
+            _reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            _dialing = _tasks.Start(DialAsync);
         }
     }
 
@@ -284,7 +284,7 @@ isUnreachable = false;
         await Task.Yield(); // Begun under the lock.
         try
         {
-            await redial.ExecuteAsync(async token => await AttemptAsync(token), stopping);
+            await _redial.ExecuteAsync(async token => await AttemptAsync(token), stopping);
         }
         catch (Exception exception) when (PeerTrouble.Is(exception))
         {
@@ -295,21 +295,21 @@ isUnreachable = false;
     private async Task AttemptAsync(CancellationToken cancellationToken)
     {
         HereNote present;
-        lock (gate)
+        lock (_gate)
         {
-            if (best is not null)
+            if (_best is not null)
             {
                 return;
             }
 
-            present = note!; // Nobody dials before somebody sends.
+            present = _note!; // Nobody dials before somebody sends.
         }
 
         try
         {
-            Add(await handshake.DialAsync(agent, present, cancellationToken));
+            Add(await _handshake.DialAsync(_agent, present, cancellationToken));
         }
-        catch (Exception exception) when (!tasks.Stopping.IsCancellationRequested)
+        catch (Exception exception) when (!_tasks.Stopping.IsCancellationRequested)
         {
             // Also after an unexpected error: the writer waits for the result of this attempt.
             Fail(present, exception);
@@ -320,16 +320,16 @@ isUnreachable = false;
     private void Fail(HereNote present, Exception exception)
     {
         bool isNews;
-        lock (gate)
+        lock (_gate)
         {
-            isNews = best is null && !isUnreachable;
-            isUnreachable = best is null;
-            reached.TrySetResult();
+            isNews = _best is null && !_isUnreachable;
+            _isUnreachable = _best is null;
+            _reached.TrySetResult();
         }
 
         if (isNews)
         {
-            LogUnreachable(agent, present.Peer is { } address ? $"{address.Host}:{address.Port}" : "no address", PeerTrouble.Of(exception));
+            LogUnreachable(_agent, present.Peer is { } address ? $"{address.Host}:{address.Port}" : "no address", PeerTrouble.Of(exception));
         }
     }
 
@@ -339,7 +339,7 @@ isUnreachable = false;
         var why = "an unexpected error";
         try
         {
-            while (await connection.ReadAsync(PeerFrame.LongestPacket, (topic, packet) => received(this, topic, packet), stopping))
+            while (await connection.ReadAsync(PeerFrame.LongestPacket, (topic, packet) => _received(this, topic, packet), stopping))
             {
                 // Until it ends.
             }
@@ -359,25 +359,25 @@ isUnreachable = false;
     private void Remove(PeerConnection connection, string why)
     {
         bool isNews;
-        lock (gate)
+        lock (_gate)
         {
-            isNews = open.Remove(connection) && !isClosed;
+            isNews = _open.Remove(connection) && !_isClosed;
             Choose();
         }
 
         connection.Dispose();
         if (isNews)
         {
-            LogLost(agent, why);
+            LogLost(_agent, why);
         }
     }
 
     /// <summary>Both sides must choose the same: of the newest run of the other process the connection that the agent of the smaller name has opened last.</summary>
     private void Choose()
     {
-        var doesDial = string.CompareOrdinal(self.Value, agent.Value) < 0;
-        var ofRun = open.FindAll(connection => connection.Session == open[^1].Session);
-        best = ofRun.LastOrDefault(connection => connection.IsDialed == doesDial) ?? ofRun.LastOrDefault();
+        var doesDial = string.CompareOrdinal(_self.Value, _agent.Value) < 0;
+        var ofRun = _open.FindAll(connection => connection.Session == _open[^1].Session);
+        _best = ofRun.LastOrDefault(connection => connection.IsDialed == doesDial) ?? ofRun.LastOrDefault();
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Agent} cannot be reached directly at {Address} ({Cause}): messages go through the broker until it can.")]

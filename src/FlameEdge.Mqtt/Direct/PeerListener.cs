@@ -8,10 +8,10 @@ namespace FlameEdge.Mqtt.Direct;
 /// <summary>Where peers connect to this agent.</summary>
 internal sealed class PeerListener : IDisposable
 {
-    private readonly TcpListener listener;
+    private readonly TcpListener _listener;
 
     private PeerListener(TcpListener listener, PeerAddress address) {
-this.listener = listener;
+_listener = listener;
 Address = address;
 }
 
@@ -35,9 +35,9 @@ Address = address;
     }
 
     /// <summary>The next that connects.</summary>
-    public ValueTask<Socket> AcceptAsync(CancellationToken cancellationToken) => listener.AcceptSocketAsync(cancellationToken);
+    public ValueTask<Socket> AcceptAsync(CancellationToken cancellationToken) => _listener.AcceptSocketAsync(cancellationToken);
 
-    public void Dispose() => listener.Dispose();
+    public void Dispose() => _listener.Dispose();
 
     private static TcpListener Start(IPAddress address, DirectOptions options)
     {

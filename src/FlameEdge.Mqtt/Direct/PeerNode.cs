@@ -15,51 +15,51 @@ internal sealed partial class PeerNode : IAsyncDisposable
     // What is told of those who are turned away; more is only noise.
     private const int Complaints = 64;
     private const string UnknownAddress = "an unknown address";
-    private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(1);
 
-    private readonly MqttSession session;
-    private readonly DirectOptions options;
-    private readonly PeerTrust trust;
-    private readonly PeerHandshake handshake;
-    private readonly ILogger logger;
-    private readonly Lock gate = new();
-    private readonly AsyncLock listening = new();
-    private readonly SemaphoreSlim handshakes;
-    private readonly TaskGroup tasks;
-    private readonly Dictionary<AgentId, PeerLink> links = [];
-    private readonly HashSet<string> complaints = [];
-    private readonly Signal presence = new();
-    private PeerListener? listener;
-    private long queuedBytes;
-    private long sent;
-    private long received;
+    private readonly MqttSession _session;
+    private readonly DirectOptions _options;
+    private readonly PeerTrust _trust;
+    private readonly PeerHandshake _handshake;
+    private readonly ILogger _logger;
+    private readonly Lock _gate = new();
+    private readonly AsyncLock _listening = new();
+    private readonly SemaphoreSlim _handshakes;
+    private readonly TaskGroup _tasks;
+    private readonly Dictionary<AgentId, PeerLink> _links = [];
+    private readonly HashSet<string> _complaints = [];
+    private readonly Signal _presence = new();
+    private PeerListener? _listener;
+    private long _queuedBytes;
+    private long _sent;
+    private long _received;
 
     public PeerNode(MqttSession session)
     {
-        this.session = session;
-        options = session.Options.Direct;
-        logger = session.Loggers.CreateLogger<PeerNode>();
-        trust = new PeerTrust(session.Options, session.Agent, session.Time);
-        handshake = new PeerHandshake(session.Agent, session.SessionId, session.Topics, trust, options, session.Time);
-        handshakes = new SemaphoreSlim(options.MaximumHandshakes);
-        tasks = new TaskGroup(FailureLog.Of(logger, "Keeping the direct connections"));
-        tasks.StartAndRestart(RestartPause, session.Time, BeatAsync);
+        _session = session;
+        _options = session.Options.Direct;
+        _logger = session.Loggers.CreateLogger<PeerNode>();
+        _trust = new PeerTrust(session.Options, session.Agent, session.Time);
+        _handshake = new PeerHandshake(session.Agent, session.SessionId, session.Topics, _trust, _options, session.Time);
+        _handshakes = new SemaphoreSlim(_options.MaximumHandshakes);
+        _tasks = new TaskGroup(FailureLog.Of(_logger, "Keeping the direct connections"));
+        _tasks.StartAndRestart(s_restartPause, session.Time, BeatAsync);
     }
 
     /// <summary>Bytes of packets so far; those that went over the broker not included.</summary>
-    public MqttTraffic Traffic => new(Interlocked.Read(ref sent), Interlocked.Read(ref received));
+    public MqttTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     /// <summary>Begins to listen, where it does not yet; what to announce, or null where it cannot: then it may still reach others.</summary>
     public async Task<PeerAddress?> ListenAsync(CancellationToken cancellationToken)
     {
-        using var held = await listening.EnterAsync(cancellationToken);
-        ObjectDisposedException.ThrowIf(tasks.Stopping.IsCancellationRequested, this);
+        using var held = await _listening.EnterAsync(cancellationToken);
+        ObjectDisposedException.ThrowIf(_tasks.Stopping.IsCancellationRequested, this);
         try
         {
-            if (listener is null)
+            if (_listener is null)
             {
-                listener = await PeerListener.StartAsync(options, session.Options.Host, trust.Fingerprint, cancellationToken);
-                tasks.StartAndRestart(RestartPause, session.Time, stopping => AcceptAsync(listener, stopping));
+                _listener = await PeerListener.StartAsync(_options, _session.Options.Host, _trust.Fingerprint, cancellationToken);
+                _tasks.StartAndRestart(s_restartPause, _session.Time, stopping => AcceptAsync(_listener, stopping));
             }
         }
         catch (SocketException exception)
@@ -67,56 +67,56 @@ internal sealed partial class PeerNode : IAsyncDisposable
             LogDeaf(exception.Message);
         }
 
-        return listener?.Address;
+        return _listener?.Address;
     }
 
     /// <summary>A copy of a packet for <see cref="TrySend"/>, the caller's to release; null where so much is under way already that this one is dropped.</summary>
     public SharedPacket? Copy(ReadOnlySequence<byte> packet, bool isBulk)
     {
-        if (Interlocked.Add(ref queuedBytes, packet.Length) > options.TotalQueueBytes && isBulk)
+        if (Interlocked.Add(ref _queuedBytes, packet.Length) > _options.TotalQueueBytes && isBulk)
         {
-            Interlocked.Add(ref queuedBytes, -packet.Length);
+            Interlocked.Add(ref _queuedBytes, -packet.Length);
             Queues.CountDrop("direct packets");
             return null;
         }
 
-        return new SharedPacket(packet, length => Interlocked.Add(ref queuedBytes, -length));
+        return new SharedPacket(packet, length => Interlocked.Add(ref _queuedBytes, -length));
     }
 
     /// <summary>Takes a packet for an agent; false where it must go over the broker.</summary>
     public bool TrySend(AgentId agent, HereNote note, QueuedPacket packet) => LinkTo(agent) is { } link && link.TrySend(note, packet);
 
     /// <summary>Somebody's presence has changed: who waited to be known may be.</summary>
-    public void PresenceChanged() => presence.Send();
+    public void PresenceChanged() => _presence.Send();
 
     public async ValueTask DisposeAsync()
     {
-        await tasks.DisposeAsync();
-        listener?.Dispose();
+        await _tasks.DisposeAsync();
+        _listener?.Dispose();
         PeerLink[] all;
-        lock (gate)
+        lock (_gate)
         {
-            all = [.. links.Values];
-            links.Clear();
+            all = [.. _links.Values];
+            _links.Clear();
         }
 
         await Task.WhenAll(all.Select(link => link.DisposeAsync().AsTask()));
-        trust.Dispose();
-        handshakes.Dispose();
+        _trust.Dispose();
+        _handshakes.Dispose();
     }
 
     private PeerLink? LinkTo(AgentId agent)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (tasks.Stopping.IsCancellationRequested)
+            if (_tasks.Stopping.IsCancellationRequested)
             {
                 return null;
             }
 
-            if (!links.TryGetValue(agent, out var link))
+            if (!_links.TryGetValue(agent, out var link))
             {
-                links[agent] = link = new PeerLink(session.Agent, agent, handshake, Take, RelayAsync, Sent, options, session.Time, logger);
+                _links[agent] = link = new PeerLink(_session.Agent, agent, _handshake, Take, RelayAsync, Sent, _options, _session.Time, _logger);
             }
 
             return link;
@@ -141,14 +141,14 @@ internal sealed partial class PeerNode : IAsyncDisposable
 
     private void Admit(Socket socket)
     {
-        if (!handshakes.Wait(0))
+        if (!_handshakes.Wait(0))
         {
             Queues.CountDrop("handshakes");
             socket.Dispose();
             return;
         }
 
-        tasks.Add(stopping => WelcomeAsync(socket, stopping));
+        _tasks.Add(stopping => WelcomeAsync(socket, stopping));
     }
 
     private async Task WelcomeAsync(Socket socket, CancellationToken stopping)
@@ -158,7 +158,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
         try
         {
             from = socket.RemoteEndPoint?.ToString();
-            var connection = await handshake.AcceptAsync(socket, JudgeAsync, stopping);
+            var connection = await _handshake.AcceptAsync(socket, JudgeAsync, stopping);
             if (LinkTo(connection.Agent) is { } link)
             {
                 link.Add(connection);
@@ -175,7 +175,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
         }
         finally
         {
-            handshakes.Release();
+            _handshakes.Release();
         }
     }
 
@@ -185,8 +185,8 @@ internal sealed partial class PeerNode : IAsyncDisposable
     {
         while (true)
         {
-            var change = presence.Next;
-            var channels = session.DirectChannels.Where(channel => channel.Places(agent)).ToList();
+            var change = _presence.Next;
+            var channels = _session.DirectChannels.Where(channel => channel.Places(agent)).ToList();
             if (channels.Count == 0)
             {
                 return "it is not on a channel of this agent";
@@ -194,7 +194,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
 
             if (channels.SelectMany(channel => channel.NotesOf(agent)).FirstOrDefault(note => note.Session == run) is { } note)
             {
-                return trust.Fault(shown, agent, note.Peer?.Fingerprint) is { } fault ? $"it uses the name {agent}: {fault}" : null;
+                return _trust.Fault(shown, agent, note.Peer?.Fingerprint) is { } fault ? $"it uses the name {agent}: {fault}" : null;
             }
 
             await change.WaitAsync(cancellationToken);
@@ -203,18 +203,18 @@ internal sealed partial class PeerNode : IAsyncDisposable
 
     private void Sent(int bytes)
     {
-        Interlocked.Add(ref sent, bytes);
+        Interlocked.Add(ref _sent, bytes);
         NetworkMetrics.Sent(bytes, isDirect: true);
     }
 
     private void Take(PeerLink link, string topic, ReadOnlyMemory<byte> packet)
     {
-        switch (session.Topics.Read(topic))
+        switch (_session.Topics.Read(topic))
         {
             case DataTopic data when data.Agent == link.Agent:
-                Interlocked.Add(ref received, packet.Length);
+                Interlocked.Add(ref _received, packet.Length);
                 NetworkMetrics.Received(packet.Length, isDirect: true);
-                session.TakeDirect(data, new ReadOnlySequence<byte>(packet));
+                _session.TakeDirect(data, new ReadOnlySequence<byte>(packet));
                 break;
             case AliveTopic alive when alive.Agent == link.Agent:
                 break;
@@ -224,21 +224,21 @@ internal sealed partial class PeerNode : IAsyncDisposable
     }
 
     private async ValueTask RelayAsync(string topic, QueuedPacket packet, CancellationToken cancellationToken) =>
-        await session.LinkFor(packet.IsBulk).PublishOnceAsync(topic, new ReadOnlySequence<byte>(packet.Packet.Bytes), cancellationToken);
+        await _session.LinkFor(packet.IsBulk).PublishOnceAsync(topic, new ReadOnlySequence<byte>(packet.Packet.Bytes), cancellationToken);
 
     private async Task BeatAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(options.HeartbeatEvery, session.Time);
+        using var timer = new PeriodicTimer(_options.HeartbeatEvery, _session.Time);
         while (await timer.WaitForNextTickAsync(stopping))
         {
             PeerLink[] left, kept;
-            lock (gate)
+            lock (_gate)
             {
-                left = [.. links.Values.Where(link => !session.DirectChannels.Any(channel => channel.NotesOf(link.Agent).Count > 0))];
-                kept = [.. links.Values.Except(left)];
+                left = [.. _links.Values.Where(link => !_session.DirectChannels.Any(channel => channel.NotesOf(link.Agent).Count > 0))];
+                kept = [.. _links.Values.Except(left)];
                 foreach (var link in left)
                 {
-                    links.Remove(link.Agent);
+                    _links.Remove(link.Agent);
                 }
             }
 
@@ -257,9 +257,9 @@ internal sealed partial class PeerNode : IAsyncDisposable
     private void Complain(string from, string why)
     {
         bool isNews;
-        lock (gate)
+        lock (_gate)
         {
-            isNews = complaints.Count < Complaints && complaints.Add(why);
+            isNews = _complaints.Count < Complaints && _complaints.Add(why);
         }
 
         if (isNews)

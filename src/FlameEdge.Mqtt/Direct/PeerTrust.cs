@@ -11,18 +11,18 @@ namespace FlameEdge.Mqtt.Direct;
 /// peer's name. Without: a certificate of this process alone, whose fingerprint stands in the agent's presence; then a peer is who the broker says.</remarks>
 internal sealed class PeerTrust : IDisposable
 {
-    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(3650);
+    private static readonly TimeSpan s_lifetime = TimeSpan.FromDays(3650);
 
-    private readonly Credentials credentials;
-    private readonly TimeProvider time;
-    private readonly X509Certificate2? own;
+    private readonly Credentials _credentials;
+    private readonly TimeProvider _time;
+    private readonly X509Certificate2? _own;
 
     public PeerTrust(MqttOptions options, AgentId agent, TimeProvider time)
     {
-        this.time = time;
-        credentials = new Credentials(options, time);
-        own = options is { CertificateFile: not null, CaFile: not null } ? null : SelfSigned(agent, time);
-        Fingerprint = own is null ? null : FingerprintOf(own);
+        _time = time;
+        _credentials = new Credentials(options, time);
+        _own = options is { CertificateFile: not null, CaFile: not null } ? null : SelfSigned(agent, time);
+        Fingerprint = _own is null ? null : FingerprintOf(_own);
     }
 
     /// <summary>What is announced of the certificate; null where the authority vouches for it.</summary>
@@ -31,10 +31,10 @@ internal sealed class PeerTrust : IDisposable
     /// <summary>The certificate to show, read anew for every connection.</summary>
     /// <exception cref="CredentialsException">A file cannot be read, or the certificate is not valid now.</exception>
     public SslStreamCertificateContext Certificate() =>
-        SslStreamCertificateContext.Create(own ?? credentials.Certificate()!, additionalCertificates: null, offline: true); // One of the two is there.
+        SslStreamCertificateContext.Create(_own ?? _credentials.Certificate()!, additionalCertificates: null, offline: true); // One of the two is there.
 
     /// <summary>True where it may belong to an agent of this fleet; which one, its greeting has yet to say.</summary>
-    public bool MayBeOfFleet(X509Certificate2? shown) => shown is not null && (own is not null || IsIssued(shown));
+    public bool MayBeOfFleet(X509Certificate2? shown) => shown is not null && (_own is not null || IsIssued(shown));
 
     /// <summary>Why a certificate is not the agent's; null where it is.</summary>
     /// <param name="shown">The certificate.</param>
@@ -47,7 +47,7 @@ internal sealed class PeerTrust : IDisposable
             return "it sent no certificate";
         }
 
-        if (own is not null)
+        if (_own is not null)
         {
             return announced is null
                 ? "it sent a certificate of an authority, but this agent has no file of authorities to check it with: give it broker.caFile, certificateFile and keyFile"
@@ -62,15 +62,15 @@ internal sealed class PeerTrust : IDisposable
         return FleetCertificates.NameIn(shown) == agent.Value ? null : $"its certificate ({shown.Subject}) is another agent's";
     }
 
-    public void Dispose() => own?.Dispose();
+    public void Dispose() => _own?.Dispose();
 
-    private bool IsIssued(X509Certificate2 shown) => FleetCertificates.IsIssued(shown, credentials.Authorities()!, time); // Asked only where there is a file of them.
+    private bool IsIssued(X509Certificate2 shown) => FleetCertificates.IsIssued(shown, _credentials.Authorities()!, _time); // Asked only where there is a file of them.
 
     private static X509Certificate2 SelfSigned(AgentId agent, TimeProvider time)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var now = time.GetUtcNow();
-        using var made = new CertificateRequest($"CN={agent.Value}", key, HashAlgorithmName.SHA256).CreateSelfSigned(now - Lifetime, now + Lifetime);
+        using var made = new CertificateRequest($"CN={agent.Value}", key, HashAlgorithmName.SHA256).CreateSelfSigned(now - s_lifetime, now + s_lifetime);
 
         // By way of PKCS#12: TLS on Windows cannot use a key that exists in memory alone.
         return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), password: null);

@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// <summary>Judges certificates by the fleet's authority.</summary>
 internal static class FleetCertificates
 {
-    private static readonly Oid ClientAuthentication = new("1.3.6.1.5.5.7.3.2");
+    private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
     /// <summary>How a certificate is looked at: without fetching anything that a stranger's certificate points to.</summary>
     public static X509ChainPolicy Offline() => new() { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true, TrustMode = X509ChainTrustMode.CustomRootTrust };
@@ -20,7 +20,7 @@ internal static class FleetCertificates
     {
         using var chain = new X509Chain { ChainPolicy = Offline() };
         chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
-        chain.ChainPolicy.ApplicationPolicy.Add(ClientAuthentication);
+        chain.ChainPolicy.ApplicationPolicy.Add(s_clientAuthentication);
         chain.ChainPolicy.VerificationTime = at.UtcDateTime;
         return chain.Build(shown);
     }

@@ -9,8 +9,8 @@ namespace FlameEdge.Mqtt.Identity;
 /// <param name="Name">The agent, operator, controller or broker: the certificate's common name, and with mutual TLS its MQTT user.</param>
 public sealed record IdentityRequest(string Name)
 {
-    private static readonly Oid ServerAuthentication = new("1.3.6.1.5.5.7.3.1");
-    private static readonly Oid ClientAuthentication = new("1.3.6.1.5.5.7.3.2");
+    private static readonly Oid s_serverAuthentication = new("1.3.6.1.5.5.7.3.1");
+    private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
     /// <summary>True for a broker; false for whoever connects to one.</summary>
     public bool IsServer { get; init; }
@@ -27,7 +27,7 @@ public sealed record IdentityRequest(string Name)
         var request = new CertificateRequest(new X500DistinguishedName($"CN={Name}"), key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: false, hasPathLengthConstraint: false, pathLengthConstraint: 0, critical: true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true));
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([IsServer ? ServerAuthentication : ClientAuthentication], critical: false));
+        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([IsServer ? s_serverAuthentication : s_clientAuthentication], critical: false));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         var hosts = IsServer && Hosts.Count == 0 ? [Name] : Hosts;
         if (hosts.Count > 0)

@@ -20,20 +20,20 @@ public sealed class PasswordBook(string path)
     private const int HashBytes = 64;
 
     // What an unknown name is compared with, so that the time of the answer does not tell who is known.
-    private static readonly Entry Nobody = new(Iterations, new byte[SaltBytes], new byte[HashBytes]);
+    private static readonly Entry s_nobody = new(Iterations, new byte[SaltBytes], new byte[HashBytes]);
 
     // Who was right before pays no more: a fleet that comes back all at once must not wait for hashes. Under a key of this process's own, the passwords themselves are not kept.
-    private readonly ConcurrentDictionary<string, (byte[] Hash, byte[] Mark)> right = new(StringComparer.Ordinal);
-    private readonly byte[] key = RandomNumberGenerator.GetBytes(32);
+    private readonly ConcurrentDictionary<string, (byte[] Hash, byte[] Mark)> _right = new(StringComparer.Ordinal);
+    private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
 
     /// <summary>True where the user has this password.</summary>
     /// <exception cref="StateException">The file cannot be read.</exception>
     public bool IsRight(string user, ReadOnlySpan<byte> password)
     {
         var known = Read().GetValueOrDefault(user);
-        var entry = known ?? Nobody;
-        var mark = HMACSHA256.HashData(key, password);
-        if (right.TryGetValue(user, out var before) && before.Hash.AsSpan().SequenceEqual(entry.Hash) && CryptographicOperations.FixedTimeEquals(before.Mark, mark))
+        var entry = known ?? s_nobody;
+        var mark = HMACSHA256.HashData(_key, password);
+        if (_right.TryGetValue(user, out var before) && before.Hash.AsSpan().SequenceEqual(entry.Hash) && CryptographicOperations.FixedTimeEquals(before.Mark, mark))
         {
             return known is not null;
         }
@@ -44,7 +44,7 @@ public sealed class PasswordBook(string path)
             return false;
         }
 
-        right[user] = (entry.Hash, mark);
+        _right[user] = (entry.Hash, mark);
         return true;
     }
 

@@ -16,17 +16,17 @@ public sealed class PrivateAuthority
     /// <summary>The longest life of a certificate; the authority's own.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromDays(3650);
 
-    private readonly IdentityFolder folder;
-    private readonly TimeProvider time;
+    private readonly IdentityFolder _folder;
+    private readonly TimeProvider _time;
 
     private PrivateAuthority(IdentityFolder folder, TimeProvider time)
     {
-        this.folder = folder;
-        this.time = time;
+        _folder = folder;
+        _time = time;
     }
 
     /// <summary>Its files.</summary>
-    internal IdentityFolder Folder => folder;
+    internal IdentityFolder Folder => _folder;
 
     /// <summary>Makes an authority in a folder that has none.</summary>
     /// <exception cref="StateException">There is one already: it is never overwritten, every certificate of the fleet hangs on it. Or the folder cannot be written.</exception>
@@ -70,7 +70,7 @@ public sealed class PrivateAuthority
     {
         ArgumentNullException.ThrowIfNull(wanted);
         RequireSafe(wanted.Name);
-        if (folder.Find(wanted.Name) is { } present && present.Expires > time.GetUtcNow())
+        if (_folder.Find(wanted.Name) is { } present && present.Expires > _time.GetUtcNow())
         {
             throw new StateException($"{wanted.Name} has a certificate until {present.Expires.UtcDateTime:u}; replace it with 'flame-edge identity rotate {wanted.Name}'");
         }
@@ -83,14 +83,14 @@ public sealed class PrivateAuthority
     /// <exception cref="StateException">It is such a name.</exception>
     internal void RequireNotRetired(string name)
     {
-        if (IsRetired(name) && folder.All().Where(former => former.Name == name).Max(former => former.Expires) is var until && until > time.GetUtcNow())
+        if (IsRetired(name) && _folder.All().Where(former => former.Name == name).Max(former => former.Expires) is var until && until > _time.GetUtcNow())
         {
             throw new StateException($"{name} was retired, and its certificate is valid until {until.UtcDateTime:u}: use another name until then, or take the device back with 'flame-edge fleet forget {name} --undo --folder DIR'");
         }
     }
 
     /// <summary>True where the name had a certificate and has none now.</summary>
-    internal bool IsRetired(string name) => folder.Find(name) is null && folder.FormerOf(name).Any();
+    internal bool IsRetired(string name) => _folder.Find(name) is null && _folder.FormerOf(name).Any();
 
     /// <summary>Retires a device: its key is deleted, and its name gets no new certificate before the present one has expired.</summary>
     /// <returns>When the name is free again; null where it has no certificate here.</returns>
@@ -98,8 +98,8 @@ public sealed class PrivateAuthority
     public DateTimeOffset? Retire(string name)
     {
         RequireSafe(name);
-        folder.SetAside(name);
-        return folder.All().Where(former => former.Name == name).Select(former => (DateTimeOffset?)former.Expires).Max();
+        _folder.SetAside(name);
+        return _folder.All().Where(former => former.Name == name).Select(former => (DateTimeOffset?)former.Expires).Max();
     }
 
     /// <summary>Takes a retired device back: its certificate counts again, and can be rotated. The key is on the device alone.</summary>
@@ -108,7 +108,7 @@ public sealed class PrivateAuthority
     public bool TakeBack(string name)
     {
         RequireSafe(name);
-        return folder.Find(name) is null && folder.BringBack(name);
+        return _folder.Find(name) is null && _folder.BringBack(name);
     }
 
     /// <summary>Gives a name a new key and certificate of the same kind, for the same hosts; the former certificate stays valid until it expires.</summary>
@@ -117,12 +117,12 @@ public sealed class PrivateAuthority
     public IssuedIdentity Rotate(string name, TimeSpan lifetime)
     {
         RequireSafe(name);
-        var present = folder.Find(name) ?? throw new StateException($"{name} has no certificate here; give it one with 'flame-edge identity issue {name}'");
+        var present = _folder.Find(name) ?? throw new StateException($"{name} has no certificate here; give it one with 'flame-edge identity issue {name}'");
         return Write(new IdentityRequest(name) { IsServer = present.IsServer, Hosts = present.Hosts, Lifetime = lifetime });
     }
 
     /// <summary>Every certificate issued, the former ones too, by name and then the newest first.</summary>
-    public IReadOnlyList<IssuedIdentity> List() => [.. folder.All().OrderBy(identity => identity.Name, StringComparer.Ordinal).ThenByDescending(identity => identity.Expires)];
+    public IReadOnlyList<IssuedIdentity> List() => [.. _folder.All().OrderBy(identity => identity.Name, StringComparer.Ordinal).ThenByDescending(identity => identity.Expires)];
 
     /// <summary>Approves a signing request: the key stays on the device.</summary>
     /// <param name="wanted">The name that the operator expects, and the length of life.</param>
@@ -138,7 +138,7 @@ public sealed class PrivateAuthority
             throw new TopologyException($"the request is not for 'CN={wanted.Name}'; make it again with this name and no other field");
         }
 
-        if (folder.Find(wanted.Name) is { } present && (present.IsServer || (!isReplacing && present.Expires > time.GetUtcNow())))
+        if (_folder.Find(wanted.Name) is { } present && (present.IsServer || (!isReplacing && present.Expires > _time.GetUtcNow())))
         {
             var remedy = present.IsServer ? "it is a broker's, so choose another name" : "add --replace if this device takes its place";
             throw new StateException($"{wanted.Name} has a certificate until {present.Expires.UtcDateTime:u}; {remedy}");
@@ -153,15 +153,15 @@ public sealed class PrivateAuthority
     {
         RequireSafe(wanted.Name);
         var certificate = Sign(wanted, key);
-        var present = folder.Find(wanted.Name);
+        var present = _folder.Find(wanted.Name);
         if (present is null || SigningRequest.FingerprintIn(present.CertificateFile) != SigningRequest.FingerprintOf(key))
         {
-            folder.DeleteKey(wanted.Name);
+            _folder.DeleteKey(wanted.Name);
         }
 
-        folder.Write(wanted.Name, certificate, key: null);
-        folder.DeleteExpired(wanted.Name, time.GetUtcNow());
-        return folder.Find(wanted.Name)!; // It has just been written.
+        _folder.Write(wanted.Name, certificate, key: null);
+        _folder.DeleteExpired(wanted.Name, _time.GetUtcNow());
+        return _folder.Find(wanted.Name)!; // It has just been written.
     }
 
     private static void RequireSafe(string name)
@@ -181,8 +181,8 @@ public sealed class PrivateAuthority
     private IssuedIdentity Write(IdentityRequest wanted)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        folder.Write(wanted.Name, Sign(wanted, new PublicKey(key)), key.ExportPkcs8PrivateKeyPem());
-        return folder.Find(wanted.Name)!; // It has just been written.
+        _folder.Write(wanted.Name, Sign(wanted, new PublicKey(key)), key.ExportPkcs8PrivateKeyPem());
+        return _folder.Find(wanted.Name)!; // It has just been written.
     }
 
     private string Sign(IdentityRequest wanted, PublicKey key)
@@ -192,8 +192,8 @@ public sealed class PrivateAuthority
             throw new TopologyException($"a certificate is valid for at most {Longest.TotalDays:0} days, not {wanted.Lifetime.TotalDays:0.##} days");
         }
 
-        using var authority = folder.ReadAuthority();
-        var now = time.GetUtcNow();
+        using var authority = _folder.ReadAuthority();
+        var now = _time.GetUtcNow();
 
         // Never outside the authority's own life, which the slack may be.
         var first = new DateTimeOffset(authority.NotBefore.ToUniversalTime(), TimeSpan.Zero);

@@ -12,37 +12,37 @@ namespace FlameEdge.Mqtt.Metering;
 public sealed class BrokerRelay : IAsyncDisposable
 {
     private const int PieceBytes = 16 * 1024;
-    private static readonly TimeSpan AcceptPause = TimeSpan.FromSeconds(1);
-    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
-    private readonly Dictionary<WireKind, long> bytes = [];
-    private readonly Lock gate = new();
-    private readonly TopicScheme topics;
-    private readonly Uri broker;
-    private readonly TaskGroup tasks;
-    private ExceptionDispatchInfo? failure;
+    private static readonly TimeSpan s_acceptPause = TimeSpan.FromSeconds(1);
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly Dictionary<WireKind, long> _bytes = [];
+    private readonly Lock _gate = new();
+    private readonly TopicScheme _topics;
+    private readonly Uri _broker;
+    private readonly TaskGroup _tasks;
+    private ExceptionDispatchInfo? _failure;
 
     private BrokerRelay(Uri broker, string prefix)
     {
-        this.broker = broker;
-topics = new TopicScheme(prefix);
-        listener.Start();
+        _broker = broker;
+_topics = new TopicScheme(prefix);
+        _listener.Start();
 
         // The relay has no log. A failure closes its connection at once, and DisposeAsync throws it.
-        tasks = new TaskGroup(onFailure: error => failure ??= ExceptionDispatchInfo.Capture(error));
-        tasks.StartAndRestart(AcceptPause, TimeProvider.System, AcceptAsync);
+        _tasks = new TaskGroup(onFailure: error => _failure ??= ExceptionDispatchInfo.Capture(error));
+        _tasks.StartAndRestart(s_acceptPause, TimeProvider.System, AcceptAsync);
     }
 
     /// <summary>Where clients find it.</summary>
-    public Uri Uri => new($"mqtt://127.0.0.1:{((IPEndPoint)listener.LocalEndpoint).Port}");
+    public Uri Uri => new($"mqtt://127.0.0.1:{((IPEndPoint)_listener.LocalEndpoint).Port}");
 
     /// <summary>Bytes so far, by what they are for.</summary>
     public IReadOnlyDictionary<WireKind, long> Bytes
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return new Dictionary<WireKind, long>(bytes);
+                return new Dictionary<WireKind, long>(_bytes);
             }
         }
     }
@@ -57,9 +57,9 @@ topics = new TopicScheme(prefix);
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await tasks.DisposeAsync();
-        listener.Dispose();
-        failure?.Throw();
+        await _tasks.DisposeAsync();
+        _listener.Dispose();
+        _failure?.Throw();
     }
 
     private async Task AcceptAsync(CancellationToken stopping)
@@ -68,8 +68,8 @@ topics = new TopicScheme(prefix);
         {
             while (true)
             {
-                var client = await listener.AcceptTcpClientAsync(stopping);
-                tasks.Add(token => CarryAsync(client, token));
+                var client = await _listener.AcceptTcpClientAsync(stopping);
+                _tasks.Add(token => CarryAsync(client, token));
             }
         }
         catch (SocketException)
@@ -85,7 +85,7 @@ topics = new TopicScheme(prefix);
         try
         {
             client.NoDelay = true;
-            await server.ConnectAsync(broker.Host, broker.Port, stopping);
+            await server.ConnectAsync(_broker.Host, _broker.Port, stopping);
             var clientStream = client.GetStream();
             var serverStream = server.GetStream();
             await TaskGroup.RunAsync(
@@ -99,7 +99,7 @@ topics = new TopicScheme(prefix);
 
     private async Task PumpAsync(NetworkStream from, NetworkStream to, CancellationToken cancellationToken)
     {
-        var meter = new WireMeter(topics, Count);
+        var meter = new WireMeter(_topics, Count);
         var buffer = new byte[PieceBytes];
         while (await from.ReadAsync(buffer, cancellationToken) is var count and > 0)
         {
@@ -110,9 +110,9 @@ topics = new TopicScheme(prefix);
 
     private void Count(WireKind kind, int count)
     {
-        lock (gate)
+        lock (_gate)
         {
-            bytes[kind] = bytes.GetValueOrDefault(kind) + count;
+            _bytes[kind] = _bytes.GetValueOrDefault(kind) + count;
         }
     }
 }

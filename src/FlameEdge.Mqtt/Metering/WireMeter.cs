@@ -10,9 +10,9 @@ internal sealed class WireMeter(TopicScheme topics, Action<WireKind, int> tally)
     private const int Publish = 3;
     private const int PingRequest = 12;
     private const int PingAnswer = 13;
-    private readonly List<byte> head = [];
-    private WireKind kind;
-    private int rest;
+    private readonly List<byte> _head = [];
+    private WireKind _kind;
+    private int _rest;
 
     /// <summary>More bytes have passed.</summary>
     /// <exception cref="MQTTnet.Exceptions.MqttProtocolViolationException">They are no MQTT.</exception>
@@ -20,23 +20,23 @@ internal sealed class WireMeter(TopicScheme topics, Action<WireKind, int> tally)
     {
         while (!bytes.IsEmpty)
         {
-            if (rest > 0)
+            if (_rest > 0)
             {
-                var taken = Math.Min(rest, bytes.Length);
-                tally(kind, taken);
-                rest -= taken;
+                var taken = Math.Min(_rest, bytes.Length);
+                tally(_kind, taken);
+                _rest -= taken;
                 bytes = bytes[taken..];
                 continue;
             }
 
-            head.Add(bytes[0]);
+            _head.Add(bytes[0]);
             bytes = bytes[1..];
             if (Head() is { } packet)
             {
-                kind = packet.Kind;
-rest = packet.Bytes - head.Count;
-                tally(kind, head.Count);
-                head.Clear();
+                _kind = packet.Kind;
+_rest = packet.Bytes - _head.Count;
+                tally(_kind, _head.Count);
+                _head.Clear();
             }
         }
     }
@@ -44,7 +44,7 @@ rest = packet.Bytes - head.Count;
     // Known as soon as the topic of a publish, or the length of anything else, has been read.
     private (WireKind Kind, int Bytes)? Head()
     {
-        var known = System.Runtime.InteropServices.CollectionsMarshal.AsSpan(head);
+        var known = System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_head);
         if (!FixedHeader.TryRead(known, out var header))
         {
             return null;

@@ -12,15 +12,15 @@ public sealed class BrokerProbe
     /// <summary>Subscriptions tried in one session.</summary>
     public const int ManySubscriptions = 200;
 
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(150);
+    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(150);
 
-    private readonly MqttOptions options;
-    private readonly ProbeClients desk;
+    private readonly MqttOptions _options;
+    private readonly ProbeClients _desk;
 
     private BrokerProbe(MqttOptions options, string name)
     {
-        this.options = options;
-        desk = new ProbeClients(options, name);
+        _options = options;
+        _desk = new ProbeClients(options, name);
     }
 
     /// <summary>Probes a broker; takes up to two and a half minutes.</summary>
@@ -48,7 +48,7 @@ options.OtherBrokers = [];
 options.IsCluster = true;
         }
 
-        using var deadline = new Deadline(Bound, TimeProvider.System, cancellationToken);
+        using var deadline = new Deadline(s_bound, TimeProvider.System, cancellationToken);
         try
         {
             return await new BrokerProbe(options, user).MeasureAsync(deadline.Token) with { ClusterFaults = cluster.Faults };
@@ -65,12 +65,12 @@ options.IsCluster = true;
 
     private async Task<BrokerFindings> MeasureAsync(CancellationToken cancellationToken)
     {
-        await using var sender = await desk.FirstAsync(cancellationToken);
+        await using var sender = await _desk.FirstAsync(cancellationToken);
         await RequireRightsAsync(sender, cancellationToken);
-        var retained = new RetainedProbe(desk, sender);
-var sessions = new SessionProbe(desk, sender);
-var subscriptions = new SubscriptionProbe(desk, sender);
-var flow = new FlowProbe(desk, sender);
+        var retained = new RetainedProbe(_desk, sender);
+var sessions = new SessionProbe(_desk, sender);
+var subscriptions = new SubscriptionProbe(_desk, sender);
+var flow = new FlowProbe(_desk, sender);
         var answer = sender.Connection.Answer!; // It is connected.
         int? announced = answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : null;
         var byTopic = await retained.ByTopicAsync(cancellationToken);
@@ -82,7 +82,7 @@ var flow = new FlowProbe(desk, sender);
         var (largest, isLimit) = await flow.LargestAsync(announced, throughput, cancellationToken);
         return new BrokerFindings
         {
-            Protocol = desk.IsNew ? "5" : "3.1.1",
+            Protocol = _desk.IsNew ? "5" : "3.1.1",
             MaximumPacketBytes = isLimit ? largest : announced,
             Window = answer.ReceiveMaximum is > 0 and < ushort.MaxValue and var window ? window : null,
             ExactRetained = byTopic && !byWildcard,
@@ -110,9 +110,9 @@ var flow = new FlowProbe(desk, sender);
         Exception? refusal = null;
         try
         {
-            await sender.SubscribeAsync($"{desk.Root}/rights", cancellationToken);
-            await sender.PublishAsync($"{desk.Root}/rights", "mine");
-            if (await sender.HasAsync($"{desk.Root}/rights", 1, ProbeClients.Patience, cancellationToken))
+            await sender.SubscribeAsync($"{_desk.Root}/rights", cancellationToken);
+            await sender.PublishAsync($"{_desk.Root}/rights", "mine");
+            if (await sender.HasAsync($"{_desk.Root}/rights", 1, ProbeClients.Patience, cancellationToken))
             {
                 return;
             }
@@ -123,7 +123,7 @@ var flow = new FlowProbe(desk, sender);
         }
 
         throw new ChannelException(
-            $"the broker at {options.Host}:{options.Port} does not let '{desk.Name}' write and read {desk.Root}/#: probe as an operator of its access list (--name), whom 'flame-edge topology acl' gives this right", refusal)
+            $"the broker at {_options.Host}:{_options.Port} does not let '{_desk.Name}' write and read {_desk.Root}/#: probe as an operator of its access list (--name), whom 'flame-edge topology acl' gives this right", refusal)
         {
             Fault = ChannelFault.BrokerUnreachable,
         };

@@ -18,12 +18,12 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     private const int ChunkBytes = 256 * 1024;
 
     // A packet under way for longer than this holds up whatever waits behind it: no more is tried.
-    private static readonly TimeSpan LongestPacket = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan BisectionBound = TimeSpan.FromSeconds(40);
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_longestPacket = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_bisectionBound = TimeSpan.FromSeconds(40);
+    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(60);
 
     // What the broker has acknowledged it either delivers or drops.
-    private static readonly TimeSpan Delivery = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_delivery = TimeSpan.FromSeconds(10);
 
     private enum Fate
     {
@@ -68,7 +68,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
             await sender.PublishAsync(topic, chunk).WaitAsync(cancellationToken);
         }
 
-        return await receiver.HasAsync(topic, Chunks, Bound, cancellationToken)
+        return await receiver.HasAsync(topic, Chunks, s_bound, cancellationToken)
             ? (double)Chunks * chunk.Length / TimeProvider.System.GetElapsedTime(start).TotalSeconds
             : throw new TimeoutException("packets that were acknowledged did not arrive");
     }
@@ -80,13 +80,13 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     public async Task<(int Bytes, bool IsLimit)> LargestAsync(int? announced, double bytesPerSecond, CancellationToken cancellationToken)
     {
         var start = TimeProvider.System.GetTimestamp();
-        var tried = (int)Math.Clamp(bytesPerSecond * LongestPacket.TotalSeconds, 2 * LeastBytes, Math.Min(announced ?? MostBytes, MostBytes));
+        var tried = (int)Math.Clamp(bytesPerSecond * s_longestPacket.TotalSeconds, 2 * LeastBytes, Math.Min(announced ?? MostBytes, MostBytes));
         var arrived = LeastBytes;
 var failed = int.MaxValue;
 var isLimit = false;
 
         // Down in halves to one that arrives, then between the two to a sixteenth.
-        while (failed - arrived > arrived / 16 && tried > LeastBytes && TimeProvider.System.GetElapsedTime(start) < BisectionBound)
+        while (failed - arrived > arrived / 16 && tried > LeastBytes && TimeProvider.System.GetElapsedTime(start) < s_bisectionBound)
         {
             var fate = await SendAsync(tried, cancellationToken);
             if (fate == Fate.Arrived)
@@ -128,8 +128,8 @@ isLimit = fate == Fate.Refused;
             // A connection for each: too large a packet ends it.
             await using var client = await desk.NextAsync(cancellationToken);
             await client.SubscribeAsync(topic, cancellationToken);
-            await client.PublishAsync(topic, new byte[bytes - Overhead]).WaitAsync(ProbeClients.Patience + LongestPacket, TimeProvider.System, cancellationToken);
-            return await client.HasAsync(topic, 1, Delivery, cancellationToken) ? Fate.Arrived : Fate.Refused;
+            await client.PublishAsync(topic, new byte[bytes - Overhead]).WaitAsync(ProbeClients.Patience + s_longestPacket, TimeProvider.System, cancellationToken);
+            return await client.HasAsync(topic, 1, s_delivery, cancellationToken) ? Fate.Arrived : Fate.Refused;
         }
         catch (TimeoutException)
         {

@@ -11,20 +11,20 @@ namespace FlameEdge.Mqtt.Probing;
 internal sealed class ProbeClient : IAsyncDisposable
 {
     private const int Attempts = 4;
-    private static readonly TimeSpan BetweenAttempts = TimeSpan.FromMilliseconds(250);
-    private readonly ConcurrentQueue<(string Topic, long Bytes)> received = [];
-    private readonly Wakeup arrivals = new();
-    private readonly TimeProvider time;
+    private static readonly TimeSpan s_betweenAttempts = TimeSpan.FromMilliseconds(250);
+    private readonly ConcurrentQueue<(string Topic, long Bytes)> _received = [];
+    private readonly Wakeup _arrivals = new();
+    private readonly TimeProvider _time;
 
     private ProbeClient(TimeProvider time)
     {
-        this.time = time;
+        _time = time;
         Connection = new MqttConnection(1, Take, static () => { }, new MqttTrafficCounter());
     }
 
     public MqttConnection Connection { get; }
 
-    public int Count => received.Count;
+    public int Count => _received.Count;
 
     public static async Task<ProbeClient> ConnectAsync(
         MqttOptions options, string user, string id, MqttProtocolVersion version, string? will, bool isLasting, TimeSpan willDelay,
@@ -69,16 +69,16 @@ attempt.Options.WillPayload = null;
     }
 
     /// <summary>How many packets came on a topic.</summary>
-    public int CountOf(string topic) => received.Count(message => message.Topic == topic);
+    public int CountOf(string topic) => _received.Count(message => message.Topic == topic);
 
     /// <summary>True when so many packets have come on a topic within the bound.</summary>
     public async Task<bool> HasAsync(string topic, int count, TimeSpan bound, CancellationToken cancellationToken)
     {
-        var start = time.GetTimestamp();
+        var start = _time.GetTimestamp();
         while (CountOf(topic) < count)
         {
-            var left = bound - time.GetElapsedTime(start);
-            if (left <= TimeSpan.Zero || !await arrivals.WaitAsync(left, time, cancellationToken))
+            var left = bound - _time.GetElapsedTime(start);
+            if (left <= TimeSpan.Zero || !await _arrivals.WaitAsync(left, _time, cancellationToken))
             {
                 return false;
             }
@@ -101,14 +101,14 @@ attempt.Options.WillPayload = null;
             }
             catch (MqttRefusedException refusal) when (refusal.IsTemporary && attempt < Attempts)
             {
-                await Task.Delay(BetweenAttempts, time, Connection.Lost);
+                await Task.Delay(s_betweenAttempts, _time, Connection.Lost);
             }
         }
     }
 
     private void Take(MqttApplicationMessage message)
     {
-        received.Enqueue((message.Topic, message.Payload.Length));
-        arrivals.Send();
+        _received.Enqueue((message.Topic, message.Payload.Length));
+        _arrivals.Send();
     }
 }

@@ -10,7 +10,7 @@ internal sealed class ProbeClients(MqttOptions options, string name)
     /// <summary>What does not come within this does not come.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
-    private int clients;
+    private int _clients;
 
     public string Name => name;
 
@@ -42,7 +42,7 @@ internal sealed class ProbeClients(MqttOptions options, string name)
     }
 
     /// <summary>A client that nobody knows yet, without a session.</summary>
-    public Task<ProbeClient> NextAsync(CancellationToken cancellationToken) => ConnectAsync($"{name}_{++clients}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);
+    public Task<ProbeClient> NextAsync(CancellationToken cancellationToken) => ConnectAsync($"{name}_{++_clients}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);
 
     /// <summary>A client with a session under an id of its own, and where one is named with a last will, which the broker may hold back.</summary>
     public Task<ProbeClient> LastingAsync(string id, string? will, TimeSpan willDelay, CancellationToken cancellationToken) => ConnectAsync($"{name}_{id}", will, isLasting: true, willDelay, cancellationToken);

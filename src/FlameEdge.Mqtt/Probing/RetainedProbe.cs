@@ -3,13 +3,13 @@ namespace FlameEdge.Mqtt.Probing;
 /// <summary>How a broker keeps retained messages and whom it tells of them.</summary>
 internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
 {
-    private readonly string topic = $"{desk.Root}/kept";
+    private readonly string _topic = $"{desk.Root}/kept";
 
     // The shortest a broker can be told.
-    private static readonly TimeSpan Expiry = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_expiry = TimeSpan.FromSeconds(1);
 
     /// <summary>True where a retained message comes to who asks by its topic.</summary>
-    public Task<bool> ByTopicAsync(CancellationToken cancellationToken) => ComesAsync(topic, cancellationToken);
+    public Task<bool> ByTopicAsync(CancellationToken cancellationToken) => ComesAsync(_topic, cancellationToken);
 
     /// <summary>True where it comes to who asks by a wildcard.</summary>
     public Task<bool> ByWildcardAsync(CancellationToken cancellationToken) => ComesAsync($"{desk.AnyRoot}/kept", cancellationToken);
@@ -18,19 +18,19 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
     public async Task<bool> AfterReconnectAsync(CancellationToken cancellationToken)
     {
         const string Id = "back";
-        await sender.PublishAsync(topic, "kept", retain: true);
+        await sender.PublishAsync(_topic, "kept", retain: true);
         await using (var before = await desk.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
         {
-            await before.SubscribeAsync(topic, cancellationToken);
-            await before.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken);
+            await before.SubscribeAsync(_topic, cancellationToken);
+            await before.HasAsync(_topic, 1, ProbeClients.Patience, cancellationToken);
             await before.Connection.CloseAsync(ProbeClients.Patience);
         }
 
         bool comes;
         await using (var after = await desk.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
         {
-            await after.SubscribeAsync(topic, cancellationToken);
-            comes = await after.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken);
+            await after.SubscribeAsync(_topic, cancellationToken);
+            comes = await after.HasAsync(_topic, 1, ProbeClients.Patience, cancellationToken);
             await after.Connection.CloseAsync(ProbeClients.Patience);
         }
 
@@ -47,8 +47,8 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
         }
 
         var passing = $"{desk.Root}/passing";
-        await sender.PublishAsync(passing, "passing", Expiry);
-        await Task.Delay(2 * Expiry, TimeProvider.System, cancellationToken);
+        await sender.PublishAsync(passing, "passing", s_expiry);
+        await Task.Delay(2 * s_expiry, TimeProvider.System, cancellationToken);
         await using var late = await desk.NextAsync(cancellationToken);
         await late.SubscribeAsync(passing, cancellationToken);
 
@@ -61,13 +61,13 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
     }
 
     /// <summary>Takes down what was retained.</summary>
-    public Task ClearAsync() => sender.PublishAsync(topic, [], retain: true);
+    public Task ClearAsync() => sender.PublishAsync(_topic, [], retain: true);
 
     private async Task<bool> ComesAsync(string filter, CancellationToken cancellationToken)
     {
-        await sender.PublishAsync(topic, "kept", retain: true);
+        await sender.PublishAsync(_topic, "kept", retain: true);
         await using var late = await desk.NextAsync(cancellationToken);
         await late.SubscribeAsync(filter, cancellationToken);
-        return await late.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken);
+        return await late.HasAsync(_topic, 1, ProbeClients.Patience, cancellationToken);
     }
 }

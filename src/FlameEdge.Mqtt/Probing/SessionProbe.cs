@@ -3,7 +3,7 @@ namespace FlameEdge.Mqtt.Probing;
 /// <summary>What a broker does for a client that is away.</summary>
 internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
 {
-    private static readonly TimeSpan Delay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_delay = TimeSpan.FromSeconds(2);
 
     /// <summary>True where what was sent meanwhile reaches a client that comes back.</summary>
     public async Task<bool> ResumesAsync(CancellationToken cancellationToken)
@@ -34,8 +34,8 @@ internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
     /// <summary>True where a will is held back as long as it asks for, and posted then; never in MQTT 3.1.1, which cannot ask.</summary>
     public async Task<bool> DelaysWillsAsync(CancellationToken cancellationToken) => desk.IsNew && await DiesAsync(
         "delayed",
-        Delay,
-        async topic => !await sender.HasAsync(topic, 1, Delay / 2, cancellationToken) && await sender.HasAsync(topic, 1, Delay + ProbeClients.Patience, cancellationToken),
+        s_delay,
+        async topic => !await sender.HasAsync(topic, 1, s_delay / 2, cancellationToken) && await sender.HasAsync(topic, 1, s_delay + ProbeClients.Patience, cancellationToken),
         cancellationToken);
 
     private async Task<bool> DiesAsync(string id, TimeSpan delay, Func<string, Task<bool>> judge, CancellationToken cancellationToken)

@@ -13,7 +13,7 @@ internal sealed class CertificateBoard(MqttSession session)
     private const int MostMembers = 10_000;
 
     // Retained messages come in one go after a subscription; silence of this length is their end.
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
     private readonly CertificateTopics _topics = new(session.Options.Prefix);
     private readonly ConcurrentDictionary<string, MemberCertificate> _members = new(StringComparer.Ordinal);
@@ -80,7 +80,7 @@ internal sealed class CertificateBoard(MqttSession session)
         {
             // The silence counts once the broker has confirmed the subscription, however slow the line is.
             await session.Bulk.RenewAsync(filters, token);
-            while (await heard.WaitAsync(Quiet, session.Time, token))
+            while (await heard.WaitAsync(s_quiet, session.Time, token))
             {
                 // More may follow.
             }

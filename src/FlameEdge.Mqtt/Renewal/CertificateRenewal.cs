@@ -17,8 +17,8 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
     // Brokers lose retained messages, and an authority may start later. So a request is sent a dozen times or more.
     private const int RepeatsPerLife = 24;
     private const int MostProblems = 16;
-    private static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
-    private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_longestPause = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_shortestPause = TimeSpan.FromSeconds(1);
 
     private readonly string _name = session.Agent.Value;
     private readonly CertificateTopics _topics = new(session.Options.Prefix);
@@ -58,10 +58,10 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         while (true)
         {
             var life = credentials.Life();
-            var untilDue = life?.UntilRenewal(_time.GetUtcNow()) ?? LongestPause;
+            var untilDue = life?.UntilRenewal(_time.GetUtcNow()) ?? s_longestPause;
             var isDue = untilDue <= TimeSpan.Zero;
             var wanted = life is not null && isDue ? life.Length / RepeatsPerLife : untilDue;
-            var pause = wanted < ShortestPause ? ShortestPause : wanted > LongestPause ? LongestPause : wanted;
+            var pause = wanted < s_shortestPause ? s_shortestPause : wanted > s_longestPause ? s_longestPause : wanted;
             await Deadline.TryAsync(pause, _time, token => TurnAsync(life, isDue, token), cancellationToken);
         }
     }

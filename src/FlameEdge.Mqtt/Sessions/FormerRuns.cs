@@ -12,19 +12,19 @@ namespace FlameEdge.Mqtt.Sessions;
 internal sealed class FormerRuns(MqttLink control, TopicScheme topics, string ownSign, RetainedOriginals book, MqttOptions options, TimeProvider time)
 {
     // Retained messages may come behind live ones. Brokers that do not repeat them for a known subscription must not delay a start by more than this.
-    private static readonly TimeSpan RetainedBehind = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_retainedBehind = TimeSpan.FromMilliseconds(500);
 
-    private readonly Lock gate = new();
-    private SeenPresence[] looking = [];
+    private readonly Lock _gate = new();
+    private SeenPresence[] _looking = [];
 
     /// <summary>The incarnation of the newest run on any of a worker's ends; 0 for none, or where the broker does not answer in time. One question for all of them.</summary>
     public async Task<long> NewestAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken)
     {
         string[] notes = [.. ends.Select(end => topics.Here(end, end.Agent, end.Self))];
         var look = new SeenPresence(notes);
-        lock (gate)
+        lock (_gate)
         {
-            looking = [.. looking, look];
+            _looking = [.. _looking, look];
         }
 
         try
@@ -33,7 +33,7 @@ internal sealed class FormerRuns(MqttLink control, TopicScheme topics, string ow
             await control.SubscribeAsync([.. notes, ownSign], cancellationToken);
             await control.PublishAsync(ownSign, book.Find(ownSign), retain: true, cancellationToken);
             await look.Answered.WaitAsync(options.ConnectTimeout, time, cancellationToken);
-            await look.Read.WaitAsync(RetainedBehind, time, cancellationToken);
+            await look.Read.WaitAsync(s_retainedBehind, time, cancellationToken);
         }
         catch (TimeoutException)
         {
@@ -41,9 +41,9 @@ internal sealed class FormerRuns(MqttLink control, TopicScheme topics, string ow
         }
         finally
         {
-            lock (gate)
+            lock (_gate)
             {
-                looking = [.. looking.Where(other => other != look)];
+                _looking = [.. _looking.Where(other => other != look)];
             }
 
             await control.UnsubscribeAsync([.. notes, ownSign], cancellationToken);
@@ -55,7 +55,7 @@ internal sealed class FormerRuns(MqttLink control, TopicScheme topics, string ow
     /// <summary>A worker's note has come.</summary>
     public void Take(string topic, byte[] note)
     {
-        foreach (var look in looking)
+        foreach (var look in _looking)
         {
             look.Take(topic, note);
         }
@@ -64,7 +64,7 @@ internal sealed class FormerRuns(MqttLink control, TopicScheme topics, string ow
     /// <summary>Our own life sign has come back.</summary>
     public void Echo(bool isRetained)
     {
-        foreach (var look in looking)
+        foreach (var look in _looking)
         {
             look.Echo(isRetained);
         }

@@ -3,14 +3,14 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <summary>The channels that share an agent's connections.</summary>
 internal sealed class ListeningChannels
 {
-    private readonly Lock gate = new();
+    private readonly Lock _gate = new();
 
     /// <summary>All of them; replaced, never changed, so that it can be read without a lock.</summary>
     public MqttChannel[] All { get; private set; } = [];
 
     public void Add(MqttChannel channel)
     {
-        lock (gate)
+        lock (_gate)
         {
             All = [.. All, channel];
         }
@@ -18,7 +18,7 @@ internal sealed class ListeningChannels
 
     public void Remove(MqttChannel channel)
     {
-        lock (gate)
+        lock (_gate)
         {
             All = [.. All.Where(other => other != channel)];
         }

@@ -9,7 +9,7 @@ internal static class RetainedLive
 {
     // 65 536 devices with four messages each.
     private const int Most = 262_144;
-    private static readonly LiveKind[] Kinds = [LiveKind.Devices, LiveKind.Alarm, LiveKind.State, LiveKind.Question, LiveKind.Model];
+    private static readonly LiveKind[] s_kinds = [LiveKind.Devices, LiveKind.Alarm, LiveKind.State, LiveKind.Question, LiveKind.Model];
 
     /// <summary>What the broker lets the agent read of them. Only the list of devices has its payload.</summary>
     /// <param name="session">The agent's session.</param>
@@ -22,7 +22,7 @@ internal static class RetainedLive
         var aliveTopic = Encoding.UTF8.GetBytes($"\"{session.Topics.Alive(session.Agent)}\"");
         string[] filters =
         [
-            .. Kinds.Select(kind => session.Topics.AnyLive(session.Agent, kind)),
+            .. s_kinds.Select(kind => session.Topics.AnyLive(session.Agent, kind)),
             .. discoveryPrefixes.Select(prefix => TopicScheme.AnyDiscovery(prefix, session.Agent)),
         ];
         await session.Short.ReadRetainedAsync(filters, Take, cancellationToken);

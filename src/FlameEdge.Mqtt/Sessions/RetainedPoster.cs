@@ -12,19 +12,19 @@ internal sealed partial class RetainedPoster
 {
     // Repeats are idempotent; when this many wait, the newest is as good as the oldest.
     private const int RepeatCapacity = 256;
-    private static readonly TimeSpan RepeatPause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_repeatPause = TimeSpan.FromMilliseconds(100);
 
     // A quota that is used up is free again within seconds or minutes.
-    private static readonly TimeSpan RefusedAgain = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan RefusedAtMost = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_refusedAgain = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_refusedAtMost = TimeSpan.FromMinutes(5);
 
-    private readonly RetainedOriginals book;
-    private readonly Func<string, byte[], CancellationToken, Task<bool>> publish;
-    private readonly TimeProvider time;
-    private readonly ILogger logger;
-    private readonly Channel<(string Topic, bool IsOwn)> repeats = Queues.DropNewest<(string, bool)>(RepeatCapacity, "notices");
-    private readonly RetryLater refused;
-    private readonly TaskGroup tasks;
+    private readonly RetainedOriginals _book;
+    private readonly Func<string, byte[], CancellationToken, Task<bool>> _publish;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly Channel<(string Topic, bool IsOwn)> _repeats = Queues.DropNewest<(string, bool)>(RepeatCapacity, "notices");
+    private readonly RetryLater _refused;
+    private readonly TaskGroup _tasks;
 
     /// <param name="book">What should stand at the broker.</param>
     /// <param name="publish">Publishes a retained message; false where the broker refuses it for now.</param>
@@ -38,22 +38,22 @@ internal sealed partial class RetainedPoster
         ILogger logger,
         TaskGroup tasks)
     {
-        this.book = book;
-        this.publish = publish;
-        this.time = time;
-        this.logger = logger;
-        this.tasks = tasks;
-        refused = new RetryLater(RefusedAgain, RefusedAtMost, PostAgainAsync, time, tasks);
+        _book = book;
+        _publish = publish;
+        _time = time;
+        _logger = logger;
+        _tasks = tasks;
+        _refused = new RetryLater(s_refusedAgain, s_refusedAtMost, PostAgainAsync, time, tasks);
     }
 
     /// <summary>Begins to repeat; once.</summary>
-    public void Start() => tasks.Add(RepeatAllAsync);
+    public void Start() => _tasks.Add(RepeatAllAsync);
 
     /// <summary>Posts a message and keeps it, to be repeated.</summary>
     public async Task PostAsync(string topic, byte[] payload, CancellationToken cancellationToken)
     {
-        book.Keep(topic, payload);
-        if (!await publish(topic, payload, cancellationToken))
+        _book.Keep(topic, payload);
+        if (!await _publish(topic, payload, cancellationToken))
         {
             PostLater(topic);
         }
@@ -64,7 +64,7 @@ internal sealed partial class RetainedPoster
     /// <param name="first">The topic that comes first. Where the broker refuses it for good, the connection is of no use.</param>
     public async Task AnnounceAsync(MqttConnection connection, string first)
     {
-        foreach (var (topic, payload) in book.All().OrderBy(entry => entry.Key == first ? 0 : 1))
+        foreach (var (topic, payload) in _book.All().OrderBy(entry => entry.Key == first ? 0 : 1))
         {
             try
             {
@@ -86,7 +86,7 @@ internal sealed partial class RetainedPoster
     }
 
     /// <summary>Posts our value again, soon.</summary>
-    public void Repeat(string topic) => repeats.Writer.TryWrite((topic, false));
+    public void Repeat(string topic) => _repeats.Writer.TryWrite((topic, false));
 
     /// <summary>Posts our value again where another one was found in its place.</summary>
     /// <param name="topic">Where it was found.</param>
@@ -94,17 +94,17 @@ internal sealed partial class RetainedPoster
     /// <param name="isOwn">True if it is an older message of this agent, such as its last will.</param>
     public void Correct(string topic, ReadOnlySpan<byte> found, bool isOwn = false)
     {
-        if (book.Find(topic) is { } ours && !found.SequenceEqual(ours))
+        if (_book.Find(topic) is { } ours && !found.SequenceEqual(ours))
         {
-            repeats.Writer.TryWrite((topic, isOwn));
+            _repeats.Writer.TryWrite((topic, isOwn));
         }
     }
 
     private void PostLater(string topic)
     {
-        if (refused.Add(topic))
+        if (_refused.Add(topic))
         {
-            LogRefusedForNow(topic, RefusedAgain.TotalSeconds);
+            LogRefusedForNow(topic, s_refusedAgain.TotalSeconds);
         }
     }
 
@@ -112,7 +112,7 @@ internal sealed partial class RetainedPoster
     {
         try
         {
-            return book.Find(topic) is not { } ours || await publish(topic, ours, cancellationToken);
+            return _book.Find(topic) is not { } ours || await _publish(topic, ours, cancellationToken);
         }
         catch (ChannelException exception)
         {
@@ -123,15 +123,15 @@ internal sealed partial class RetainedPoster
 
     private async Task RepeatAllAsync(CancellationToken stopping)
     {
-        await foreach (var (topic, isOwn) in repeats.Reader.ReadAllAsync(stopping))
+        await foreach (var (topic, isOwn) in _repeats.Reader.ReadAllAsync(stopping))
         {
-            if (book.Find(topic) is { } ours)
+            if (_book.Find(topic) is { } ours)
             {
                 // The group reports a failure, and the loop continues.
-                await tasks.Start(token => RepeatAsync(topic, ours, isOwn, token));
+                await _tasks.Start(token => RepeatAsync(topic, ours, isOwn, token));
 
                 // Two programs that correct each other must not fill the network.
-                await Task.Delay(RepeatPause, time, stopping);
+                await Task.Delay(s_repeatPause, _time, stopping);
             }
         }
     }

@@ -10,19 +10,19 @@ internal sealed class RunSigns(string? run)
     // Signs of others that were answered. A few runs share a broker; after that many signs each is answered once more.
     private const int Remembered = 64;
 
-    private readonly Lock gate = new();
-    private readonly HashSet<AgentId> peers = [];
-    private readonly HashSet<AliveNote> answered = [];
-    private bool isCovered;
+    private readonly Lock _gate = new();
+    private readonly HashSet<AgentId> _peers = [];
+    private readonly HashSet<AliveNote> _answered = [];
+    private bool _isCovered;
 
     /// <summary>True while another run's sign has the place of ours: a worker that arrives must be sent ours.</summary>
     public bool IsCovered
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return isCovered;
+                return _isCovered;
             }
         }
     }
@@ -30,36 +30,36 @@ internal sealed class RunSigns(string? run)
     /// <summary>Whether a sign says anything about an agent of this run.</summary>
     public bool Concerns(AgentId agent, AliveNote sign)
     {
-        lock (gate)
+        lock (_gate)
         {
             if (run is not null && sign.Run == run)
             {
-                peers.Add(agent);
+                _peers.Add(agent);
                 return true;
             }
 
             // Programs that do not know runs send none; they count where no worker of this run has that name.
-            return sign.Run is null && !peers.Contains(agent);
+            return sign.Run is null && !_peers.Contains(agent);
         }
     }
 
     /// <summary>Notes what has the place of our own sign; false where it may stay. A sign of another run is answered once, so two runs do not answer each other for ever.</summary>
     public bool MustAnswer(AliveNote found)
     {
-        lock (gate)
+        lock (_gate)
         {
-            isCovered = run is not null && found.Run != run;
-            if (!isCovered)
+            _isCovered = run is not null && found.Run != run;
+            if (!_isCovered)
             {
                 return true;
             }
 
-            if (answered.Count == Remembered)
+            if (_answered.Count == Remembered)
             {
-                answered.Clear();
+                _answered.Clear();
             }
 
-            return answered.Add(found);
+            return _answered.Add(found);
         }
     }
 }

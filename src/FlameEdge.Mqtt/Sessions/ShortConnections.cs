@@ -17,11 +17,11 @@ internal sealed class ShortConnections(
     MqttOptions options, ClientOptionsBuilder connects, string controlId, Func<MqttProtocolVersion> version)
 {
     // A broker sends what it has kept in one go; silence of this length is the end.
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
     // For a broker that never falls silent.
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan LongestAtStart = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_longestAtStart = TimeSpan.FromSeconds(5);
 
     /// <summary>Reads the retained messages under some filters, as far as the broker allows it.</summary>
     /// <param name="filters">The most important first.</param>
@@ -62,7 +62,7 @@ internal sealed class ShortConnections(
         Func<CancellationToken, Task> wait,
         CancellationToken cancellationToken)
     {
-        return UseAsync(() => connects.Passing($"{controlId}_{use}", version()), Take, SubscribeAsync, Longest, cancellationToken);
+        return UseAsync(() => connects.Passing($"{controlId}_{use}", version()), Take, SubscribeAsync, s_longest, cancellationToken);
 
         void Take(MqttApplicationMessage message) =>
             received(new(message.Topic, message.Payload.ToArray()) { IsRetained = message.Retain });
@@ -88,14 +88,14 @@ internal sealed class ShortConnections(
     {
         var heard = new Wakeup();
         var hasSession = false;
-        await UseAsync(() => connects.Resuming(controlId), Take, ReadAsync, LongestAtStart, cancellationToken);
+        await UseAsync(() => connects.Resuming(controlId), Take, ReadAsync, s_longestAtStart, cancellationToken);
         if (hasSession)
         {
             await UseAsync(
                 () => connects.Passing(controlId, MqttProtocolVersion.V311),
                 static _ => { },
                 static (_, _) => Task.CompletedTask,
-                LongestAtStart,
+                s_longestAtStart,
                 cancellationToken);
         }
 
@@ -114,7 +114,7 @@ internal sealed class ShortConnections(
 
     private static async Task UntilQuietAsync(Wakeup heard, CancellationToken cancellationToken)
     {
-        while (await heard.WaitAsync(Quiet, TimeProvider.System, cancellationToken))
+        while (await heard.WaitAsync(s_quiet, TimeProvider.System, cancellationToken))
         {
             // More may follow.
         }

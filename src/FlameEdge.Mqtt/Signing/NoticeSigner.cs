@@ -13,12 +13,12 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
 {
     // One line each; who sends more is known by then.
     private const int MostReports = 100;
-    private readonly Lock gate = new();
-    private readonly HashSet<(string Place, string Fault)> reported = [];
-    private string? stamp;
-    private X509Certificate2? own;
-    private X509Certificate2Collection? authorities;
-    private long number;
+    private readonly Lock _gate = new();
+    private readonly HashSet<(string Place, string Fault)> _reported = [];
+    private string? _stamp;
+    private X509Certificate2? _own;
+    private X509Certificate2Collection? _authorities;
+    private long _number;
 
     /// <summary>The notice as it is sent: signed where it is of such a kind and there is a key for it, else as it was.</summary>
     /// <param name="topic">What it is about.</param>
@@ -43,18 +43,18 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     /// <summary>The same for any text; null where it is no JSON object or there is no key.</summary>
     public byte[]? Sign(string place, ReadOnlySpan<byte> json)
     {
-        lock (gate)
+        lock (_gate)
         {
             Renew();
-            using var key = own?.GetECDsaPrivateKey();
+            using var key = _own?.GetECDsaPrivateKey();
             if (key is not { KeySize: 256 } || SignedText.Body(json) is not { } body)
             {
                 return null;
             }
 
-            number = Math.Max(number + 1, time.GetUtcNow().ToUnixTimeMilliseconds());
-            var signature = key.SignData(SignedText.Input(place, number, body), HashAlgorithmName.SHA256);
-            return SignedText.Join(body, new(SignedText.Protected, new(number, [Convert.ToBase64String(own!.RawData)]), Base64Url.EncodeToString(signature))); // not null: it has a key
+            _number = Math.Max(_number + 1, time.GetUtcNow().ToUnixTimeMilliseconds());
+            var signature = key.SignData(SignedText.Input(place, _number, body), HashAlgorithmName.SHA256);
+            return SignedText.Join(body, new(SignedText.Protected, new(_number, [Convert.ToBase64String(_own!.RawData)]), Base64Url.EncodeToString(signature))); // not null: it has a key
         }
     }
 
@@ -117,13 +117,13 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     }
 
     /// <inheritdoc/>
-    public void Dispose() => own?.Dispose();
+    public void Dispose() => _own?.Dispose();
 
     private void Report(string place, string fault)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (reported.Count < MostReports && reported.Add((place, fault)))
+            if (_reported.Count < MostReports && _reported.Add((place, fault)))
             {
                 LogFault(place, fault);
             }
@@ -141,27 +141,27 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     // Null where no file names them: then nobody's signature can be judged.
     private X509Certificate2Collection? Authorities()
     {
-        lock (gate)
+        lock (_gate)
         {
             Renew();
-            return authorities;
+            return _authorities;
         }
     }
 
     private void Renew()
     {
-        if (credentials.Stamp() is var found && found == stamp)
+        if (credentials.Stamp() is var found && found == _stamp)
         {
             return;
         }
 
         try
         {
-            authorities = credentials.Authorities();
+            _authorities = credentials.Authorities();
             var renewed = credentials.Certificate();
-            own?.Dispose();
-            own = renewed;
-stamp = found;
+            _own?.Dispose();
+            _own = renewed;
+_stamp = found;
             if (renewed is not null && renewed.PublicKey.Oid.Value != "1.2.840.10045.2.1")
             {
                 LogNoKey(FleetCertificates.NameIn(renewed));

@@ -9,13 +9,13 @@ namespace FlameEdge.Hosting;
 /// <param name="configure">What the host's code sets.</param>
 internal sealed class ClientRecipe(HostedParts parts, Action<FlameEdgeClientOptions>? configure) : IStartChecked, IHostedService
 {
-    private Func<ValueTask> disconnectAsync = static () => ValueTask.CompletedTask;
+    private Func<ValueTask> _disconnectAsync = static () => ValueTask.CompletedTask;
 
     /// <summary>The host's client.</summary>
     public FlameEdgeClient Open(IServiceProvider services)
     {
         var client = new FlameEdgeClient(Read(), services.GetService<ILoggerFactory>(), services.GetService<TimeProvider>());
-        disconnectAsync = client.DisposeAsync;
+        _disconnectAsync = client.DisposeAsync;
         return client;
     }
 
@@ -23,7 +23,7 @@ internal sealed class ClientRecipe(HostedParts parts, Action<FlameEdgeClientOpti
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Disconnects before the embedded broker stops; afterwards it would wait for the broker.</summary>
-    public async Task StopAsync(CancellationToken cancellationToken) => await disconnectAsync();
+    public async Task StopAsync(CancellationToken cancellationToken) => await _disconnectAsync();
 
     /// <exception cref="InvalidOperationException">A key is unknown or its value has no meaning; the message names it.</exception>
     public FlameEdgeClientOptions Read()

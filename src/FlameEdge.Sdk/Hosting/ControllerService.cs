@@ -21,10 +21,10 @@ namespace FlameEdge.Hosting;
 /// <param name="time">The clock.</param>
 internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions options, ILoggerFactory loggers, TimeProvider time)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
 
     // After a refusal of the broker, whose rights may be mended meanwhile.
-    private static readonly TimeSpan RenewalsAgain = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_renewalsAgain = TimeSpan.FromMinutes(10);
 
     /// <summary>Answers requests for certificates; null if the operator does that.</summary>
     public RenewalAuthority? Authority { get; init; }
@@ -84,7 +84,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         await using var tasks = new TaskGroup(FailureLog.Of(loggers.CreateLogger<FleetRenewals>(), "The renewal of certificates"));
         if (mqtt.CertificateFile is not null || Authority is not null)
         {
-            tasks.StartAndRestart(RenewalsAgain, time, new FleetRenewals(session, Authority, controller.IsRetiredAsync).RunAsync);
+            tasks.StartAndRestart(s_renewalsAgain, time, new FleetRenewals(session, Authority, controller.IsRetiredAsync).RunAsync);
         }
 
         await using var losses = new TaskGroup(FailureLog.Of(loggers.CreateLogger<Notifier>(), "The watch for lost agents"));
@@ -115,7 +115,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     // Waits for a broker that is not there for as long as it takes.
     private async Task<MqttSession> ConnectAsync(Func<string, Task> wait, CancellationToken cancellationToken)
     {
-        mqtt.StartTimeout = Patience;
+        mqtt.StartTimeout = s_patience;
         var retry = Retry.While<ChannelException>(
             static error => error.Fault == ChannelFault.BrokerUnreachable,
             mqtt.ReconnectAtMost,

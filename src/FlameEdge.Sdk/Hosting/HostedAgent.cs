@@ -11,18 +11,18 @@ namespace FlameEdge.Hosting;
 /// <summary>An agent as a service of a host.</summary>
 internal sealed partial class HostedAgent : BackgroundService
 {
-    private readonly AgentRecipe recipe;
-    private readonly ILoggerFactory loggers;
-    private readonly ILogger logger;
-    private readonly TimeProvider time;
+    private readonly AgentRecipe _recipe;
+    private readonly ILoggerFactory _loggers;
+    private readonly ILogger _logger;
+    private readonly TimeProvider _time;
 
     public HostedAgent(AgentRecipe recipe, IServiceProvider services)
     {
         recipe.Parts.Services = services;
-        this.recipe = recipe;
-        loggers = services.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance;
-        logger = loggers.CreateLogger<HostedAgent>();
-        time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        _recipe = recipe;
+        _loggers = services.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance;
+        _logger = _loggers.CreateLogger<HostedAgent>();
+        _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
     }
 
     /// <inheritdoc/>
@@ -30,7 +30,7 @@ internal sealed partial class HostedAgent : BackgroundService
     {
         try
         {
-            var configuration = recipe.Read();
+            var configuration = _recipe.Read();
             var settings = configuration.Settings;
             PrivateFiles.KeepFolder(settings.State, settings.DataFolder);
             if (StateOwner.Claim(settings.State, settings.Name, StateOwner.Machine()) is { } copied)
@@ -38,9 +38,9 @@ internal sealed partial class HostedAgent : BackgroundService
                 LogCopied(copied);
             }
 
-            var signs = new HostedSigns($"agent '{settings.Name}'", time);
-            recipe.Parts.Running.Add(signs);
-            using var service = new AgentService(recipe.Parts.Program, configuration, loggers, setLogLevel: null, signs, time);
+            var signs = new HostedSigns($"agent '{settings.Name}'", _time);
+            _recipe.Parts.Running.Add(signs);
+            using var service = new AgentService(_recipe.Parts.Program, configuration, _loggers, setLogLevel: null, signs, _time);
             await service.RunAsync(stoppingToken);
         }
         catch (Exception exception) when (!stoppingToken.IsCancellationRequested)

@@ -10,12 +10,12 @@ namespace FlameEdge.Hosting;
 /// <param name="configure">What the host's code sets.</param>
 internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptions>? configure) : IHostedLifecycleService, IStartChecked
 {
-    private ILogger<EmbeddedBroker>? logger;
-    private EmbeddedBroker? broker;
+    private ILogger<EmbeddedBroker>? _logger;
+    private EmbeddedBroker? _broker;
 
     public HostedBroker With(IServiceProvider services)
     {
-        logger = services.GetService<ILogger<EmbeddedBroker>>();
+        _logger = services.GetService<ILogger<EmbeddedBroker>>();
         return this;
     }
 
@@ -30,8 +30,8 @@ internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptio
     {
         try
         {
-            broker = await EmbeddedBroker.StartAsync(Read(), logger);
-            parts.EmbeddedBroker = broker.Uri;
+            _broker = await EmbeddedBroker.StartAsync(Read(), _logger);
+            parts.EmbeddedBroker = _broker.Uri;
         }
         catch (Exception exception)
         {
@@ -55,9 +55,9 @@ internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptio
     /// <inheritdoc/>
     public async Task StoppedAsync(CancellationToken cancellationToken)
     {
-        if (broker is not null)
+        if (_broker is not null)
         {
-            await broker.DisposeAsync();
+            await _broker.DisposeAsync();
         }
     }
 

@@ -11,17 +11,17 @@ namespace FlameEdge.Hosting;
 /// <summary>A controller as a service of a host.</summary>
 internal sealed partial class HostedController : BackgroundService
 {
-    private readonly ControllerRecipe recipe;
-    private readonly ILoggerFactory loggers;
-    private readonly ILogger logger;
-    private readonly TimeProvider time;
+    private readonly ControllerRecipe _recipe;
+    private readonly ILoggerFactory _loggers;
+    private readonly ILogger _logger;
+    private readonly TimeProvider _time;
 
     public HostedController(ControllerRecipe recipe, IServiceProvider services)
     {
-        this.recipe = recipe;
-        loggers = services.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance;
-        logger = loggers.CreateLogger<HostedController>();
-        time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        _recipe = recipe;
+        _loggers = services.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance;
+        _logger = _loggers.CreateLogger<HostedController>();
+        _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
     }
 
     /// <inheritdoc/>
@@ -29,17 +29,17 @@ internal sealed partial class HostedController : BackgroundService
     {
         try
         {
-            var options = recipe.Read();
+            var options = _recipe.Read();
             PrivateFiles.KeepFolder(options.State);
-            var signs = new HostedSigns($"controller '{options.Name}'", time);
-            recipe.Parts.Running.Add(signs);
-            await new ControllerService(recipe.Parts.ReadMqtt(), options, loggers, time).RunAsync(
+            var signs = new HostedSigns($"controller '{options.Name}'", _time);
+            _recipe.Parts.Running.Add(signs);
+            await new ControllerService(_recipe.Parts.ReadMqtt(), options, _loggers, _time).RunAsync(
                 (controller, session) =>
                 {
                     signs.Connected(() => session.IsConnected);
                     signs.Status("at work");
                     LogStarted(options.Name, options.State);
-                    return Task.FromResult<IAsyncDisposable?>(new LoopWatch(controller, signs, time));
+                    return Task.FromResult<IAsyncDisposable?>(new LoopWatch(controller, signs, _time));
                 },
                 why =>
                 {

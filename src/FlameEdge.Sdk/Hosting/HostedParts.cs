@@ -14,8 +14,8 @@ namespace FlameEdge.Hosting;
 /// <param name="roles">The programs of its workers.</param>
 internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog roles)
 {
-    private readonly List<string> datasets = [];
-    private HostParts? program;
+    private readonly List<string> _datasets = [];
+    private HostParts? _program;
 
     public HostedConfiguration Configuration => configuration;
 
@@ -38,10 +38,10 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     public Uri? EmbeddedBroker { get; set; }
 
     /// <summary>What workers are made of. Engines have to be known by then.</summary>
-    public HostParts Program => program ??= HostParts.With(roles, [.. Engines]);
+    public HostParts Program => _program ??= HostParts.With(roles, [.. Engines]);
 
     /// <summary>Datasets that the host's code brings, written as in a job file.</summary>
-    public SpecSequence Datasets => new(new("AddDataset"), [.. datasets.Select(static (name, index) => new SpecMapping(new("AddDataset"), [Entry("name", name), Entry("format", FormatOf(index))]))]);
+    public SpecSequence Datasets => new(new("AddDataset"), [.. _datasets.Select(static (name, index) => new SpecMapping(new("AddDataset"), [Entry("name", name), Entry("format", FormatOf(index))]))]);
 
     /// <summary>How the services of the host reach the broker: by default the embedded one, which has an address once it runs.</summary>
     /// <exception cref="InvalidOperationException">The section <c>FlameEdge:Mqtt</c> cannot be read; the message names the key.</exception>
@@ -60,14 +60,14 @@ options.Broker = EmbeddedBroker ?? options.Broker;
     /// <exception cref="ArgumentException">The name is taken or not valid.</exception>
     public void AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
     {
-        if (!SafeName.IsSafe(name) || datasets.Contains(name))
+        if (!SafeName.IsSafe(name) || _datasets.Contains(name))
         {
             throw new ArgumentException($"'{name}' cannot name a dataset: it is taken, or is not 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes", nameof(name));
         }
 
         Func<CancellationToken, Task<Dataset>> fetch = token => rows(Services)(token);
-        roles.Kinds.Add(BuiltInKinds.Format, FormatOf(datasets.Count), fetch);
-        datasets.Add(name);
+        roles.Kinds.Add(BuiltInKinds.Format, FormatOf(_datasets.Count), fetch);
+        _datasets.Add(name);
     }
 
     private static string FormatOf(int index) => string.Create(CultureInfo.InvariantCulture, $"host-rows-{index + 1}");

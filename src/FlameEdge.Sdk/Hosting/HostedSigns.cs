@@ -5,36 +5,36 @@ namespace FlameEdge.Hosting;
 /// <param name="time">The clock.</param>
 internal sealed class HostedSigns(string name, TimeProvider time) : IServiceSigns
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-    private long last = time.GetTimestamp();
-    private volatile Func<bool>? isConnected;
-    private volatile bool isEnding;
-    private volatile string status = "starting";
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private long _last = time.GetTimestamp();
+    private volatile Func<bool>? _isConnected;
+    private volatile bool _isEnding;
+    private volatile string _status = "starting";
 
-    /// <summary>Below <see cref="Patience"/>, since a sign follows up to a third of this later.</summary>
+    /// <summary>Below <see cref="s_patience"/>, since a sign follows up to a third of this later.</summary>
     public TimeSpan? Watchdog => TimeSpan.FromSeconds(20);
 
     /// <summary>True while its main loop turns. A lost broker may hold the loop up, and a restart would not help.</summary>
-    public bool IsLive => isEnding || isConnected?.Invoke() == false || time.GetElapsedTime(Interlocked.Read(ref last)) < Patience;
+    public bool IsLive => _isEnding || _isConnected?.Invoke() == false || time.GetElapsedTime(Interlocked.Read(ref _last)) < s_patience;
 
     /// <summary>True while it is connected.</summary>
-    public bool IsReady => !isEnding && isConnected?.Invoke() == true;
+    public bool IsReady => !_isEnding && _isConnected?.Invoke() == true;
 
     /// <summary>Name and status.</summary>
-    public string Text => $"{name}: {status}";
+    public string Text => $"{name}: {_status}";
 
     /// <inheritdoc/>
     public void Ready() => Alive();
 
     /// <inheritdoc/>
-    public void Stopping() => isEnding = true;
+    public void Stopping() => _isEnding = true;
 
     /// <inheritdoc/>
-    public void Alive() => Interlocked.Exchange(ref last, time.GetTimestamp());
+    public void Alive() => Interlocked.Exchange(ref _last, time.GetTimestamp());
 
     /// <inheritdoc/>
-    public void Connected(Func<bool> isConnected) => this.isConnected = isConnected;
+    public void Connected(Func<bool> isConnected) => _isConnected = isConnected;
 
     /// <inheritdoc/>
-    public void Status(string line) => status = line;
+    public void Status(string line) => _status = line;
 }

@@ -9,12 +9,12 @@ namespace FlameEdge.Operating;
 /// <summary>The configurations of all listed controllers: each keeps its own, since any of them may take over.</summary>
 internal sealed class ControllerConfigs
 {
-    private readonly OperatorSession session;
-    private readonly IReadOnlyDictionary<BulletinTopic, ControllerConfig> known;
+    private readonly OperatorSession _session;
+    private readonly IReadOnlyDictionary<BulletinTopic, ControllerConfig> _known;
 
     private ControllerConfigs(OperatorSession session, IReadOnlyDictionary<BulletinTopic, ControllerConfig> known, IReadOnlyList<string> agents) {
-this.session = session;
-this.known = known;
+_session = session;
+_known = known;
 Agents = agents;
 }
 
@@ -63,7 +63,7 @@ Agents = agents;
     /// <exception cref="TopologyException">There is no such agent.</exception>
     public void Require(string agent)
     {
-        if (!Agents.Contains(agent) && !known.Values.Any(config => config.Forgotten?.ContainsKey(agent) == true))
+        if (!Agents.Contains(agent) && !_known.Values.Any(config => config.Forgotten?.ContainsKey(agent) == true))
         {
             var nearest = NearestName.Of(agent, Agents) is { } near ? $" (did you mean '{near}'?)" : "";
             throw new TopologyException($"there is no agent '{agent}' at this broker{nearest}; `flame-edge fleet list` shows those that have announced themselves");
@@ -73,13 +73,13 @@ Agents = agents;
     /// <summary>Changes all of them; returns the one of the controller that was asked for.</summary>
     public async Task<ControllerConfig> ChangeAsync(Func<ControllerConfig, ControllerConfig> change, CancellationToken cancellationToken)
     {
-        var changed = known.ToDictionary(config => config.Key, config => change(config.Value));
+        var changed = _known.ToDictionary(config => config.Key, config => change(config.Value));
         foreach (var (topic, config) in changed)
         {
-            await session.Bulletin.PostAsync(topic, FleetJson.Write(config, FleetJson.Default.ControllerConfig), cancellationToken);
+            await _session.Bulletin.PostAsync(topic, FleetJson.Write(config, FleetJson.Default.ControllerConfig), cancellationToken);
         }
 
-        return changed[BulletinTopic.OfFleet(session.Controller, BulletinKind.Config)];
+        return changed[BulletinTopic.OfFleet(_session.Controller, BulletinKind.Config)];
     }
 
     // A controller that was active before returns as a standby.

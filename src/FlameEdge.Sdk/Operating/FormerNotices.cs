@@ -15,7 +15,7 @@ namespace FlameEdge.Operating;
 internal static class FormerNotices
 {
     // Retained messages come in one go after a subscription; silence of this length is their end.
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
     // A device has a few for each job; the rest is cleared when it is retired again.
     private const int Most = 10_000;
@@ -100,14 +100,14 @@ list = message.Payload;
         MqttSession session, IReadOnlyList<string> filters, Func<TopicMessage, bool> isWanted, CancellationToken cancellationToken)
     {
         var found = new HashSet<string>(StringComparer.Ordinal);
-        using var silence = new Deadline(Quiet, TimeProvider.System, cancellationToken);
+        using var silence = new Deadline(s_quiet, TimeProvider.System, cancellationToken);
         try
         {
             await foreach (var message in session.Own.WatchAsync(filters, silence.Token))
             {
                 if (message.IsRetained && found.Count < Most && isWanted(message) && found.Add(message.Topic))
                 {
-                    silence.Restart(Quiet);
+                    silence.Restart(s_quiet);
                 }
             }
         }

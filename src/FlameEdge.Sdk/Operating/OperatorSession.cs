@@ -14,13 +14,13 @@ namespace FlameEdge.Operating;
 internal sealed class OperatorSession(MqttSession session, AgentId controller, TimeSpan timeout) : IAsyncDisposable
 {
     // Retained notices come in one go after a subscription; silence of this length, or of two round trips on a slow line, is their end.
-    private static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
 
     // A controller answers at most five times a second, and may be busy with a large fleet.
-    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(5);
 
     // An operator with the right to read only does not receive its own messages.
-    private static readonly TimeSpan LongestEcho = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_longestEcho = TimeSpan.FromSeconds(2);
 
     public AgentId Self => session.Agent;
 
@@ -65,7 +65,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         using var deadline = new Deadline(timeout, TimeProvider.System, cancellationToken);
         using var silence = new Deadline(Timeout.InfiniteTimeSpan, TimeProvider.System, deadline.Token);
         var watch = new RetainedWatch(session.Bulletin, Self, Controller);
-        var patience = Quiet + Quiet; // At first, for a controller that is busy.
+        var patience = s_quiet + s_quiet; // At first, for a controller that is busy.
         try
         {
             await foreach (var notice in watch.RunAsync(topics, Listen, silence.Token))
@@ -85,7 +85,7 @@ Drained = watch.Drained;
         void Listen()
         {
             silence.Restart(watch.RoundTrip * 2 > patience ? watch.RoundTrip * 2 : patience);
-            patience = Quiet;
+            patience = s_quiet;
         }
     }
 
@@ -133,7 +133,7 @@ Drained = watch.Drained;
     {
         var own = BulletinTopic.OfFleet(Self, BulletinKind.Event);
         var hasAsked = false;
-        using var deadline = new Deadline(LongestEcho, TimeProvider.System, cancellationToken);
+        using var deadline = new Deadline(s_longestEcho, TimeProvider.System, cancellationToken);
         try
         {
             // The first notice is what the watch itself posts: from then on no answer is missed.
@@ -147,7 +147,7 @@ Drained = watch.Drained;
                 if (notice.Topic == own && !hasAsked)
                 {
                     hasAsked = true;
-                    deadline.Restart(LongestSilence);
+                    deadline.Restart(s_longestSilence);
                     await session.Bulletin.PostAsync(own, FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion), cancellationToken);
                 }
             }

@@ -14,16 +14,16 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     // Each name costs a subscription for a moment.
     private const int ReadAtOnce = 16;
     private const int MostNames = 65_536;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
 
     // The subscriptions must stand before the answer comes, and a controller may just be starting.
-    private static readonly TimeSpan[] AskAfter = [TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(2)];
+    private static readonly TimeSpan[] s_askAfter = [TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(2)];
 
-    private readonly Channel<Bulletin> merged = Channel.CreateBounded<Bulletin>(1024);
-    private readonly Dictionary<BulletinTopic, Bulletin> last = [];
-    private readonly HashSet<BulletinTopic> asked = [];
-    private readonly Channel<BulletinTopic> names = Queues.DropNewest<BulletinTopic>(MostNames, "notices");
-    private volatile bool isAnswered;
+    private readonly Channel<Bulletin> _merged = Channel.CreateBounded<Bulletin>(1024);
+    private readonly Dictionary<BulletinTopic, Bulletin> _last = [];
+    private readonly HashSet<BulletinTopic> _asked = [];
+    private readonly Channel<BulletinTopic> _names = Queues.DropNewest<BulletinTopic>(MostNames, "notices");
+    private volatile bool _isAnswered;
 
     /// <summary>How long the broker took to answer; by then it has begun to tell what stands retained.</summary>
     public TimeSpan RoundTrip { get; private set; }
@@ -40,9 +40,9 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     /// <param name="cancellationToken">Ends it.</param>
     public async IAsyncEnumerable<Bulletin> RunAsync(IReadOnlyList<BulletinTopic> topics, Action heard, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var tasks = new TaskGroup(error => merged.Writer.TryComplete(error), cancellationToken);
+        await using var tasks = new TaskGroup(error => _merged.Writer.TryComplete(error), cancellationToken);
         var open = Start(tasks, topics, heard);
-        await foreach (var notice in merged.Reader.ReadAllAsync(cancellationToken))
+        await foreach (var notice in _merged.Reader.ReadAllAsync(cancellationToken))
         {
             if (notice.Topic is { Job: null, Kind: BulletinKind.Event }
                 && FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is { } listing)
@@ -50,7 +50,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
                 Hear();
                 Look(listing, open);
             }
-            else if (notice.Topic.IsRetained && !last.ContainsKey(notice.Topic))
+            else if (notice.Topic.IsRetained && !_last.ContainsKey(notice.Topic))
             {
                 Hear();
             }
@@ -63,7 +63,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
 
         void Hear()
         {
-            if (isAnswered)
+            if (_isAnswered)
             {
                 heard();
             }
@@ -93,12 +93,12 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
 
     private bool IsNews(Bulletin notice)
     {
-        if (notice.Topic.IsRetained && last.TryGetValue(notice.Topic, out var known) && known.Json.Span.SequenceEqual(notice.Json.Span))
+        if (notice.Topic.IsRetained && _last.TryGetValue(notice.Topic, out var known) && known.Json.Span.SequenceEqual(notice.Json.Span))
         {
             return false;
         }
 
-        last[notice.Topic] = notice;
+        _last[notice.Topic] = notice;
         return true;
     }
 
@@ -111,9 +111,9 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             var named = topic.Job is null
                 ? listing.Agents.Select(agent => BulletinTopic.OfFleet(new AgentId(agent), topic.Kind))
                 : listing.Jobs.Select(job => BulletinTopic.OfJob(new JobId(job), controller, topic.Kind));
-            foreach (var name in named.Where(name => !last.ContainsKey(name) && asked.Add(name)))
+            foreach (var name in named.Where(name => !_last.ContainsKey(name) && _asked.Add(name)))
             {
-                names.Writer.TryWrite(name);
+                _names.Writer.TryWrite(name);
             }
         }
     }
@@ -122,7 +122,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private async Task AskAsync(bool hasQuestion, Action heard, CancellationToken cancellationToken)
     {
         var message = hasQuestion ? FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion) : "{\"event\":\"look\"}"u8.ToArray();
-        foreach (var pause in hasQuestion ? AskAfter : AskAfter[..1])
+        foreach (var pause in hasQuestion ? s_askAfter : s_askAfter[..1])
         {
             await UntilCancelledAsync(
                 async () =>
@@ -133,9 +133,9 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
                     RoundTrip = TimeProvider.System.GetElapsedTime(start);
                 },
                 cancellationToken);
-            if (!isAnswered && !cancellationToken.IsCancellationRequested)
+            if (!_isAnswered && !cancellationToken.IsCancellationRequested)
             {
-                isAnswered = true;
+                _isAnswered = true;
                 heard();
             }
         }
@@ -146,7 +146,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
         {
             await foreach (var notice in bulletin.WatchAsync(topic, cancellationToken))
             {
-                await merged.Writer.WriteAsync(notice, cancellationToken);
+                await _merged.Writer.WriteAsync(notice, cancellationToken);
             }
         },
         cancellationToken);
@@ -154,11 +154,11 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private Task ReadAsync(CancellationToken cancellationToken) => UntilCancelledAsync(
         async () =>
         {
-            await foreach (var name in names.Reader.ReadAllAsync(cancellationToken))
+            await foreach (var name in _names.Reader.ReadAllAsync(cancellationToken))
             {
-                if (await bulletin.ReadAsync(name, Patience, cancellationToken) is { } notice)
+                if (await bulletin.ReadAsync(name, s_patience, cancellationToken) is { } notice)
                 {
-                    await merged.Writer.WriteAsync(notice, cancellationToken);
+                    await _merged.Writer.WriteAsync(notice, cancellationToken);
                 }
             }
         },

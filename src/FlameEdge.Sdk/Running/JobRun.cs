@@ -22,28 +22,28 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     private const int FewWorkers = 64;
 
     // All workers share a few cores, so an answer comes only when the others have had their turn. To repeat sooner adds to the queue.
-    private static readonly TimeSpan TurnOfWorker = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_turnOfWorker = TimeSpan.FromMilliseconds(5);
 
     // The word from above is on its way, and who hears it must still pass it on.
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan ConnectPause = TimeSpan.FromSeconds(5);
-    private readonly List<WorkerId> workers = request.Workers.Count == 0 ? [.. plan.Workers.Select(worker => worker.Id)] : [.. request.Workers.Select(name => new WorkerId(name))];
-    private ReplayScript? replay;
+    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_connectPause = TimeSpan.FromSeconds(5);
+    private readonly List<WorkerId> _workers = request.Workers.Count == 0 ? [.. plan.Workers.Select(worker => worker.Id)] : [.. request.Workers.Select(name => new WorkerId(name))];
+    private ReplayScript? _replay;
 
     /// <summary>Runs to the end; the results, or null where the top aggregator runs elsewhere.</summary>
     public async Task<RunResults> RunAsync(Func<Func<IJobObserver, Task>, Task> show, CancellationToken cancellationToken)
     {
-        replay = ReadReplay();
+        _replay = ReadReplay();
         await using var folder = await RunFolder.OpenAsync(request, plan, loggers.CreateLogger<RunFolder>(), cancellationToken);
         await using var broker = NeedsBroker() && !request.HasBroker ? await StartBrokerAsync() : null;
         var mqtt = request.Mqtt;
         mqtt.Broker = broker?.Uri ?? mqtt.Broker;
         mqtt.Job = plan.Job.Name.Value;
         mqtt.Transfer.AssemblyFolder = folder.File("state/incoming");
-        if (broker is not null && workers.Count > FewWorkers)
+        if (broker is not null && _workers.Count > FewWorkers)
         {
             var transfer = mqtt.Transfer;
-            transfer.RepeatAfter = TimeSpan.FromTicks(Math.Max(transfer.RepeatAfter.Ticks, TurnOfWorker.Ticks * workers.Count));
+            transfer.RepeatAfter = TimeSpan.FromTicks(Math.Max(transfer.RepeatAfter.Ticks, s_turnOfWorker.Ticks * _workers.Count));
             transfer.RepeatAtMost = TimeSpan.FromTicks(Math.Max(transfer.RepeatAtMost.Ticks, transfer.RepeatAfter.Ticks));
         }
 
@@ -61,11 +61,11 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             await folder.CompleteAsync(plan, cancellationToken);
         }
 
-        if (broker is not null && workers.Count < plan.Workers.Count)
+        if (broker is not null && _workers.Count < plan.Workers.Count)
         {
             // Workers of other processes take their leave over this broker.
             await fleet.DisposeAsync();
-            await broker.WaitUntilUnusedAsync(Farewell);
+            await broker.WaitUntilUnusedAsync(s_farewell);
         }
 
         return results;
@@ -80,7 +80,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         var setup = new JobSetup
         {
             Plan = plan,
-            Workers = workers,
+            Workers = _workers,
             Roles = parts.Roles,
             Engines = parts.Engines,
             LoadAsync = (spec, token) => spec.Source is null && telemetry?.Has(spec.Id) is true
@@ -92,7 +92,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
                 ? new[] { fleet.Name, fleet.Direct.Name, memory.Name }.ToDictionary(static name => name, IChannelBackend (_) => memory, StringComparer.Ordinal)
                 : new Dictionary<string, IChannelBackend> { [fleet.Name] = fleet, [fleet.Direct.Name] = fleet.Direct, [memory.Name] = memory },
             Observer = new ObserverGroup([results, .. notices, .. events, progress]),
-            Replay = replay,
+            Replay = _replay,
             IsSimulated = request.IsSimulated,
             Time = request.Time,
             Loggers = loggers,
@@ -117,7 +117,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     private async Task<List<JobEvents>> EventsAsync(MqttFleet fleet, CancellationToken cancellationToken)
     {
         List<JobEvents> events = [];
-        foreach (var worker in workers.Select(id => plan.Find(id)!).Where(worker => NeedsBroker() && JobEvents.AreToldBy(plan, worker))) // not null: they were checked
+        foreach (var worker in _workers.Select(id => plan.Find(id)!).Where(worker => NeedsBroker() && JobEvents.AreToldBy(plan, worker))) // not null: they were checked
         {
             events.Add(new JobEvents(await fleet.BulletinOfAsync(worker.RunsOn, cancellationToken), plan.Job.Name, worker, worker.RunsOn));
         }
@@ -126,7 +126,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     }
 
     // Asked at the end only: a version loads the runtime.
-    private string Runtime() => RuntimeText.Of(plan, workers, parts.Engines);
+    private string Runtime() => RuntimeText.Of(plan, _workers, parts.Engines);
 
     // Read before the folder is opened: a new run clears away the old one, which may hold this very file.
     private ReplayScript? ReadReplay()
@@ -157,14 +157,14 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     {
         try
         {
-            if (request.HasBroker && !plan.Workers.Where(plan.IsTop).All(top => workers.Contains(top.Id)))
+            if (request.HasBroker && !plan.Workers.Where(plan.IsTop).All(top => _workers.Contains(top.Id)))
             {
                 // The workers need the same connection, and end the run with its error. A second report of it would only confuse.
                 var bulletin = await Retry
-                    .While<ChannelException>(static error => error.Fault == ChannelFault.BrokerUnreachable, ConnectPause, request.Time)
-                    .ExecuteAsync(async token => await fleet.BulletinOfAsync(plan.Find(workers[0])!.RunsOn, token), cancellationToken);
+                    .While<ChannelException>(static error => error.Fault == ChannelFault.BrokerUnreachable, s_connectPause, request.Time)
+                    .ExecuteAsync(async token => await fleet.BulletinOfAsync(plan.Find(_workers[0])!.RunsOn, token), cancellationToken);
                 var end = await EndedRunCheck.WaitAsync(bulletin, plan, folder.State, cancellationToken);
-                await Task.Delay(Farewell, request.Time, cancellationToken);
+                await Task.Delay(s_farewell, request.Time, cancellationToken);
                 return end;
             }
         }
@@ -182,7 +182,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     {
         List<JobNotices> notices = [];
         var servers = plan.Servers.Select(server => server.Id).ToHashSet();
-        var tops = NeedsBroker() ? workers.Select(id => plan.Find(id)!).Where(plan.IsTop).ToList() : []; // not null: they were checked
+        var tops = NeedsBroker() ? _workers.Select(id => plan.Find(id)!).Where(plan.IsTop).ToList() : []; // not null: they were checked
         foreach (var top in servers.Count > 0 ? tops : tops.Take(1))
         {
             var isFirst = top.Id == plan.Top!.Id; // not null: there is one here
@@ -200,7 +200,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         }
 
         var settings = TelemetryFile.Read(path);
-        var collector = new TelemetryCollector(await fleet.FeedOfAsync(plan.Find(workers[0])!.RunsOn, cancellationToken), folder.State, request.Time, talk.WriteLine); // not null: they were checked
+        var collector = new TelemetryCollector(await fleet.FeedOfAsync(plan.Find(_workers[0])!.RunsOn, cancellationToken), folder.State, request.Time, talk.WriteLine); // not null: they were checked
         await collector.ApplyAsync(settings, cancellationToken);
         return collector;
     }
@@ -220,9 +220,9 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         var options = new EmbeddedBrokerOptions { Port = request.Port, IndexedTopics = isLarge ? $"{request.Mqtt.Prefix}/data/" : null };
         var broker = await EmbeddedBroker.StartAsync(options, loggers.CreateLogger<EmbeddedBroker>());
         talk.WriteLine($"broker {broker.Uri}   watch: mosquitto_sub -V 5 -p {broker.Port} -t '{request.Mqtt.Prefix}/job/#' -v");
-        if (isLarge && workers.Count == plan.Workers.Count && request.Telemetry is null)
+        if (isLarge && _workers.Count == plan.Workers.Count && request.Telemetry is null)
         {
-            talk.WriteLine($"{workers.Count} workers run faster with --simulate: it needs no broker, and gives the same model");
+            talk.WriteLine($"{_workers.Count} workers run faster with --simulate: it needs no broker, and gives the same model");
         }
 
         return broker;

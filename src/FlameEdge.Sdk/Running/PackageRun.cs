@@ -10,7 +10,7 @@ namespace FlameEdge.Running;
 /// <summary>A run that a program has asked for with <see cref="FlameEdgeJob"/>.</summary>
 internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<RoundResult>? progress)
 {
-    private readonly ILoggerFactory loggers = options.Loggers ?? NullLoggerFactory.Instance;
+    private readonly ILoggerFactory _loggers = options.Loggers ?? NullLoggerFactory.Instance;
 
     public async Task<FlameEdgeResult> RunAsync(JobPlan plan, CancellationToken cancellationToken)
     {
@@ -29,10 +29,10 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
 
     private async Task<FlameEdgeResult> RunAsync(JobPlan plan, string folder, CancellationToken cancellationToken)
     {
-        var logger = loggers.CreateLogger("FlameEdge.Job");
+        var logger = _loggers.CreateLogger("FlameEdge.Job");
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var observer = new ProgressObserver(progress, logger, stopping);
-        var run = new JobRun(RequestOf(plan, folder), plan, options.Parts, loggers, TextWriter.Null);
+        var run = new JobRun(RequestOf(plan, folder), plan, options.Parts, _loggers, TextWriter.Null);
         RunResults results;
         try
         {

@@ -12,7 +12,7 @@ namespace FlameEdge.Running;
 /// <param name="stopping">Stops the run where the program's code fails.</param>
 internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress, ILogger logger, CancellationTokenSource stopping) : IJobObserver
 {
-    private readonly Lock gate = new();
+    private readonly Lock _gate = new();
 
     /// <summary>What the program's code has thrown; null while it works.</summary>
     public ExceptionDispatchInfo? Fault { get; private set; }
@@ -24,7 +24,7 @@ internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress,
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
         // In order, also where a job is several experiments side by side.
-        lock (gate)
+        lock (_gate)
         {
             try
             {

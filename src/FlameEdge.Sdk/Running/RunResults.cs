@@ -24,7 +24,7 @@ internal sealed class RunResults(
     /// <summary>The picture of what trees learned from.</summary>
     public const string ImportanceFile = "importance.png";
 
-    private readonly Lock gate = new();
+    private readonly Lock _gate = new();
 
     /// <summary>The records of the run, one for each top aggregator that runs here and has ended it: several only where the job is several experiments side by side.</summary>
     public IReadOnlyList<JobResult> Results { get; private set; } = [];
@@ -55,7 +55,7 @@ internal sealed class RunResults(
 
     public void Happened(WorkerId worker, JobEvent happened)
     {
-        lock (gate)
+        lock (_gate)
         {
             HasEvents = true;
             using var file = File.Open(Path.Combine(folder, EventsFile), FileMode.Append, FileAccess.Write, FileShare.Read);
@@ -81,7 +81,7 @@ internal sealed class RunResults(
             Importance = end.Importance,
             Rounds = end.Rounds,
         };
-        lock (gate)
+        lock (_gate)
         {
             var files = new List<string>();
 var place = experiment is null ? string.Empty : $"{worker}/";
@@ -102,7 +102,7 @@ var place = experiment is null ? string.Empty : $"{worker}/";
     /// <summary>Writes a client's own model: <c>personal/WORKER.parameters</c>, <c>WORKER.onnx</c> and <c>WORKER.predictor.onnx</c>, and <c>WORKER.json</c> with its scores.</summary>
     public void PersonalModelEnded(WorkerId worker, PersonalModel end)
     {
-        lock (gate)
+        lock (_gate)
         {
             Directory.CreateDirectory(Path.Combine(folder, "personal"));
             var files = new List<string>();

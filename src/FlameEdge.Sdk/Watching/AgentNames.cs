@@ -17,10 +17,10 @@ internal sealed class AgentNames(MqttSession session, AgentId controller)
     private const int Most = 65_536;
 
     // Agents post their metrics every 10 s.
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(12);
 
     // The pages of a listing come in one go.
-    private static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
 
     private readonly ConcurrentDictionary<string, bool> _names = new(StringComparer.Ordinal);
     private readonly Wakeup _listed = new();
@@ -52,7 +52,7 @@ internal sealed class AgentNames(MqttSession session, AgentId controller)
             // The metrics may still be readable.
         }
 
-        while (await _listed.WaitAsync(IsListed ? Quiet : Longest, TimeProvider.System, cancellationToken))
+        while (await _listed.WaitAsync(IsListed ? s_quiet : s_longest, TimeProvider.System, cancellationToken))
         {
             IsListed = true;
         }

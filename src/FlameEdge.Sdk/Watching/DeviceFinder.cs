@@ -19,8 +19,8 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
     private const int MostTopics = 200_000;
 
     // Retained messages follow their subscription within this time.
-    private static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(400);
-    private static readonly LiveKind[] Kinds = [LiveKind.Alarm, LiveKind.State, LiveKind.Question];
+    private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
+    private static readonly LiveKind[] s_kinds = [LiveKind.Alarm, LiveKind.State, LiveKind.Question];
 
     private readonly Lock _gate = new();
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
@@ -105,7 +105,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
                     }
                 }
             }
-            while (await _added.WaitAsync(Quiet, TimeProvider.System, cancellationToken));
+            while (await _added.WaitAsync(s_quiet, TimeProvider.System, cancellationToken));
         }
         finally
         {
@@ -121,7 +121,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
 
     private void AddDevice(DeviceId device)
     {
-        foreach (var kind in Kinds)
+        foreach (var kind in s_kinds)
         {
             Add(session.Topics.Live(device.Topic(kind)));
         }

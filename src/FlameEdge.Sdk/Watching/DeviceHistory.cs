@@ -14,7 +14,7 @@ namespace FlameEdge.Watching;
 /// <summary>Asks an agent for a device's last windows, and puts the parts of its answer together.</summary>
 internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan timeout, TimeProvider time)
 {
-    private static readonly TimeSpan AskAgain = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(2);
     private readonly string _mark = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(6));
 
     /// <summary>End of the time; null for the present. An agent whose states lack <c>heard</c> refuses it.</summary>
@@ -137,7 +137,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         while (true)
         {
             await live.PostAsync(device.Topic(LiveKind.Command), command, cancellationToken).ConfigureAwait(false);
-            await Task.Delay(AskAgain, time, cancellationToken).ConfigureAwait(false);
+            await Task.Delay(s_askAgain, time, cancellationToken).ConfigureAwait(false);
         }
     }
 }

@@ -19,15 +19,15 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     private const int Capacity = 4096;
 
     // Retained messages come in one go after a subscription; silence of this length is their end.
-    private static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
 
     // Some brokers give a subscription with wildcards nothing that is retained, not even the own life sign.
-    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(3);
 
-    private static readonly LiveKind[] Kinds = [LiveKind.State, LiveKind.Alarm, LiveKind.Question, LiveKind.Refusal];
+    private static readonly LiveKind[] s_kinds = [LiveKind.State, LiveKind.Alarm, LiveKind.Question, LiveKind.Refusal];
 
-    private readonly LivePicture picture = new();
-    private readonly Channel<(LiveMessage? Message, Bulletin? Sign)> news = Channel.CreateBounded<(LiveMessage?, Bulletin?)>(Capacity);
+    private readonly LivePicture _picture = new();
+    private readonly Channel<(LiveMessage? Message, Bulletin? Sign)> _news = Channel.CreateBounded<(LiveMessage?, Bulletin?)>(Capacity);
 
     /// <summary>Finds the devices on a broker that sends no retained messages for wildcards; null to do without.</summary>
     public DeviceFinder? Finder { get; init; }
@@ -36,14 +36,14 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     /// <exception cref="Diagnostics.ChannelException">The broker does not let this program read.</exception>
     public async IAsyncEnumerable<IReadOnlyCollection<DeviceReading>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var pumps = new TaskGroup(error => news.Writer.TryComplete(error), cancellationToken);
+        await using var pumps = new TaskGroup(error => _news.Writer.TryComplete(error), cancellationToken);
         pumps.Add(token => PumpAsync(MessagesAsync(token), token));
         pumps.Add(token => PumpAsync(SignsAsync(token), token));
         var hasRetained = Finder?.IsInProfile != true && await GatherAsync(cancellationToken);
         if (!hasRetained && Finder is { } finder)
         {
             pumps.Add(finder.RunAsync);
-            foreach (var heard in picture.Devices)
+            foreach (var heard in _picture.Devices)
             {
                 finder.Hear(heard.Id);
             }
@@ -51,8 +51,8 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
             await TaskGroup.RunAsync(cancellationToken, TakeAllAsync, finder.Found.WaitAsync);
         }
 
-        yield return [.. picture.Devices];
-        await foreach (var item in news.Reader.ReadAllAsync(cancellationToken))
+        yield return [.. _picture.Devices];
+        await foreach (var item in _news.Reader.ReadAllAsync(cancellationToken))
         {
             if (Take(item) is { Count: > 0 } changed)
             {
@@ -63,7 +63,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
 
     private async Task TakeAllAsync(CancellationToken cancellationToken)
     {
-        await foreach (var item in news.Reader.ReadAllAsync(cancellationToken))
+        await foreach (var item in _news.Reader.ReadAllAsync(cancellationToken))
         {
             Take(item);
         }
@@ -72,17 +72,17 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     // False if the broker has not sent this program's own life sign, which it retains.
     private async Task<bool> GatherAsync(CancellationToken cancellationToken)
     {
-        using var deadline = new Deadline(LongestSilence, time, cancellationToken);
+        using var deadline = new Deadline(s_longestSilence, time, cancellationToken);
         var hasAnswered = false;
         try
         {
-            await foreach (var item in news.Reader.ReadAllAsync(deadline.Token))
+            await foreach (var item in _news.Reader.ReadAllAsync(deadline.Token))
             {
                 Take(item);
                 hasAnswered |= item.Sign?.Topic.Agent == self;
                 if (hasAnswered && item.Message is null or { IsRetained: true })
                 {
-                    deadline.Restart(Quiet);
+                    deadline.Restart(s_quiet);
                 }
             }
         }
@@ -97,7 +97,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     private IReadOnlyList<DeviceReading> Take((LiveMessage? Message, Bulletin? Sign) item) => item switch
     {
         { Message: { } message } => IsName(message.Topic) && isShown(message.Topic.Agent) ? Take(message) : [],
-        { Sign: { Topic.Agent: { } agent } sign } => picture.Take(agent, PresenceJson.ReadAlive(sign.Json.Span) is { State: AliveNote.Lost }),
+        { Sign: { Topic.Agent: { } agent } sign } => _picture.Take(agent, PresenceJson.ReadAlive(sign.Json.Span) is { State: AliveNote.Lost }),
         _ => [],
     };
 
@@ -108,7 +108,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
             finder.Hear(DeviceId.Of(message.Topic));
         }
 
-        return picture.Take(message) is { } device ? [device] : [];
+        return _picture.Take(message) is { } device ? [device] : [];
     }
 
     // No agent posts under other names.
@@ -116,7 +116,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
 
     private async IAsyncEnumerable<(LiveMessage?, Bulletin?)> MessagesAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var message in live.WatchAsync(null, Kinds, cancellationToken))
+        await foreach (var message in live.WatchAsync(null, s_kinds, cancellationToken))
         {
             yield return (message, null);
         }
@@ -134,7 +134,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     {
         await foreach (var item in source)
         {
-            await news.Writer.WriteAsync(item, cancellationToken);
+            await _news.Writer.WriteAsync(item, cancellationToken);
         }
     }
 }

@@ -7,18 +7,18 @@ namespace FlameEdge.Watching;
 /// <summary>Puts the messages about live data together: what is known of each device.</summary>
 internal sealed class LivePicture
 {
-    private readonly Dictionary<DeviceId, DeviceReading> devices = [];
-    private readonly HashSet<AgentId> lost = [];
+    private readonly Dictionary<DeviceId, DeviceReading> _devices = [];
+    private readonly HashSet<AgentId> _lost = [];
 
     /// <summary>All devices that are watched.</summary>
-    public IReadOnlyCollection<DeviceReading> Devices => devices.Values;
+    public IReadOnlyCollection<DeviceReading> Devices => _devices.Values;
 
     /// <summary>Takes a state, an alarm, a question or a refusal. Returns the device as it is then, or null without a change.</summary>
     public DeviceReading? Take(LiveMessage message)
     {
         var id = DeviceId.Of(message.Topic);
-        var known = devices.GetValueOrDefault(id);
-        var device = known ?? new(id) { IsLost = lost.Contains(id.Agent) };
+        var known = _devices.GetValueOrDefault(id);
+        var device = known ?? new(id) { IsLost = _lost.Contains(id.Agent) };
         device = message.Topic.Kind switch
         {
             LiveKind.State when message.Payload.IsEmpty => device with { State = null },
@@ -39,11 +39,11 @@ internal sealed class LivePicture
 
         if (device.Condition == DeviceCondition.Gone)
         {
-            devices.Remove(id);
+            _devices.Remove(id);
         }
         else
         {
-            devices[id] = device;
+            _devices[id] = device;
         }
 
         return device;
@@ -52,13 +52,13 @@ internal sealed class LivePicture
     /// <summary>Takes an agent's life sign; the devices that it changes.</summary>
     public IReadOnlyList<DeviceReading> Take(AgentId agent, bool isLost)
     {
-        if (!(isLost ? lost.Add(agent) : lost.Remove(agent)))
+        if (!(isLost ? _lost.Add(agent) : _lost.Remove(agent)))
         {
             return [];
         }
 
-        List<DeviceReading> changed = [.. devices.Values.Where(device => device.Id.Agent == agent).Select(device => device with { IsLost = isLost })];
-        changed.ForEach(device => devices[device.Id] = device);
+        List<DeviceReading> changed = [.. _devices.Values.Where(device => device.Id.Agent == agent).Select(device => device with { IsLost = isLost })];
+        changed.ForEach(device => _devices[device.Id] = device);
         return changed;
     }
 

@@ -8,13 +8,13 @@ namespace FlameEdge.Writing;
 internal sealed class JsonText : IDisposable
 {
     private const int PieceBytes = 1 << 16;
-    private readonly ArrayBufferWriter<byte> buffer = new(2 * PieceBytes);
-    private readonly TextWriter output;
+    private readonly ArrayBufferWriter<byte> _buffer = new(2 * PieceBytes);
+    private readonly TextWriter _output;
 
     public JsonText(TextWriter output)
     {
-        this.output = output;
-        Json = new(buffer, new() { Indented = true, NewLine = "\n" });
+        _output = output;
+        Json = new(_buffer, new() { Indented = true, NewLine = "\n" });
     }
 
     /// <summary>Where the values go.</summary>
@@ -23,7 +23,7 @@ internal sealed class JsonText : IDisposable
     /// <summary>Hands over what has been written once there is enough of it. Call it between values.</summary>
     public void Drain()
     {
-        if (Json.BytesPending + buffer.WrittenCount > PieceBytes)
+        if (Json.BytesPending + _buffer.WrittenCount > PieceBytes)
         {
             Empty();
         }
@@ -34,14 +34,14 @@ internal sealed class JsonText : IDisposable
     {
         Empty();
         Json.Dispose();
-        output.WriteLine();
-        output.Flush();
+        _output.WriteLine();
+        _output.Flush();
     }
 
     private void Empty()
     {
         Json.Flush();
-        output.Write(Encoding.UTF8.GetString(buffer.WrittenSpan));
-        buffer.ResetWrittenCount();
+        _output.Write(Encoding.UTF8.GetString(_buffer.WrittenSpan));
+        _buffer.ResetWrittenCount();
     }
 }

@@ -14,7 +14,7 @@ internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : Ba
     /// <summary>Agents that the page can show.</summary>
     public const int Most = 5000;
 
-    private static readonly BulletinTopic[] Topics =
+    private static readonly BulletinTopic[] s_topics =
         [.. FleetReading.Topics, BulletinTopic.AnyOfFleet(BulletinKind.Event), BulletinTopic.AnyJob(BulletinKind.Event)];
 
     private readonly ConcurrentDictionary<string, AgentNotices> _senders = new(StringComparer.Ordinal);
@@ -31,7 +31,7 @@ internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : Ba
 
     private async Task FollowAsync(CancellationToken cancellationToken)
     {
-        await foreach (var notice in client.WatchNoticesAsync(Topics, cancellationToken))
+        await foreach (var notice in client.WatchNoticesAsync(s_topics, cancellationToken))
         {
             if (notice.Topic.Agent is { } sender)
             {

@@ -13,7 +13,7 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
     /// <summary>Devices that the page can show.</summary>
     public const int Most = 5000;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
     private readonly ConcurrentDictionary<string, LiveDevice> _devices = new(StringComparer.Ordinal);
     private string? _said;
     private long _version;
@@ -46,7 +46,7 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
                 Clear();
             }
 
-            await Task.Delay(Pause, time, stoppingToken);
+            await Task.Delay(s_pause, time, stoppingToken);
         }
     }
 

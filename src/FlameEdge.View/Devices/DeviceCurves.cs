@@ -8,7 +8,7 @@ internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, Pa
 {
     // A slow sensor has fewer windows in an hour.
     private const int FewestWindows = 10;
-    private static readonly TimeSpan[] Spans = [TimeSpan.FromHours(1), TimeSpan.FromDays(1)];
+    private static readonly TimeSpan[] s_spans = [TimeSpan.FromHours(1), TimeSpan.FromDays(1)];
     private readonly FreshCurves _fresh = new(time);
 
     /// <summary>Answers <c>/api/curve?id=AGENT/DATASET/DEVICE</c>.</summary>
@@ -37,7 +37,7 @@ internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, Pa
     private async Task<HistoryReply> ReadAsync(LiveDevice device)
     {
         List<LiveWindow> windows = [];
-        foreach (var span in Spans.TakeWhile(_ => windows.Count < FewestWindows))
+        foreach (var span in s_spans.TakeWhile(_ => windows.Count < FewestWindows))
         {
             windows = await client.ReadHistoryAsync(device, span, until: null, isBrief: true, CancellationToken.None).ToListAsync();
         }

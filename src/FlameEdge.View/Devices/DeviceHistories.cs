@@ -9,7 +9,7 @@ namespace FlameEdge.View.Devices;
 internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client, PageRequests requests, TimeProvider time)
 {
     // An agent remembers seven days.
-    private static readonly TimeSpan Longest = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_longest = TimeSpan.FromDays(7);
 
     /// <summary>Answers <c>/api/history?id=AGENT/DATASET/DEVICE&amp;hours=8</c>.</summary>
     /// <remarks><c>seconds</c> can replace <c>hours</c>. With <c>until</c>, in seconds since 1970, the time ends in the past.</remarks>
@@ -19,9 +19,9 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
         var id = query["id"].ToString();
         var span = query.ContainsKey("seconds")
             ? TimeSpan.FromSeconds(NumberOf(query["seconds"]))
-            : TimeSpan.FromHours(Math.Min(NumberOf(query["hours"]), Longest.TotalHours + 1));
+            : TimeSpan.FromHours(Math.Min(NumberOf(query["hours"]), s_longest.TotalHours + 1));
         DateTimeOffset? until = query.ContainsKey("until") ? DateTimeOffset.FromUnixTimeSeconds(NumberOf(query["until"])) : null;
-        if (id.Length == 0 || span == TimeSpan.Zero || span > Longest || until == DateTimeOffset.UnixEpoch)
+        if (id.Length == 0 || span == TimeSpan.Zero || span > s_longest || until == DateTimeOffset.UnixEpoch)
         {
             return PageRequests.RefuseAsync(context);
         }

@@ -9,7 +9,7 @@ internal sealed class EventBook
     private const int LongestText = 300;
 
     // Placing a large job is one event for people.
-    private static readonly TimeSpan OneGo = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_oneGo = TimeSpan.FromSeconds(5);
 
     private readonly Queue<(EventRow Row, long Version)> _events = new();
     private (EventRow Row, int Count, long Version)? _placing;
@@ -34,7 +34,7 @@ internal sealed class EventBook
 
     private void Place(string worker, JobNews news, long version)
     {
-        if (_placing is { } placing && news.Time - placing.Row.Time < OneGo)
+        if (_placing is { } placing && news.Time - placing.Row.Time < s_oneGo)
         {
             var count = placing.Count + 1;
             _placing = (placing.Row with { Text = $"{count} workers were given to agents." }, count, version);

@@ -12,7 +12,7 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     /// <summary>Jobs that the page can show.</summary>
     public const int Most = 1000;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
     private readonly ConcurrentDictionary<string, FleetJob> _jobs = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, JobHistory> _histories = new(StringComparer.Ordinal);
     private long _version;
@@ -50,7 +50,7 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
                 // The part with the devices reports it.
             }
 
-            await Task.Delay(Pause, time, cancellationToken);
+            await Task.Delay(s_pause, time, cancellationToken);
         }
     }
 

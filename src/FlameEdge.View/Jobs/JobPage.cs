@@ -11,10 +11,10 @@ namespace FlameEdge.View.Jobs;
 /// <param name="time">Clock and timers.</param>
 internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board, TimeProvider time)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
 
     // What was refused once is hardly allowed soon after.
-    private static readonly TimeSpan LongPause = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_longPause = TimeSpan.FromSeconds(30);
     private readonly ConcurrentDictionary<string, JobWorker> _workers = new(StringComparer.Ordinal);
     private bool _isRefused;
 
@@ -61,7 +61,7 @@ internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board
                 // The broker is away.
             }
 
-            await Task.Delay(Pause, time, cancellationToken);
+            await Task.Delay(s_pause, time, cancellationToken);
         }
     }
 
@@ -92,7 +92,7 @@ placement = newest;
                 }
             }
 
-            await Task.Delay(_isRefused ? LongPause : Pause, time, cancellationToken);
+            await Task.Delay(_isRefused ? s_longPause : s_pause, time, cancellationToken);
         }
     }
 

@@ -13,7 +13,7 @@ internal sealed record PlanRow(IReadOnlyList<RoleRow> Roles, IReadOnlyList<Chann
     /// <summary>Most workers that a page gets.</summary>
     public const int MostWorkers = 5000;
 
-    private static readonly string[] UpperTags =
+    private static readonly string[] s_upperTags =
     [
         FunctionTags.Distribute, FunctionTags.Aggregate, FunctionTags.Collect, FunctionTags.Rank, FunctionTags.CoordinateWithTop, FunctionTags.CoordinateWithMiddle, FunctionTags.CoordinateWithTrainer,
     ];
@@ -34,7 +34,7 @@ internal sealed record PlanRow(IReadOnlyList<RoleRow> Roles, IReadOnlyList<Chann
     private static ChannelRow Of(ChannelSpec channel)
     {
         var (first, second) = channel.Pair;
-        return UpperTags.Any(tag => channel.Has(first, tag)) && !UpperTags.Any(tag => channel.Has(second, tag))
+        return s_upperTags.Any(tag => channel.Has(first, tag)) && !s_upperTags.Any(tag => channel.Has(second, tag))
             ? new(channel.Name.Value, second.Value, first.Value)
             : new(channel.Name.Value, first.Value, second.Value);
     }

@@ -9,7 +9,7 @@ namespace FlameEdge.View.Serving;
 internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
     private const int MostNames = 5;
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_betweenLooks = TimeSpan.FromSeconds(5);
 
     private volatile string? _text;
 
@@ -35,14 +35,14 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         // The page itself reports a broker that is away.
-        var retry = Retry.While<ChannelException>(static _ => true, BetweenLooks, time, static _ => Task.CompletedTask);
+        var retry = Retry.While<ChannelException>(static _ => true, s_betweenLooks, time, static _ => Task.CompletedTask);
         var session = await retry.ExecuteAsync(async token => await client.OpenSessionAsync(token), stoppingToken);
         var board = new CertificateBoard(session);
         await TaskGroup.RunAsync(stoppingToken, token => WatchAsync(board, token), LookAsync);
 
         async Task LookAsync(CancellationToken token)
         {
-            using var timer = new PeriodicTimer(BetweenLooks, time);
+            using var timer = new PeriodicTimer(s_betweenLooks, time);
             do
             {
                 MemberCertificate[] own = session.Connects.Credentials.Life() is { } life ? [new(session.Agent.Value, life)] : [];

@@ -5,7 +5,7 @@ namespace FlameEdge.View.Serving;
 /// <summary>Reads from the broker for as long as the program runs.</summary>
 internal static class Following
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
 
     /// <summary>Starts the work again whenever it ends: a broker may come later, and rights can be given.</summary>
     public static async Task RunAsync(Func<CancellationToken, Task> followAsync, TimeProvider time, CancellationToken cancellationToken)
@@ -21,7 +21,7 @@ internal static class Following
                 // The board of the devices reports it.
             }
 
-            await Task.Delay(Pause, time, cancellationToken);
+            await Task.Delay(s_pause, time, cancellationToken);
         }
     }
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.View.Serving;
 /// <summary>The page's certificate. A new one takes effect when its files are in place.</summary>
 internal sealed class PageCertificate
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
     private readonly Credentials _files;
     private readonly TextWriter _log;
     private readonly TimeProvider _time;
@@ -34,7 +34,7 @@ _time = time;
         {
             lock (_gate)
             {
-                if (_time.GetElapsedTime(_looked) >= Pause)
+                if (_time.GetElapsedTime(_looked) >= s_pause)
                 {
                     _looked = _time.GetTimestamp();
                     Renew();

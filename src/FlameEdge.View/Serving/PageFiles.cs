@@ -7,7 +7,7 @@ namespace FlameEdge.View.Serving;
 internal sealed class PageFiles
 {
     private const string Folder = "Page/";
-    private static readonly FrozenDictionary<string, string> Types = new Dictionary<string, string>(StringComparer.Ordinal)
+    private static readonly FrozenDictionary<string, string> s_types = new Dictionary<string, string>(StringComparer.Ordinal)
     {
         [".html"] = "text/html; charset=utf-8",
         [".css"] = "text/css; charset=utf-8",
@@ -18,7 +18,7 @@ internal sealed class PageFiles
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     private readonly FrozenDictionary<string, byte[]> _files = typeof(PageFiles).Assembly.GetManifestResourceNames()
-        .Where(static name => name.StartsWith(Folder, StringComparison.Ordinal) && Types.ContainsKey(Path.GetExtension(name)))
+        .Where(static name => name.StartsWith(Folder, StringComparison.Ordinal) && s_types.ContainsKey(Path.GetExtension(name)))
         .ToFrozenDictionary(static name => name[Folder.Length..].Replace('\\', '/'), Read, StringComparer.Ordinal);
 
     /// <summary>Sends the file that a request's path names.</summary>
@@ -31,7 +31,7 @@ internal sealed class PageFiles
             return Task.CompletedTask;
         }
 
-        context.Response.ContentType = Types[Path.GetExtension(name)];
+        context.Response.ContentType = s_types[Path.GetExtension(name)];
         context.Response.ContentLength = file.Length;
         return context.Response.Body.WriteAsync(file, context.RequestAborted).AsTask();
     }

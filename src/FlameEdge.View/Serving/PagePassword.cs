@@ -15,7 +15,7 @@ internal sealed class PagePassword
     /// <summary>Wrong passwords in a minute, of all browsers together. Those that are in already stay in.</summary>
     public const int MostWrong = 10;
 
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly byte[] _hash;
     private readonly TimeProvider _time;
     private readonly Lock _gate = new();
@@ -48,7 +48,7 @@ _begun = time.GetTimestamp();
 
         lock (_gate)
         {
-            if (_time.GetElapsedTime(_begun) >= Minute)
+            if (_time.GetElapsedTime(_begun) >= s_minute)
             {
                 _begun = _time.GetTimestamp();
 _wrong = 0;

@@ -11,7 +11,7 @@ namespace FlameEdge.View.Serving;
 /// <param name="time">Clock and timers.</param>
 internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
 
     /// <summary>Reads a request's JSON. Null if it has another form; the page is then refused.</summary>
     public static async Task<T?> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type)
@@ -49,7 +49,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
             return;
         }
 
-        using var deadline = new Deadline(Patience, time, context.RequestAborted);
+        using var deadline = new Deadline(s_patience, time, context.RequestAborted);
         try
         {
             context.Response.StatusCode = StatusCodes.Status204NoContent;
@@ -70,7 +70,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            await Refusal.SendAsync(context, StatusCodes.Status502BadGateway, $"The broker did not take it within {Patience.TotalSeconds:0} s.");
+            await Refusal.SendAsync(context, StatusCodes.Status502BadGateway, $"The broker did not take it within {s_patience.TotalSeconds:0} s.");
         }
     }
 }

@@ -9,7 +9,7 @@ namespace FlameEdge.View.Serving;
 /// <param name="password">What people must know; null for none.</param>
 internal sealed class RequestGuard(PageKey key, PagePassword? password)
 {
-    private static readonly (string Name, StringValues Value)[] Headers =
+    private static readonly (string Name, StringValues Value)[] s_headers =
     [
         ("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self' blob:; form-action 'none'; frame-ancestors 'none'; base-uri 'none'"),
         ("X-Content-Type-Options", "nosniff"),
@@ -24,7 +24,7 @@ internal sealed class RequestGuard(PageKey key, PagePassword? password)
     {
         var request = context.Request;
 var response = context.Response;
-        foreach (var (name, value) in Headers)
+        foreach (var (name, value) in s_headers)
         {
             response.Headers[name] = value;
         }

@@ -7,8 +7,8 @@ namespace FlameEdge.View.Serving;
 /// <param name="time">Clock and timers.</param>
 internal sealed class StatusBeat(FlameEdgeClient client, string broker, CertificateWarning? certificates, TimeProvider time)
 {
-    private static readonly TimeSpan Beat = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_beat = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(5);
 
     /// <summary>Sends until it is cancelled.</summary>
     /// <param name="page">The page.</param>
@@ -18,11 +18,11 @@ internal sealed class StatusBeat(FlameEdgeClient client, string broker, Certific
     {
         bool? wasConnected = null;
         var told = 0L;
-        using var beat = new PeriodicTimer(Beat, time);
+        using var beat = new PeriodicTimer(s_beat, time);
         do
         {
             var isConnected = client.IsConnected;
-            if (isConnected != wasConnected || time.GetElapsedTime(told) >= LongestSilence)
+            if (isConnected != wasConnected || time.GetElapsedTime(told) >= s_longestSilence)
             {
                 wasConnected = isConnected;
 told = time.GetTimestamp();

@@ -83,7 +83,7 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     internal const int MostAgents = 20_000;
 
     private const int FewNotices = 4096;
-    private static readonly JobId AnyJobName = new("+");
+    private static readonly JobId s_anyJobName = new("+");
 
     /// <summary>True where the last notice stays for those who come later.</summary>
     public bool IsRetained => Kind is not (BulletinKind.Event or BulletinKind.Metrics or BulletinKind.Desired);
@@ -95,7 +95,7 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     public static BulletinTopic AnyOfJob(JobId job, BulletinKind kind) => new(job, null, Checked(kind, ofJob: true));
 
     /// <summary>A kind of notice of whatever job, whoever says it; for watching.</summary>
-    public static BulletinTopic AnyJob(BulletinKind kind) => new(AnyJobName, null, Checked(kind, ofJob: true));
+    public static BulletinTopic AnyJob(BulletinKind kind) => new(s_anyJobName, null, Checked(kind, ofJob: true));
 
     /// <summary>An agent's notice.</summary>
     public static BulletinTopic OfFleet(AgentId agent, BulletinKind kind) => new(null, agent, Checked(kind, ofJob: false));
@@ -104,7 +104,7 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     public static BulletinTopic AnyOfFleet(BulletinKind kind) => new(null, null, Checked(kind, ofJob: false));
 
     /// <summary>True where a notice of <paramref name="other"/> is seen by who watches this topic.</summary>
-    public bool Covers(BulletinTopic other) => Kind == other.Kind && (Job == AnyJobName ? other.Job is not null : Job == other.Job) && (Agent is null || Agent == other.Agent);
+    public bool Covers(BulletinTopic other) => Kind == other.Kind && (Job == s_anyJobName ? other.Job is not null : Job == other.Job) && (Agent is null || Agent == other.Agent);
 
     /// <summary>How many notices wait for a watcher before it loses the oldest. All agents' retained notices arrive at once.</summary>
     internal int MostWaiting => Agent is null ? 2 * MostAgents : FewNotices;
@@ -114,7 +114,7 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
 
     internal void RequirePostable(ReadOnlyMemory<byte> json)
     {
-        if (Agent is null || Job == AnyJobName || Kind == BulletinKind.Alive)
+        if (Agent is null || Job == s_anyJobName || Kind == BulletinKind.Alive)
         {
             throw new InvalidOperationException("a notice is posted by one agent about one thing; name them in the topic. Life signs belong to the transport");
         }

@@ -80,7 +80,7 @@ public readonly record struct LiveTopic(AgentId Agent, string Dataset, string De
     /// <summary>The bytes of an announcement or a list of devices. Azure Event Grid retains at most 64 KB.</summary>
     internal const int LongestListBytes = 60_000;
 
-    private readonly string? discoveryPrefix;
+    private readonly string? _discoveryPrefix;
 
     /// <summary>True where the last message stays for those who come later.</summary>
     public bool IsRetained =>
@@ -89,8 +89,8 @@ public readonly record struct LiveTopic(AgentId Agent, string Dataset, string De
     /// <summary>How the topic of an announcement begins.</summary>
     internal string DiscoveryPrefix
     {
-        get => discoveryPrefix ?? DefaultDiscoveryPrefix;
-        init => discoveryPrefix = value == DefaultDiscoveryPrefix ? null : value;
+        get => _discoveryPrefix ?? DefaultDiscoveryPrefix;
+        init => _discoveryPrefix = value == DefaultDiscoveryPrefix ? null : value;
     }
 
     internal void RequirePostable(ReadOnlyMemory<byte> payload)

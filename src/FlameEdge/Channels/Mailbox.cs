@@ -8,17 +8,17 @@ namespace FlameEdge.Channels;
 /// always get in, because a role that misses one waits for the dead.</remarks>
 internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDisposable
 {
-    private readonly Channel<Entry> entries = Channel.CreateUnbounded<Entry>();
-    private readonly SemaphoreSlim slots = new(capacity, capacity);
+    private readonly Channel<Entry> _entries = Channel.CreateUnbounded<Entry>();
+    private readonly SemaphoreSlim _slots = new(capacity, capacity);
 
     /// <summary>Takes a slot for one message if there is one.</summary>
-    public bool TryReserve() => slots.Wait(0);
+    public bool TryReserve() => _slots.Wait(0);
 
     /// <summary>Waits for a slot.</summary>
-    public Task ReserveAsync(CancellationToken cancellationToken) => slots.WaitAsync(cancellationToken);
+    public Task ReserveAsync(CancellationToken cancellationToken) => _slots.WaitAsync(cancellationToken);
 
     /// <summary>Gives an unused slot back.</summary>
-    public void Return() => slots.Release();
+    public void Return() => _slots.Release();
 
     /// <summary>Delivers a message into a reserved slot.</summary>
     public void Deliver(MessageArrived message) => Put(new Entry(message, HoldsSlot: true, Bytes: 0));
@@ -32,7 +32,7 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
     /// <summary>Everything in order of arrival, until the mailbox is disposed.</summary>
     public async IAsyncEnumerable<ChannelEvent> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var entry in entries.Reader.ReadAllAsync(cancellationToken))
+        await foreach (var entry in _entries.Reader.ReadAllAsync(cancellationToken))
         {
             Release(entry);
             yield return entry.Event;
@@ -42,8 +42,8 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
     /// <summary>Ends the stream; what nobody has read gives its buffers back.</summary>
     public void Dispose()
     {
-        entries.Writer.TryComplete();
-        while (entries.Reader.TryRead(out var entry))
+        _entries.Writer.TryComplete();
+        while (_entries.Reader.TryRead(out var entry))
         {
             Release(entry);
             (entry.Event as IDisposable)?.Dispose();
@@ -52,7 +52,7 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
 
     private void Put(Entry entry)
     {
-        if (!entries.Writer.TryWrite(entry))
+        if (!_entries.Writer.TryWrite(entry))
         {
             (entry.Event as IDisposable)?.Dispose();
         }
@@ -62,7 +62,7 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
     {
         if (entry.HoldsSlot)
         {
-            slots.Release();
+            _slots.Release();
         }
 
         if (entry.Bytes > 0)

@@ -7,36 +7,36 @@ namespace FlameEdge.Channels;
 /// <summary>Who may be met and on which device, replaced as a whole while others read it.</summary>
 public sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId> placement) : IReadOnlyDictionary<WorkerId, AgentId>
 {
-    private volatile IReadOnlyDictionary<WorkerId, AgentId> current = placement;
+    private volatile IReadOnlyDictionary<WorkerId, AgentId> _current = placement;
 
     /// <inheritdoc/>
-    public int Count => current.Count;
+    public int Count => _current.Count;
 
     /// <inheritdoc/>
-    public IEnumerable<WorkerId> Keys => current.Keys;
+    public IEnumerable<WorkerId> Keys => _current.Keys;
 
     /// <inheritdoc/>
-    public IEnumerable<AgentId> Values => current.Values;
+    public IEnumerable<AgentId> Values => _current.Values;
 
     /// <inheritdoc/>
-    public AgentId this[WorkerId key] => current[key];
+    public AgentId this[WorkerId key] => _current[key];
 
     /// <summary>Takes the new placement; the workers that are gone from it or have moved.</summary>
     public IReadOnlyList<WorkerId> Replace(IReadOnlyDictionary<WorkerId, AgentId> placement)
     {
-        var former = current;
-        current = placement;
+        var former = _current;
+        _current = placement;
         return [.. former.Where(entry => !placement.TryGetValue(entry.Key, out var agent) || agent != entry.Value).Select(entry => entry.Key)];
     }
 
     /// <inheritdoc/>
-    public bool ContainsKey(WorkerId key) => current.ContainsKey(key);
+    public bool ContainsKey(WorkerId key) => _current.ContainsKey(key);
 
     /// <inheritdoc/>
-    public bool TryGetValue(WorkerId key, [MaybeNullWhen(false)] out AgentId value) => current.TryGetValue(key, out value);
+    public bool TryGetValue(WorkerId key, [MaybeNullWhen(false)] out AgentId value) => _current.TryGetValue(key, out value);
 
     /// <inheritdoc/>
-    public IEnumerator<KeyValuePair<WorkerId, AgentId>> GetEnumerator() => current.GetEnumerator();
+    public IEnumerator<KeyValuePair<WorkerId, AgentId>> GetEnumerator() => _current.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }

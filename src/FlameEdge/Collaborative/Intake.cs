@@ -17,12 +17,12 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
     private const int RedundantBatches = 30;
     private const int SettledBatches = 20;
     private static readonly TimeSpan s_longestLife = TimeSpan.FromDays(7);
-    private readonly PortableRandom random = new(setup.Seed, 2);
-    private readonly ulong[] labelIds = setup.LabelIds;
-    private readonly List<Arrival> waiting = [];
-    private readonly HashSet<(ulong Content, ulong Label)> known = [];
-    private readonly OrderedDictionary<int, Stage> cold = [];
-    private readonly long[] arrivals = new long[setup.Classes.Count];
+    private readonly PortableRandom _random = new(setup.Seed, 2);
+    private readonly ulong[] _labelIds = setup.LabelIds;
+    private readonly List<Arrival> _waiting = [];
+    private readonly HashSet<(ulong Content, ulong Label)> _known = [];
+    private readonly OrderedDictionary<int, Stage> _cold = [];
+    private readonly long[] _arrivals = new long[setup.Classes.Count];
 
     /// <summary>Models that are no longer believed, nor anything cut from them.</summary>
     public HashSet<ulong> Revoked { get; } = [];
@@ -31,14 +31,14 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
     public void Revoke(ulong modelHash)
     {
         Revoked.Add(modelHash);
-        foreach (var label in cold.Where(pair => pair.Value.Origin.ModelHash == modelHash).Select(pair => pair.Key).ToArray())
+        foreach (var label in _cold.Where(pair => pair.Value.Origin.ModelHash == modelHash).Select(pair => pair.Key).ToArray())
         {
-            cold.Remove(label);
+            _cold.Remove(label);
         }
     }
 
     /// <summary>Classes whose packets wait in the shadow for rows that can test them.</summary>
-    public IEnumerable<int> Waiting => waiting.Select(arrival => Array.IndexOf(labelIds, arrival.Knowledge.LabelId));
+    public IEnumerable<int> Waiting => _waiting.Select(arrival => Array.IndexOf(_labelIds, arrival.Knowledge.LabelId));
 
     /// <summary>Takes a packet; it is looked at in the next batch.</summary>
     /// <exception cref="PayloadException">The bytes are no packet.</exception>
@@ -52,9 +52,9 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
 
         foreach (var knowledge in packet.Classes)
         {
-            if (known.Add((content, knowledge.LabelId)))
+            if (_known.Add((content, knowledge.LabelId)))
             {
-                waiting.Add(ArrivalOf(packet, knowledge, bytes.ToArray(), helper));
+                _waiting.Add(ArrivalOf(packet, knowledge, bytes.ToArray(), helper));
             }
         }
     }
@@ -66,29 +66,29 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
         {
             if (ensemble.Serves(label))
             {
-                arrivals[label]++;
-                ensemble.SetOwnTrust(label, Math.Min(1f, (float)arrivals[label] / settings.HandOverExamples));
+                _arrivals[label]++;
+                ensemble.SetOwnTrust(label, Math.Min(1f, (float)_arrivals[label] / settings.HandOverExamples));
             }
         }
     }
 
     /// <summary>True where a class has so many local rows since help came that it needs no more.</summary>
-    public bool IsHandedOver(int label) => arrivals[label] >= settings.HandOverExamples;
+    public bool IsHandedOver(int label) => _arrivals[label] >= settings.HandOverExamples;
 
     /// <summary>Installs what has arrived and passes the gate; says what was decided.</summary>
     public IReadOnlyList<Verdict> Install()
     {
         List<Verdict> verdicts = [];
-        foreach (var arrival in waiting.ToArray())
+        foreach (var arrival in _waiting.ToArray())
         {
             var refusal = Admit(arrival);
             if (refusal != Refusal.Untested)
             {
-                waiting.Remove(arrival);
+                _waiting.Remove(arrival);
                 if (refusal == Refusal.DoesNotSeparate)
                 {
                     // With more rows of the class the same packet may be judged otherwise.
-                    known.Remove((arrival.Origin.Content, arrival.Knowledge.LabelId));
+                    _known.Remove((arrival.Origin.Content, arrival.Knowledge.LabelId));
                 }
 
                 verdicts.Add(VerdictOn(arrival, refusal));
@@ -127,7 +127,7 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
         {
             ensemble.Remove(stage);
             lineage.Undo(ensemble.Model, stage);
-            verdicts.Add(new Verdict(setup.Name, stage.Origin.Helper, labelIds[stage.Label], stage.Origin.Content, refusal, stage.Gain));
+            verdicts.Add(new Verdict(setup.Name, stage.Origin.Helper, _labelIds[stage.Label], stage.Origin.Content, refusal, stage.Gain));
         }
 
         return verdicts;
@@ -135,7 +135,7 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
 
     /// <summary>True where a stage, at work, cold or still waiting, came from <paramref name="helper"/> and goes back to a model.</summary>
     public bool Descends(ulong modelHash, string helper) =>
-        ensemble.Stages.Concat(cold.Values).Select(stage => stage.Origin).Concat(waiting.Select(arrival => arrival.Origin)).Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
+        ensemble.Stages.Concat(_cold.Values).Select(stage => stage.Origin).Concat(_waiting.Select(arrival => arrival.Origin)).Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
 
     /// <summary>Lets go of stages that the own network no longer needs: by evidence, never by time. Gives back those.</summary>
     public IReadOnlyList<Stage> Retire()
@@ -165,7 +165,7 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
     /// <summary>Brings back the specialist of a class that has returned; false where none is kept.</summary>
     public bool Recall(int label)
     {
-        if (ensemble.Serves(label) || !cold.Remove(label, out var stage))
+        if (ensemble.Serves(label) || !_cold.Remove(label, out var stage))
         {
             return false;
         }
@@ -197,7 +197,7 @@ stage.RedundantBatches = 0;
 
     private Refusal? Admit(Arrival arrival)
     {
-        var label = Array.IndexOf(labelIds, arrival.Knowledge.LabelId);
+        var label = Array.IndexOf(_labelIds, arrival.Knowledge.LabelId);
         if (arrival.Packet.Cut != setup.Cut)
         {
             return Refusal.OtherBackbone;
@@ -233,10 +233,10 @@ stage.RedundantBatches = 0;
     {
         var positives = replay.Rows(stage.Label);
 var negatives = Others(stage.Label);
-        Hardening.Apply(stage, positives, negatives, settings.HardeningSteps, settings.SpecialistRate, random);
+        Hardening.Apply(stage, positives, negatives, settings.HardeningSteps, settings.SpecialistRate, _random);
         if (!ensemble.Serves(stage.Label))
         {
-            arrivals[stage.Label] = 0;
+            _arrivals[stage.Label] = 0;
             ensemble.SetOwnTrust(stage.Label, 0);
         }
 
@@ -291,10 +291,10 @@ var combined = new float[rows.Count * classes];
 
     private void Keep(Stage stage)
     {
-        cold[stage.Label] = stage;
-        if (cold.Count > settings.ColdSpecialists)
+        _cold[stage.Label] = stage;
+        if (_cold.Count > settings.ColdSpecialists)
         {
-            cold.RemoveAt(0);
+            _cold.RemoveAt(0);
         }
     }
 
@@ -311,27 +311,27 @@ var combined = new float[rows.Count * classes];
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Random(random);
-        writer.Items(waiting, arrival => Write(writer, arrival.Bytes, arrival.Origin.Helper, arrival.Knowledge.LabelId));
-        writer.Items(known, entry =>
+        writer.Random(_random);
+        writer.Items(_waiting, arrival => Write(writer, arrival.Bytes, arrival.Origin.Helper, arrival.Knowledge.LabelId));
+        writer.Items(_known, entry =>
         {
             writer.Hash(entry.Content);
             writer.Hash(entry.Label);
         });
         writer.Items(ensemble.Stages, stage => Write(writer, stage));
-        writer.Items(cold.Values, stage => Write(writer, stage));
-        writer.Items(arrivals, writer.Long);
+        writer.Items(_cold.Values, stage => Write(writer, stage));
+        writer.Items(_arrivals, writer.Long);
         writer.Floats(ensemble.OwnTrust);
         writer.Items(Revoked, writer.Hash);
     }
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        reader.Random(random);
-        waiting.Clear();
-        waiting.AddRange(reader.Items(() => ReadArrival(reader)));
-        known.Clear();
-        known.UnionWith(reader.Items(() => (reader.Hash(), reader.Hash())));
+        reader.Random(_random);
+        _waiting.Clear();
+        _waiting.AddRange(reader.Items(() => ReadArrival(reader)));
+        _known.Clear();
+        _known.UnionWith(reader.Items(() => (reader.Hash(), reader.Hash())));
         foreach (var stage in reader.Items(() => ReadStage(reader)))
         {
             ensemble.Add(stage);
@@ -339,13 +339,13 @@ var combined = new float[rows.Count * classes];
 
         foreach (var stage in reader.Items(() => ReadStage(reader)))
         {
-            cold[stage.Label] = stage;
+            _cold[stage.Label] = stage;
         }
 
         foreach (var (label, count) in reader.Items(reader.Long).Index())
         {
-            SnapshotReader.Require(label < arrivals.Length, "it has other classes");
-            arrivals[label] = count;
+            SnapshotReader.Require(label < _arrivals.Length, "it has other classes");
+            _arrivals[label] = count;
         }
 
         foreach (var (label, trust) in reader.Floats().Index())
@@ -358,7 +358,7 @@ var combined = new float[rows.Count * classes];
 
     private void Write(SnapshotWriter writer, Stage stage)
     {
-        Write(writer, stage.Packet.Span, stage.Origin.Helper, labelIds[stage.Label]);
+        Write(writer, stage.Packet.Span, stage.Origin.Helper, _labelIds[stage.Label]);
         writer.Hash(stage.Origin.Content);
         ((IRemembered)stage).Write(writer);
         var (places, values) = lineage.Overwritten(stage);
@@ -387,7 +387,7 @@ var label = reader.Hash();
     private Stage ReadStage(SnapshotReader reader)
     {
         var arrival = ReadArrival(reader);
-        var label = Array.IndexOf(labelIds, arrival.Knowledge.LabelId);
+        var label = Array.IndexOf(_labelIds, arrival.Knowledge.LabelId);
         SnapshotReader.Require(label >= 0, "a specialist is for a class that is unknown here");
         var stage = StageOf(arrival with { Origin = arrival.Origin with { Content = reader.Hash() } }, label);
         ((IRemembered)stage).Read(reader);

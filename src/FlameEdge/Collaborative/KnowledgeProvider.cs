@@ -16,83 +16,83 @@ internal sealed class KnowledgeProvider : IRemembered
     private const int CacheRows = 320;
     private const int MostSent = 256;
     private const int MostCached = 64;
-    private readonly SiteSetup setup;
-    private readonly CanoeSettings settings;
-    private readonly Ensemble ensemble;
-    private readonly Lineage lineage;
-    private readonly TimeProvider clock;
-    private readonly ExampleStore examples;
-    private readonly PortableRandom random;
-    private readonly HashSet<ulong> revoked = [];
-    private readonly ulong[] labelIds;
-    private readonly OrderedDictionary<(string Target, ulong Label), SentKnowledge> sent = [];
-    private readonly Dictionary<(int Label, int Factor, int Budget, bool IsAligned), (ClassKnowledge Knowledge, long Row)> cache = [];
-    private long rows;
+    private readonly SiteSetup _setup;
+    private readonly CanoeSettings _settings;
+    private readonly Ensemble _ensemble;
+    private readonly Lineage _lineage;
+    private readonly TimeProvider _clock;
+    private readonly ExampleStore _examples;
+    private readonly PortableRandom _random;
+    private readonly HashSet<ulong> _revoked = [];
+    private readonly ulong[] _labelIds;
+    private readonly OrderedDictionary<(string Target, ulong Label), SentKnowledge> _sent = [];
+    private readonly Dictionary<(int Label, int Factor, int Budget, bool IsAligned), (ClassKnowledge Knowledge, long Row)> _cache = [];
+    private long _rows;
 
     public KnowledgeProvider(SiteSetup setup, CanoeSettings settings, Ensemble ensemble, Lineage lineage, TimeProvider clock)
     {
-        this.setup = setup;
-this.settings = settings;
-this.ensemble = ensemble;
-this.lineage = lineage;
-this.clock = clock;
-        examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
-        random = new PortableRandom(setup.Seed, 4);
-        labelIds = setup.LabelIds;
+        _setup = setup;
+_settings = settings;
+_ensemble = ensemble;
+_lineage = lineage;
+_clock = clock;
+        _examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
+        _random = new PortableRandom(setup.Seed, 4);
+        _labelIds = setup.LabelIds;
     }
 
     /// <summary>The lineage of the site's network.</summary>
-    public uint Lineage => this.lineage.Id;
+    public uint Lineage => _lineage.Id;
 
-    private ulong ModelHash => PacketWriter.ContentHash(MemoryMarshal.AsBytes(this.ensemble.Model.Parameters));
+    private ulong ModelHash => PacketWriter.ContentHash(MemoryMarshal.AsBytes(_ensemble.Model.Parameters));
 
     /// <summary>Keeps a row.</summary>
     public void Add(ReadOnlySpan<float> row, int label)
     {
-        examples.Add(row, label);
-        this.rows++;
+        _examples.Add(row, label);
+        _rows++;
     }
 
     /// <summary>Passes on nothing any more that was cut from a model.</summary>
     public void Revoke(ulong modelHash)
     {
-        revoked.Add(modelHash);
-        foreach (var key in cache.Where(pair => pair.Value.Knowledge.Origin == modelHash).Select(pair => pair.Key).ToArray())
+        _revoked.Add(modelHash);
+        foreach (var key in _cache.Where(pair => pair.Value.Knowledge.Origin == modelHash).Select(pair => pair.Key).ToArray())
         {
-            cache.Remove(key);
+            _cache.Remove(key);
         }
 
-        foreach (var key in sent.Where(pair => pair.Value.Whole.Origin == modelHash).Select(pair => pair.Key).ToArray())
+        foreach (var key in _sent.Where(pair => pair.Value.Whole.Origin == modelHash).Select(pair => pair.Key).ToArray())
         {
-            sent.Remove(key);
+            _sent.Remove(key);
         }
     }
 
     /// <summary>What the site tells of itself.</summary>
     public SiteRecord Record(long batches, Func<int, double> count, Func<int, double> recall) => new()
     {
-        Site = this.setup.Name,
+        Site = _setup.Name,
         ModelHash = ModelHash,
         Lineage = Lineage,
-        InputContract = this.setup.InputContract,
+        InputContract = _setup.InputContract,
         Batches = batches,
-        Classes = [.. examples.Classes.Select(label => ClassRecord.Of(labelIds[label], count(label), recall(label)))],
+        Classes = [.. _examples.Classes.Select(label => ClassRecord.Of(_labelIds[label], count(label), recall(label)))],
     };
 
     /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
     public byte[]? Answer(KnowledgeRequest request)
     {
-        if (this.ensemble.Model.Layers.Count == 0 || !ClassKnowledge.CanHold(this.ensemble.Model))
+        if (_ensemble.Model.Layers.Count == 0 || !ClassKnowledge.CanHold(_ensemble.Model))
         {
             return null;
         }
 
         if (request.WantsModel)
         {
-            return PacketWriter.Write(ModelPacket.Of(this.ensemble.Model, ModelHash, this.setup.InputContract, labelIds));
+            return PacketWriter.Write(ModelPacket.Of(_ensemble.Model, ModelHash, _setup.InputContract, _labelIds));
         }
 
-        var averaging = SpecialistExtractor.Averaging(this.ensemble.Model, this.setup.Averaging(request.AveragingFactor));
+        var averaging = SpecialistExtractor.Averaging(_ensemble.Model, _setup.Averaging(request.AveragingFactor));
         if (Refreshed(request, averaging) is { } refresh)
         {
             return PacketWriter.Write(refresh);
@@ -104,11 +104,11 @@ this.clock = clock;
         {
             ModelHash = ModelHash,
             Lineage = Lineage,
-            Cut = this.setup.Cut,
-            InputContract = this.setup.InputContract,
+            Cut = _setup.Cut,
+            InputContract = _setup.InputContract,
             Inputs = averaging.Outputs,
             AveragingFactor = averaging.Factor,
-            CreatedMilliseconds = this.clock.GetUtcNow().ToUnixTimeMilliseconds(),
+            CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds(),
             Classes = known,
         });
     }
@@ -116,7 +116,7 @@ this.clock = clock;
     // Where the target has all it asks for as it was sent from here, only what has changed since is sent.
     private RefreshPacket? Refreshed(KnowledgeRequest request, InputAveraging averaging)
     {
-        if (request.Classes.Count == 0 || !request.Classes.All(demand => sent.TryGetValue((request.Target, demand.LabelId), out var before) && before.Hash == demand.Held))
+        if (request.Classes.Count == 0 || !request.Classes.All(demand => _sent.TryGetValue((request.Target, demand.LabelId), out var before) && before.Hash == demand.Held))
         {
             return null;
         }
@@ -124,83 +124,83 @@ this.clock = clock;
         List<ClassRefresh> classes = [];
         foreach (var demand in request.Classes)
         {
-            var before = sent[(request.Target, demand.LabelId)];
+            var before = _sent[(request.Target, demand.LabelId)];
             var stage = new Stage(0, before.Restore(), averaging, new PacketOrigin("", 0, before.Whole.Origin, DateTimeOffset.MaxValue), before.Whole.RestoreFront());
-            if (Extractor(request).Extract(demand.LabelId, Array.IndexOf(labelIds, demand.LabelId), this.ensemble.Model, stage, examples, averaging, random) is not { } now)
+            if (Extractor(request).Extract(demand.LabelId, Array.IndexOf(_labelIds, demand.LabelId), _ensemble.Model, stage, _examples, averaging, _random) is not { } now)
             {
                 return null;
             }
 
-            classes.Add(before.Next(now.Restore().Parameters, now.Claims, this.settings.Extraction.RefreshedValues));
+            classes.Add(before.Next(now.Restore().Parameters, now.Claims, _settings.Extraction.RefreshedValues));
         }
 
-        return new RefreshPacket(ModelHash, this.setup.InputContract, this.clock.GetUtcNow().ToUnixTimeMilliseconds(), KnowledgePacket.Day, classes);
+        return new RefreshPacket(ModelHash, _setup.InputContract, _clock.GetUtcNow().ToUnixTimeMilliseconds(), KnowledgePacket.Day, classes);
     }
 
     private void Remember(string target, ClassKnowledge[] known)
     {
         foreach (var knowledge in known)
         {
-            sent.Remove((target, knowledge.LabelId));
-            sent.Add((target, knowledge.LabelId), new SentKnowledge(knowledge));
-            if (sent.Count > MostSent)
+            _sent.Remove((target, knowledge.LabelId));
+            _sent.Add((target, knowledge.LabelId), new SentKnowledge(knowledge));
+            if (_sent.Count > MostSent)
             {
-                sent.RemoveAt(0);
+                _sent.RemoveAt(0);
             }
         }
     }
 
     private SpecialistExtractor Extractor(KnowledgeRequest request) =>
-        new(this.settings.Extraction.Significance, this.settings.Extraction with { BudgetBytes = Math.Min(request.BudgetBytes, this.settings.Extraction.BudgetBytes) });
+        new(_settings.Extraction.Significance, _settings.Extraction with { BudgetBytes = Math.Min(request.BudgetBytes, _settings.Extraction.BudgetBytes) });
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        ((IRemembered)examples).Write(writer);
-        writer.Random(random);
-        writer.Long(this.rows);
+        ((IRemembered)_examples).Write(writer);
+        writer.Random(_random);
+        writer.Long(_rows);
     }
 
     // What was cut for others is not kept: it is cut again from a network that has come back.
     void IRemembered.Read(SnapshotReader reader)
     {
-        ((IRemembered)examples).Read(reader);
-        reader.Random(random);
-        this.rows = reader.Long();
-        cache.Clear();
+        ((IRemembered)_examples).Read(reader);
+        reader.Random(_random);
+        _rows = reader.Long();
+        _cache.Clear();
     }
 
     private ClassKnowledge? Knowledge(ulong labelId, KnowledgeRequest request, InputAveraging averaging)
     {
-        var label = Array.IndexOf(labelIds, labelId);
+        var label = Array.IndexOf(_labelIds, labelId);
         if (label < 0)
         {
             return null;
         }
 
-        var isAligned = this.settings.Extraction.AlignedDeltas > 0 && request.Lineage == Lineage;
+        var isAligned = _settings.Extraction.AlignedDeltas > 0 && request.Lineage == Lineage;
         var key = (label, averaging.Factor, request.BudgetBytes, isAligned);
-        if (cache.TryGetValue(key, out var cached) && this.rows - cached.Row < CacheRows)
+        if (_cache.TryGetValue(key, out var cached) && _rows - cached.Row < CacheRows)
         {
             return cached.Knowledge;
         }
 
-        var knowledge = Extractor(request).Extract(labelId, label, this.ensemble.Model, this.ensemble.Of(label).FirstOrDefault(stage => !revoked.Contains(stage.Origin.ModelHash)), examples, averaging, random);
+        var knowledge = Extractor(request).Extract(labelId, label, _ensemble.Model, _ensemble.Of(label).FirstOrDefault(stage => !_revoked.Contains(stage.Origin.ModelHash)), _examples, averaging, _random);
         if (knowledge is not null && isAligned)
         {
-            var rest = examples.Classes.Where(other => other != label).SelectMany(examples.Rows);
-            var sample = new ClassSample(label, BinaryTraining.Stack(examples.Rows(label)), BinaryTraining.Stack([.. rest]));
-            knowledge = knowledge with { Aligned = AlignedExtractor.Extract(this.ensemble.Model, this.lineage.Ancestor, sample, this.settings.Extraction.AlignedDeltas) };
+            var rest = _examples.Classes.Where(other => other != label).SelectMany(_examples.Rows);
+            var sample = new ClassSample(label, BinaryTraining.Stack(_examples.Rows(label)), BinaryTraining.Stack([.. rest]));
+            knowledge = knowledge with { Aligned = AlignedExtractor.Extract(_ensemble.Model, _lineage.Ancestor, sample, _settings.Extraction.AlignedDeltas) };
         }
 
         if (knowledge is not null)
         {
             // Whoever asks decides on factor and budget: what it can make us remember is bounded.
-            if (cache.Count >= MostCached)
+            if (_cache.Count >= MostCached)
             {
-                cache.Clear();
+                _cache.Clear();
             }
 
-            cache[key] = (knowledge, this.rows);
+            _cache[key] = (knowledge, _rows);
         }
 
         return knowledge;

@@ -9,13 +9,13 @@ namespace FlameEdge.Collaborative.Boosting;
 public sealed class Lineage
 {
     private const double MostRise = 0.05;
-    private readonly float[] ancestor;
-    private readonly Dictionary<Stage, (int[] Places, float[] Values)> overwritten = [];
+    private readonly float[] _ancestor;
+    private readonly Dictionary<Stage, (int[] Places, float[] Values)> _overwritten = [];
 
     /// <summary>The lineage of a network that has not learned yet.</summary>
     public Lineage(ISiteModel model)
     {
-        ancestor = model.Parameters.ToArray();
+        _ancestor = model.Parameters.ToArray();
         Id = (uint)PacketWriter.ContentHash(System.Runtime.InteropServices.MemoryMarshal.AsBytes(model.Parameters));
     }
 
@@ -23,12 +23,12 @@ public sealed class Lineage
     public uint Id { get; }
 
     /// <summary>The parameters.</summary>
-    public ReadOnlySpan<float> Ancestor => ancestor;
+    public ReadOnlySpan<float> Ancestor => _ancestor;
 
     /// <summary>Writes deltas into <paramref name="model"/> where its loss on the classes it knew before (<paramref name="isBase"/>) rises by no more than 0.05 nats and on the class falls; keeps what it overwrote.</summary>
     public bool Accept(AlignedDelta aligned, ISiteModel model, Stage stage, IReadOnlyList<float[]> positives, ExampleStore replay, Func<int, bool> isBase)
     {
-        if (AlignedExtractor.Apply(aligned, model, ancestor, stage.Label) is not { } changed)
+        if (AlignedExtractor.Apply(aligned, model, _ancestor, stage.Label) is not { } changed)
         {
             return false;
         }
@@ -44,14 +44,14 @@ var class0 = Loss(model, positives, stage.Label);
         }
 
         int[] places = [.. Enumerable.Range(0, before.Length).Where(i => before[i] != changed[i])];
-        this.overwritten[stage] = (places, [.. places.Select(i => before[i])]);
+        _overwritten[stage] = (places, [.. places.Select(i => before[i])]);
         return true;
     }
 
     /// <summary>Takes back what came with <paramref name="stage"/>, where anything did.</summary>
     public void Undo(ISiteModel model, Stage stage)
     {
-        if (!this.overwritten.Remove(stage, out var overwritten))
+        if (!_overwritten.Remove(stage, out var overwritten))
         {
             return;
         }
@@ -66,17 +66,17 @@ var class0 = Loss(model, positives, stage.Label);
     }
 
     /// <summary>Forgets what could be taken back; after so many batches the network has moved on.</summary>
-    public void Settle(Stage stage) => this.overwritten.Remove(stage);
+    public void Settle(Stage stage) => _overwritten.Remove(stage);
 
     /// <summary>What could be taken back with <paramref name="stage"/>: places and values; empty where nothing came with it.</summary>
-    internal (int[] Places, float[] Values) Overwritten(Stage stage) => this.overwritten.GetValueOrDefault(stage, ([], []));
+    internal (int[] Places, float[] Values) Overwritten(Stage stage) => _overwritten.GetValueOrDefault(stage, ([], []));
 
     /// <summary>Remembers again what could be taken back.</summary>
     internal void Remember(Stage stage, int[] places, float[] values)
     {
         if (places.Length > 0)
         {
-            this.overwritten[stage] = (places, values);
+            _overwritten[stage] = (places, values);
         }
     }
 

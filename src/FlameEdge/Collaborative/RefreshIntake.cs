@@ -8,16 +8,16 @@ namespace FlameEdge.Collaborative;
 internal sealed class RefreshIntake(SiteSetup setup, CanoeSettings settings, Ensemble ensemble, ExampleStore replay, Func<ulong, bool> isRevoked, TimeProvider clock)
 {
     private const int MostWaiting = 16;
-    private readonly ulong[] labelIds = setup.LabelIds;
-    private readonly Queue<(RefreshPacket Packet, string Helper, ulong Content)> waiting = [];
+    private readonly ulong[] _labelIds = setup.LabelIds;
+    private readonly Queue<(RefreshPacket Packet, string Helper, ulong Content)> _waiting = [];
 
     /// <summary>Takes a refresh; it is looked at in the next batch. More than 16 at a time push out the oldest.</summary>
     public void Deliver(RefreshPacket packet, string helper, ulong content)
     {
-        waiting.Enqueue((packet, helper, content));
-        if (waiting.Count > MostWaiting)
+        _waiting.Enqueue((packet, helper, content));
+        if (_waiting.Count > MostWaiting)
         {
-            waiting.Dequeue();
+            _waiting.Dequeue();
             Queues.CountDrop("Canoe packets");
         }
     }
@@ -29,7 +29,7 @@ internal sealed class RefreshIntake(SiteSetup setup, CanoeSettings settings, Ens
     public IReadOnlyList<Verdict> Install()
     {
         List<Verdict> verdicts = [];
-        while (waiting.TryDequeue(out var arrived))
+        while (_waiting.TryDequeue(out var arrived))
         {
             foreach (var refresh in arrived.Packet.Classes)
             {
@@ -52,7 +52,7 @@ internal sealed class RefreshIntake(SiteSetup setup, CanoeSettings settings, Ens
             return Refusal.Expired;
         }
 
-        var label = Array.IndexOf(labelIds, refresh.LabelId);
+        var label = Array.IndexOf(_labelIds, refresh.LabelId);
         if (label < 0 || ensemble.Of(label).FirstOrDefault(stage => SentKnowledge.HashOf(stage.Arrived.Parameters) == refresh.Base) is not { } held || held.Network.Parameters.Length != refresh.Change.Length)
         {
             return Refusal.BrokenChain;

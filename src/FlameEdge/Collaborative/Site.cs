@@ -14,21 +14,21 @@ namespace FlameEdge.Collaborative;
 /// <remarks>Not thread-safe; sends and waits for nothing itself. The same seed, rows and packets give the same decisions on the same machine.</remarks>
 public sealed class Site : ISite
 {
-    private readonly SiteSetup setup;
-    private readonly CanoeSettings settings;
-    private readonly ISiteModel model;
-    private readonly Ensemble ensemble;
-    private readonly ExampleStore replay;
-    private readonly Intake intake;
-    private readonly RefreshIntake refreshes;
-    private readonly ModelIntake models;
-    private readonly KnowledgeProvider provider;
-    private readonly DemandBook demand;
-    private readonly SiteWatch watch;
-    private readonly SiteRequests requests;
-    private readonly SiteTraining training;
-    private readonly SiteSnapshot snapshot;
-    private readonly UnaidedLearner? twin;
+    private readonly SiteSetup _setup;
+    private readonly CanoeSettings _settings;
+    private readonly ISiteModel _model;
+    private readonly Ensemble _ensemble;
+    private readonly ExampleStore _replay;
+    private readonly Intake _intake;
+    private readonly RefreshIntake _refreshes;
+    private readonly ModelIntake _models;
+    private readonly KnowledgeProvider _provider;
+    private readonly DemandBook _demand;
+    private readonly SiteWatch _watch;
+    private readonly SiteRequests _requests;
+    private readonly SiteTraining _training;
+    private readonly SiteSnapshot _snapshot;
+    private readonly UnaidedLearner? _twin;
 
     /// <summary>A site with its own network, which has not learned yet. <paramref name="trigger"/>: the error trigger where null.</summary>
     public Site(SiteSetup setup, ISiteModel model, CanoeSettings settings, TimeProvider clock, IDriftDetector? trigger = null)
@@ -38,118 +38,118 @@ public sealed class Site : ISite
             throw new ModelMismatchException($"{setup.Name}: the network takes {model.FeatureCount} features and knows {model.ClassCount} classes, the site's rows have {setup.RowSize} values and {setup.Classes.Count}");
         }
 
-        this.setup = setup;
-this.settings = settings;
-this.model = model;
-        ensemble = new Ensemble(model) { SpecialistRate = settings.SpecialistRate };
-        replay = new ExampleStore(setup.Classes.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0)) { Among = settings.ReplayAmong };
+        _setup = setup;
+_settings = settings;
+_model = model;
+        _ensemble = new Ensemble(model) { SpecialistRate = settings.SpecialistRate };
+        _replay = new ExampleStore(setup.Classes.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0)) { Among = settings.ReplayAmong };
         var lineage = new Lineage(model);
-        twin = UnaidedLearner.Of(model, settings, setup.Seed);
-        demand = new DemandBook(settings, setup.Classes.Count);
-        intake = new Intake(setup, settings, ensemble, replay, lineage, label => !demand.IsOpen(label), clock);
-        refreshes = new RefreshIntake(setup, settings, ensemble, replay, intake.Revoked.Contains, clock);
-        provider = new KnowledgeProvider(setup, settings, ensemble, lineage, clock);
-        watch = new SiteWatch(setup.Classes.Count, settings, trigger ?? new ErrorTrigger(16), replay, demand);
-        models = new ModelIntake(setup, ensemble, watch.Recent, intake.Revoked.Contains, hasTwin: twin is not null);
-        requests = new SiteRequests(setup, settings, ensemble, replay, watch.Recent, demand, intake, refreshes, lineage);
-        training = new SiteTraining(settings, ensemble, replay, demand, setup.Seed);
-        IRemembered[] stored = [replay, provider, intake, demand, .. watch.Stored];
-        snapshot = new SiteSnapshot(setup, lineage, model, stored, training, watch.Recall, twin);
-        this.model.LearningRate = settings.LearningRate;
+        _twin = UnaidedLearner.Of(model, settings, setup.Seed);
+        _demand = new DemandBook(settings, setup.Classes.Count);
+        _intake = new Intake(setup, settings, _ensemble, _replay, lineage, label => !_demand.IsOpen(label), clock);
+        _refreshes = new RefreshIntake(setup, settings, _ensemble, _replay, _intake.Revoked.Contains, clock);
+        _provider = new KnowledgeProvider(setup, settings, _ensemble, lineage, clock);
+        _watch = new SiteWatch(setup.Classes.Count, settings, trigger ?? new ErrorTrigger(16), _replay, _demand);
+        _models = new ModelIntake(setup, _ensemble, _watch.Recent, _intake.Revoked.Contains, hasTwin: _twin is not null);
+        _requests = new SiteRequests(setup, settings, _ensemble, _replay, _watch.Recent, _demand, _intake, _refreshes, lineage);
+        _training = new SiteTraining(settings, _ensemble, _replay, _demand, setup.Seed);
+        IRemembered[] stored = [_replay, _provider, _intake, _demand, .. _watch.Stored];
+        _snapshot = new SiteSnapshot(setup, lineage, model, stored, _training, _watch.Recall, _twin);
+        _model.LearningRate = settings.LearningRate;
     }
 
     /// <summary>The site's name.</summary>
-    public string Name => this.setup.Name;
+    public string Name => _setup.Name;
 
     /// <summary>False while it asks nobody, as before a fleet is there.</summary>
     public bool IsAsking { get; set; } = true;
 
     /// <summary>The additive model.</summary>
-    public Ensemble Ensemble => ensemble;
+    public Ensemble Ensemble => _ensemble;
 
     /// <summary>The share of the helped model in what the site says, in (0, 1]; the rest is said by the learner that it would be without help. 1 while nothing has changed.</summary>
-    public double HelpedShare => twin is null || (demand.IsSettled && ensemble.Stages.Count == 0) ? 1 : twin.HelpedShare;
+    public double HelpedShare => _twin is null || (_demand.IsSettled && _ensemble.Stages.Count == 0) ? 1 : _twin.HelpedShare;
 
     /// <summary>Batches learned.</summary>
     public long Batches { get; private set; }
 
-    private bool MayAsk => IsAsking && settings.Collaborates;
+    private bool MayAsk => IsAsking && _settings.Collaborates;
 
     /// <summary>Predicts, judges, installs, asks and learns: one batch, samples [rows, features] with a label each.</summary>
     public SiteStep Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels)
     {
         Batches++;
         samples = Rows(samples);
-        var classes = this.model.ClassCount;
+        var classes = _model.ClassCount;
         var own = new float[labels.Length * classes];
 var combined = new float[labels.Length * classes];
-        ensemble.Combine(samples, own, combined);
-        twin?.Judge(samples, labels, combined);
-        var (alarm, isBroad) = watch.AddLabelled(samples, labels, combined);
-        List<Verdict> verdicts = [.. intake.Review(own, combined, labels)];
+        _ensemble.Combine(samples, own, combined);
+        _twin?.Judge(samples, labels, combined);
+        var (alarm, isBroad) = _watch.AddLabelled(samples, labels, combined);
+        List<Verdict> verdicts = [.. _intake.Review(own, combined, labels)];
         Store(samples, labels);
-        verdicts.AddRange(intake.Install());
-        models.Install();
-        requests.Follow(verdicts);
-        verdicts.AddRange(refreshes.Install());
-        var retired = intake.Retire();
+        verdicts.AddRange(_intake.Install());
+        _models.Install();
+        _requests.Follow(verdicts);
+        verdicts.AddRange(_refreshes.Install());
+        var retired = _intake.Retire();
         List<int> recalled = [];
-        var asked = MayAsk ? requests.Ask(isBroad, recalled) : [];
+        var asked = MayAsk ? _requests.Ask(isBroad, recalled) : [];
         if (verdicts.Any(verdict => verdict.Refusal is Refusal.Harmful))
         {
-            twin?.Discredit();
+            _twin?.Discredit();
         }
 
         if (recalled.Count > 0 || verdicts.Any(verdict => verdict.IsAccepted))
         {
-            twin?.Credit();
+            _twin?.Credit();
         }
 
-        twin?.Learn(samples.Span, labels, replay);
-        training.Learn(samples, labels, MayAsk);
+        _twin?.Learn(samples.Span, labels, _replay);
+        _training.Learn(samples, labels, MayAsk);
         return new SiteStep(alarm, asked, verdicts) { Retired = retired, Recalled = recalled };
     }
 
     /// <summary>True for a class of which it has had a label.</summary>
-    internal bool Knows(int label) => replay.Seen(label) > 0;
+    internal bool Knows(int label) => _replay.Seen(label) > 0;
 
     /// <summary>How many labelled rows of a class it has had.</summary>
-    internal long RowsOf(int label) => replay.Seen(label);
+    internal long RowsOf(int label) => _replay.Seen(label);
 
     /// <summary>Classes whose packets wait for rows that can test them.</summary>
-    internal IEnumerable<int> Untested => intake.Waiting;
+    internal IEnumerable<int> Untested => _intake.Waiting;
 
     /// <summary>The number of classes of which it has had a label.</summary>
-    internal int KnownClasses => replay.Classes.Count();
+    internal int KnownClasses => _replay.Classes.Count();
 
     /// <summary>Learns stored rows alone, for so many steps.</summary>
-    internal void Repeat(int steps) => training.Repeat(steps);
+    internal void Repeat(int steps) => _training.Repeat(steps);
 
     /// <summary>Helpers whose specialists were of no use here.</summary>
-    internal IEnumerable<string> Tried => demand.AllTried;
+    internal IEnumerable<string> Tried => _demand.AllTried;
 
     /// <summary>Gives a helper another chance.</summary>
-    internal void Forget(string helper) => demand.Forget(helper);
+    internal void Forget(string helper) => _demand.Forget(helper);
 
     /// <summary>A request of this site for classes.</summary>
     internal KnowledgeRequest Request(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>
-        requests.For(classes, excluded);
+        _requests.For(classes, excluded);
 
     /// <summary>Watches a batch without labels, samples [rows, features]. Where predictions are spread as they never were, it asks for the classes of which it has next to no row; what comes waits in the shadow until labels arrive.</summary>
     public SiteStep Observe(ReadOnlyMemory<float> samples)
     {
-        var alarm = watch.AddUnlabelled(Predict(samples));
-        return new SiteStep(alarm, alarm && MayAsk ? requests.AskUnseen() : [], []);
+        var alarm = _watch.AddUnlabelled(Predict(samples));
+        return new SiteStep(alarm, alarm && MayAsk ? _requests.AskUnseen() : [], []);
     }
 
     /// <summary>Logits [rows, classes] of samples [rows, features]: of the helped model, and of the learner without help beside it.</summary>
     public float[] Predict(ReadOnlyMemory<float> samples)
     {
         var rows = Rows(samples);
-        var logits = ensemble.Combined(rows);
+        var logits = _ensemble.Combined(rows);
         if (HelpedShare < 1)
         {
-            twin?.Join(rows, logits);
+            _twin?.Join(rows, logits);
         }
 
         return logits;
@@ -162,13 +162,13 @@ var combined = new float[labels.Length * classes];
         switch (PacketReader.Read(packet))
         {
             case { Model: { } model }:
-                models.Deliver(model);
+                _models.Deliver(model);
                 break;
             case { Refresh: { } refresh }:
-                refreshes.Deliver(refresh, helper, PacketWriter.ContentHash(packet));
+                _refreshes.Deliver(refresh, helper, PacketWriter.ContentHash(packet));
                 break;
             default:
-                intake.Deliver(packet, helper);
+                _intake.Deliver(packet, helper);
                 break;
         }
     }
@@ -176,68 +176,68 @@ var combined = new float[labels.Length * classes];
     /// <summary>Nobody can help with a class now: the site goes on alone.</summary>
     public void Decline(ulong labelId)
     {
-        if (Array.IndexOf(setup.LabelIds, labelId) is var label and >= 0)
+        if (Array.IndexOf(_setup.LabelIds, labelId) is var label and >= 0)
         {
-            demand.GiveUp(label);
+            _demand.GiveUp(label);
         }
     }
 
     /// <summary>What <paramref name="helper"/> sent for a class is of no use: the next helper is asked at once.</summary>
     public void Pass(ulong labelId, string helper)
     {
-        if (Array.IndexOf(setup.LabelIds, labelId) is var label and >= 0)
+        if (Array.IndexOf(_setup.LabelIds, labelId) is var label and >= 0)
         {
-            demand.Retry(label, helper);
+            _demand.Retry(label, helper);
         }
     }
 
     /// <summary>True where something that came from <paramref name="helper"/> goes back to a model.</summary>
-    public bool Descends(ulong modelHash, string helper) => intake.Descends(modelHash, helper);
+    public bool Descends(ulong modelHash, string helper) => _intake.Descends(modelHash, helper);
 
     /// <summary>Removes what was cut from a model, whoever passed it on, and takes no more of it.</summary>
     public void Revoke(ulong modelHash)
     {
-        intake.Revoke(modelHash);
-        provider.Revoke(modelHash);
+        _intake.Revoke(modelHash);
+        _provider.Revoke(modelHash);
     }
 
     /// <summary>Models that are no longer believed.</summary>
-    public IReadOnlyCollection<ulong> Revoked => intake.Revoked;
+    public IReadOnlyCollection<ulong> Revoked => _intake.Revoked;
 
     /// <summary>What this site can send for a request; null where it knows too little.</summary>
-    public byte[]? Help(KnowledgeRequest request) => provider.Answer(request);
+    public byte[]? Help(KnowledgeRequest request) => _provider.Answer(request);
 
     /// <summary>What this site tells the directory.</summary>
-    public SiteRecord Record() => provider.Record(Batches, label => replay.Seen(label), label => watch.Recall[label]);
+    public SiteRecord Record() => _provider.Record(Batches, label => _replay.Seen(label), label => _watch.Recall[label]);
 
-    IEnumerable<(int Label, PacketOrigin Origin)> ITarget.Specialists => ensemble.Stages.Select(stage => (stage.Label, stage.Origin));
+    IEnumerable<(int Label, PacketOrigin Origin)> ITarget.Specialists => _ensemble.Stages.Select(stage => (stage.Label, stage.Origin));
 
     SiteStep ISite.Learn(Batch batch) => Learn(batch.Samples, batch.Labels.Span);
 
-    SiteScore ISite.Score(TestRows rows) => new(rows.Accuracy(Predict(rows.Samples), this.model.ClassCount), null);
+    SiteScore ISite.Score(TestRows rows) => new(rows.Accuracy(Predict(rows.Samples), _model.ClassCount), null);
 
-    void IRemembered.Write(SnapshotWriter writer) => snapshot.Write(writer, Batches);
+    void IRemembered.Write(SnapshotWriter writer) => _snapshot.Write(writer, Batches);
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        Batches = snapshot.Read(reader);
-        foreach (var hash in intake.Revoked)
+        Batches = _snapshot.Read(reader);
+        foreach (var hash in _intake.Revoked)
         {
-            provider.Revoke(hash);
+            _provider.Revoke(hash);
         }
     }
 
-    private ReadOnlyMemory<float> Rows(ReadOnlyMemory<float> samples) => this.setup.Backbone?.Apply(samples) ?? samples;
+    private ReadOnlyMemory<float> Rows(ReadOnlyMemory<float> samples) => _setup.Backbone?.Apply(samples) ?? samples;
 
     private void Store(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels)
     {
-        var width = this.model.FeatureCount;
+        var width = _model.FeatureCount;
         for (var row = 0; row < labels.Length; row++)
         {
-            replay.Add(samples.Span.Slice(row * width, width), labels[row]);
-            provider.Add(samples.Span.Slice(row * width, width), labels[row]);
+            _replay.Add(samples.Span.Slice(row * width, width), labels[row]);
+            _provider.Add(samples.Span.Slice(row * width, width), labels[row]);
         }
 
-        intake.Count(labels);
+        _intake.Count(labels);
     }
 }

@@ -23,20 +23,20 @@ internal sealed class UnaidedLearner : IRemembered
     // A specialist that has just passed the gate is believed before it could earn it, in nats.
     private const double Head = 15;
     private const double MostWeight = 3;
-    private readonly DenseNetwork network;
-    private readonly Ensemble alone;
-    private readonly CanoeSettings settings;
-    private readonly PortableRandom random;
-    private readonly double[] seen;
-    private double lead;
+    private readonly DenseNetwork _network;
+    private readonly Ensemble _alone;
+    private readonly CanoeSettings _settings;
+    private readonly PortableRandom _random;
+    private readonly double[] _seen;
+    private double _lead;
 
     private UnaidedLearner(DenseNetwork network, CanoeSettings settings, ulong seed)
     {
-        this.network = network;
-this.settings = settings;
-        alone = new Ensemble(network);
-        random = new PortableRandom(seed, 1);
-        seen = new double[network.ClassCount];
+        _network = network;
+_settings = settings;
+        _alone = new Ensemble(network);
+        _random = new PortableRandom(seed, 1);
+        _seen = new double[network.ClassCount];
     }
 
     /// <summary>The twin of a network that has not learned here yet; null where none is wanted, or the network is no chain of dense layers.</summary>
@@ -57,10 +57,10 @@ this.settings = settings;
     }
 
     /// <summary>Begins anew from these parameters.</summary>
-    public void Begin(ReadOnlySpan<float> parameters) => network.Load(parameters);
+    public void Begin(ReadOnlySpan<float> parameters) => _network.Load(parameters);
 
     /// <summary>The share of the helped model in what the site says, in (0, 1).</summary>
-    public double HelpedShare => 1 / (1 + Math.Exp(-Temper * lead));
+    public double HelpedShare => 1 / (1 + Math.Exp(-Temper * _lead));
 
     /// <summary>Compares both on a batch that neither has learned. Every class counts alike, as in macro accuracy, a rare one up to three times.</summary>
     /// <param name="samples">[rows, features].</param>
@@ -68,48 +68,48 @@ this.settings = settings;
     /// <param name="combined">Logits of the helped model, [rows, classes].</param>
     public void Judge(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, ReadOnlySpan<float> combined)
     {
-        var classes = network.ClassCount;
+        var classes = _network.ClassCount;
         var own = new float[labels.Length * classes];
-        network.Forward(samples, own);
+        _network.Forward(samples, own);
         for (var label = 0; label < classes; label++)
         {
-            seen[label] = (Forgetting * seen[label]) + labels.Count(label);
+            _seen[label] = (Forgetting * _seen[label]) + labels.Count(label);
         }
 
-        var share = seen.Sum() / Math.Max(1, seen.Count(rows => rows > 0.05)); // One row is forgotten after thirty batches.
-        lead *= Forgetting;
+        var share = _seen.Sum() / Math.Max(1, _seen.Count(rows => rows > 0.05)); // One row is forgotten after thirty batches.
+        _lead *= Forgetting;
         for (var row = 0; row < labels.Length; row++)
         {
             var label = labels[row];
 var logits = row * classes;
             var gain = Logits.LogLikelihood(combined.Slice(logits, classes), label) - Logits.LogLikelihood(own.AsSpan(logits, classes), label);
-            lead += Math.Min(MostWeight, share / seen[label]) * gain;
+            _lead += Math.Min(MostWeight, share / _seen[label]) * gain;
         }
     }
 
     /// <summary>Help has just passed the gate, or come back.</summary>
-    public void Credit() => lead = Math.Max(lead, Head);
+    public void Credit() => _lead = Math.Max(_lead, Head);
 
     /// <summary>Help that was in use has been evicted.</summary>
-    public void Discredit() => lead = Math.Min(lead, -Head);
+    public void Discredit() => _lead = Math.Min(_lead, -Head);
 
     /// <summary>Learns a batch with as many replayed rows as the site.</summary>
     public void Learn(ReadOnlySpan<float> samples, ReadOnlySpan<int> labels, ExampleStore replay)
     {
-        var rows = new float[samples.Length + (this.settings.ReplayedRows * network.FeatureCount)];
-        var all = new int[labels.Length + this.settings.ReplayedRows];
+        var rows = new float[samples.Length + (_settings.ReplayedRows * _network.FeatureCount)];
+        var all = new int[labels.Length + _settings.ReplayedRows];
         samples.CopyTo(rows);
         labels.CopyTo(all);
-        replay.Draw(this.settings.ReplayedRows, random, rows.AsSpan(samples.Length), all.AsSpan(labels.Length));
-        alone.Learn(rows, all, FrozenSet<int>.Empty);
+        replay.Draw(_settings.ReplayedRows, _random, rows.AsSpan(samples.Length), all.AsSpan(labels.Length));
+        _alone.Learn(rows, all, FrozenSet<int>.Empty);
     }
 
     /// <summary>Makes of the helped model's logits [rows, classes] the logarithm of what both say together.</summary>
     public void Join(ReadOnlyMemory<float> samples, Span<float> combined)
     {
-        var classes = network.ClassCount;
+        var classes = _network.ClassCount;
         var own = new float[combined.Length];
-        network.Forward(samples, own);
+        _network.Forward(samples, own);
         var helped = (float)HelpedShare;
         for (var i = 0; i < combined.Length; i += classes)
         {
@@ -135,22 +135,22 @@ var logits = row * classes;
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        ((IRemembered)network).Write(writer);
-        writer.Random(random);
-        writer.Items(seen, writer.Number);
-        writer.Number(lead);
+        ((IRemembered)_network).Write(writer);
+        writer.Random(_random);
+        writer.Items(_seen, writer.Number);
+        writer.Number(_lead);
     }
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        ((IRemembered)network).Read(reader);
-        reader.Random(random);
+        ((IRemembered)_network).Read(reader);
+        reader.Random(_random);
         foreach (var (label, rows) in reader.Items(reader.Number).Index())
         {
-            SnapshotReader.Require(label < seen.Length, "it has other classes");
-            seen[label] = rows;
+            SnapshotReader.Require(label < _seen.Length, "it has other classes");
+            _seen[label] = rows;
         }
 
-        lead = reader.Number();
+        _lead = reader.Number();
     }
 }

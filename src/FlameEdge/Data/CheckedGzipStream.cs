@@ -10,8 +10,8 @@ namespace FlameEdge.Data;
 internal sealed class CheckedGzipStream : ForwardStream
 {
     private const int LeastBytes = 18; // Header and trailer.
-    private static readonly byte[] Mark = "the end of a whole gzip file"u8.ToArray();
-    private static readonly byte[] PackedMark = Pack(Mark);
+    private static readonly byte[] s_mark = "the end of a whole gzip file"u8.ToArray();
+    private static readonly byte[] s_packedMark = Pack(s_mark);
 
     private readonly GZipStream _unpacked;
     private readonly byte[] _buffer = new byte[32 << 10];
@@ -28,27 +28,27 @@ internal sealed class CheckedGzipStream : ForwardStream
         }
 
         file.Seek(0, SeekOrigin.Begin);
-        _unpacked = new GZipStream(new FollowedStream(file, PackedMark), CompressionMode.Decompress);
+        _unpacked = new GZipStream(new FollowedStream(file, s_packedMark), CompressionMode.Decompress);
     }
 
     /// <inheritdoc/>
     public override int Read(Span<byte> buffer)
     {
         // What may be the mark is held back.
-        while (_end - _start <= Mark.Length)
+        while (_end - _start <= s_mark.Length)
         {
             _buffer.AsSpan(_start, _end - _start).CopyTo(_buffer);
             (_start, _end) = (0, _end - _start);
             var read = _unpacked.Read(_buffer, _end, _buffer.Length - _end);
             if (read == 0)
             {
-                return _buffer.AsSpan(0, _end).SequenceEqual(Mark) ? 0 : throw new InvalidDataException("The file ends within its data, or other data follows.");
+                return _buffer.AsSpan(0, _end).SequenceEqual(s_mark) ? 0 : throw new InvalidDataException("The file ends within its data, or other data follows.");
             }
 
             _end += read;
         }
 
-        var length = Math.Min(buffer.Length, _end - _start - Mark.Length);
+        var length = Math.Min(buffer.Length, _end - _start - s_mark.Length);
         _buffer.AsSpan(_start, length).CopyTo(buffer);
         _start += length;
         return length;

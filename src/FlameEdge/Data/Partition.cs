@@ -9,7 +9,7 @@ namespace FlameEdge.Data;
 /// <remarks>A part is computed from the whole cut, so that devices that each load their own part agree without talking.</remarks>
 internal static class Partition
 {
-    private static readonly string[] Kinds = ["iid", "blocks", "modulo", "shards", "dirichlet", "column"];
+    private static readonly string[] s_kinds = ["iid", "blocks", "modulo", "shards", "dirichlet", "column"];
 
     /// <summary>The rows of one part, in the order in which the part has them.</summary>
     /// <exception cref="DatasetException">A setting is out of range, or the part is empty.</exception>
@@ -37,9 +37,9 @@ internal static class Partition
 
     private static void Check(PartSpec part, RowTable table)
     {
-        if (!Kinds.Contains(part.Kind))
+        if (!s_kinds.Contains(part.Kind))
         {
-            throw new DatasetException($"there is no partition '{FaultText.Short(part.Kind)}'{FaultText.Hint(part.Kind, Kinds)}");
+            throw new DatasetException($"there is no partition '{FaultText.Short(part.Kind)}'{FaultText.Hint(part.Kind, s_kinds)}");
         }
 
         if (part.Kind == "column")

@@ -6,18 +6,18 @@ namespace FlameEdge.Diagnostics;
 /// <summary>Reports whether a controller has its broker, until it is disposed.</summary>
 internal sealed class BrokerMetrics : IDisposable
 {
-    private static ImmutableList<BrokerMetrics> controllers = [];
+    private static ImmutableList<BrokerMetrics> s_controllers = [];
 
     static BrokerMetrics() => FlameEdgeMeter.Meter.CreateObservableGauge(
         "flameedge.broker.connected", Measure, "{connection}", "1 while the controller is connected to its broker, else 0.");
 
-    public BrokerMetrics() => ImmutableInterlocked.Update(ref controllers, static (all, one) => all.Add(one), this);
+    public BrokerMetrics() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Add(one), this);
 
     /// <summary>Called on any thread.</summary>
     public Func<bool> IsConnected { get; set; } = static () => false;
 
-    public void Dispose() => ImmutableInterlocked.Update(ref controllers, static (all, one) => all.Remove(one), this);
+    public void Dispose() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Remove(one), this);
 
     private static IEnumerable<Measurement<int>> Measure() =>
-        controllers is { IsEmpty: false } all ? [new(all.TrueForAll(static one => one.IsConnected()) ? 1 : 0)] : [];
+        s_controllers is { IsEmpty: false } all ? [new(all.TrueForAll(static one => one.IsConnected()) ? 1 : 0)] : [];
 }

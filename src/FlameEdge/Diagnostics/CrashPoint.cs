@@ -8,20 +8,20 @@ namespace FlameEdge.Diagnostics;
 /// </summary>
 public static class CrashPoint
 {
-    private static readonly string? Armed = Environment.GetEnvironmentVariable("FLAMEEDGE_CRASH_AT");
-    private static int reached;
+    private static readonly string? s_armed = Environment.GetEnvironmentVariable("FLAMEEDGE_CRASH_AT");
+    private static int s_reached;
 
     /// <summary>Kills this process with SIGKILL where <paramref name="label"/> is armed and its turn has come.</summary>
     public static void Reach(string label)
     {
-        if (Armed is null)
+        if (s_armed is null)
         {
             return;
         }
 
-        var colon = Armed.LastIndexOf(':');
-        var (name, turn) = colon < 0 ? (Armed, 1) : (Armed[..colon], int.Parse(Armed.AsSpan(colon + 1)));
-        if (name == label && Interlocked.Increment(ref reached) == turn)
+        var colon = s_armed.LastIndexOf(':');
+        var (name, turn) = colon < 0 ? (s_armed, 1) : (s_armed[..colon], int.Parse(s_armed.AsSpan(colon + 1)));
+        if (name == label && Interlocked.Increment(ref s_reached) == turn)
         {
             Process.GetCurrentProcess().Kill();
             new ManualResetEventSlim().Wait();

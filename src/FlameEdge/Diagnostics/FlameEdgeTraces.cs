@@ -9,7 +9,7 @@ internal static class FlameEdgeTraces
     /// <summary>The name to listen to.</summary>
     public const string Name = "FlameEdge";
 
-    private static readonly ActivitySource Source = new(Name);
+    private static readonly ActivitySource s_source = new(Name);
 
     /// <summary>Begins a round. Its <see cref="Activity.Id"/> travels with the model; dispose it when the round is on disk.</summary>
     public static Activity? Round(string job, int round) => Begin("round", null, job, null, round);
@@ -24,7 +24,7 @@ internal static class FlameEdgeTraces
 
     private static Activity? Begin(string name, string? parent, string job, string? worker, int round)
     {
-        if (!Source.HasListeners())
+        if (!s_source.HasListeners())
         {
             return null;
         }
@@ -37,6 +37,6 @@ internal static class FlameEdgeTraces
 
         // At its start, so that a sampler can choose by them.
         KeyValuePair<string, object?>[] tags = [new(FlameEdgeMeter.Job, job), new("flameedge.round", round), .. worker is null ? [] : (IEnumerable<KeyValuePair<string, object?>>)[new("flameedge.worker.name", worker)]];
-        return Source.StartActivity(ActivityKind.Internal, context, tags, name: name);
+        return s_source.StartActivity(ActivityKind.Internal, context, tags, name: name);
     }
 }

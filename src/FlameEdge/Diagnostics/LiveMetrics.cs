@@ -6,25 +6,25 @@ namespace FlameEdge.Diagnostics;
 /// <summary>The metrics of live data. Monitors record them where they run; a controller records those of agents in other processes, as these report them.</summary>
 internal static class LiveMetrics
 {
-    private static readonly Counter<long> Windows = FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.live.windows", "{window}", "Windows of live data that monitors have looked at.");
-    private static readonly ConcurrentDictionary<string, Func<IEnumerable<KeyValuePair<string, int>>?>> Here = new(StringComparer.Ordinal);
+    private static readonly Counter<long> s_windows = FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.live.windows", "{window}", "Windows of live data that monitors have looked at.");
+    private static readonly ConcurrentDictionary<string, Func<IEnumerable<KeyValuePair<string, int>>?>> s_here = new(StringComparer.Ordinal);
 
     /// <summary>Watched devices by condition.</summary>
     public static readonly ProcessFigures Devices = new(
         "flameedge.live.devices", "flameedge.live.device.count", "{device}", "Watched devices, by their condition.",
-        "flameedge.device.condition", static () => Here.Values.SelectMany(static agent => agent() ?? []));
+        "flameedge.device.condition", static () => s_here.Values.SelectMany(static agent => agent() ?? []));
 
     /// <summary>The monitors of this agent run in this process from now on.</summary>
     /// <param name="agent">The agent.</param>
     /// <param name="devices">Counts its devices by condition, on any thread; null for none.</param>
-    public static void Watch(string agent, Func<IEnumerable<KeyValuePair<string, int>>?> devices) => Here[agent] = devices;
+    public static void Watch(string agent, Func<IEnumerable<KeyValuePair<string, int>>?> devices) => s_here[agent] = devices;
 
     /// <summary>The monitors of this agent have ended.</summary>
-    public static void Unwatch(string agent) => Here.TryRemove(agent, out _);
+    public static void Unwatch(string agent) => s_here.TryRemove(agent, out _);
 
     /// <summary>True where the monitors of this agent run in this process: nobody else may count for them.</summary>
-    public static bool IsHere(string agent) => Here.ContainsKey(agent);
+    public static bool IsHere(string agent) => s_here.ContainsKey(agent);
 
     /// <summary>Counts windows of a dataset.</summary>
-    public static void AddWindows(string dataset, long count) => Windows.Add(count, new KeyValuePair<string, object?>(FlameEdgeMeter.Dataset, dataset));
+    public static void AddWindows(string dataset, long count) => s_windows.Add(count, new KeyValuePair<string, object?>(FlameEdgeMeter.Dataset, dataset));
 }

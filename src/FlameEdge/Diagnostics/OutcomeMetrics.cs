@@ -5,19 +5,19 @@ namespace FlameEdge.Diagnostics;
 /// <summary>The metrics of rounds. The top aggregator records them, and a controller those of agents in other processes.</summary>
 internal static class OutcomeMetrics
 {
-    private static readonly Histogram<double> Duration =
+    private static readonly Histogram<double> s_duration =
         FlameEdgeMeter.Meter.CreateHistogram("flameedge.round.duration", "s", "Duration of rounds.", tags: null, FlameEdgeMeter.Seconds);
 
-    private static readonly Gauge<double> Accuracy =
+    private static readonly Gauge<double> s_accuracy =
         FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.accuracy", "1", "Accuracy of the newest model, from 0 to 1.");
 
-    private static readonly Gauge<double> Loss =
+    private static readonly Gauge<double> s_loss =
         FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.job.loss", "{loss}", "Loss of the newest model on the rows that score it.");
 
-    private static readonly Gauge<double> ReleasedLoss =
+    private static readonly Gauge<double> s_releasedLoss =
         FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.loss", "1", "The same as flameedge.job.loss.");
 
-    private static readonly Counter<long> Updates =
+    private static readonly Counter<long> s_updates =
         FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.updates", "{update}", "What became of the workers' updates.");
 
     /// <summary>Records the end of a round.</summary>
@@ -27,10 +27,10 @@ internal static class OutcomeMetrics
     /// <param name="verdicts">Number of updates by verdict; read only while a program listens.</param>
     public static void AddRound(string job, double seconds, bool isCompleted, IEnumerable<KeyValuePair<string, int>> verdicts)
     {
-        Duration.Record(seconds, TagOf(job), new("flameedge.round.outcome", isCompleted ? "completed" : "no-quorum"));
-        foreach (var (verdict, count) in Updates.Enabled ? verdicts : [])
+        s_duration.Record(seconds, TagOf(job), new("flameedge.round.outcome", isCompleted ? "completed" : "no-quorum"));
+        foreach (var (verdict, count) in s_updates.Enabled ? verdicts : [])
         {
-            Updates.Add(count, TagOf(job), new("flameedge.update.verdict", verdict));
+            s_updates.Add(count, TagOf(job), new("flameedge.update.verdict", verdict));
         }
     }
 
@@ -39,13 +39,13 @@ internal static class OutcomeMetrics
     {
         if (accuracy is >= 0 and <= 1)
         {
-            Accuracy.Record(accuracy.Value, TagOf(job));
+            s_accuracy.Record(accuracy.Value, TagOf(job));
         }
 
         if (loss is { } value && double.IsFinite(value))
         {
-            Loss.Record(value, TagOf(job));
-            ReleasedLoss.Record(value, TagOf(job));
+            s_loss.Record(value, TagOf(job));
+            s_releasedLoss.Record(value, TagOf(job));
         }
     }
 

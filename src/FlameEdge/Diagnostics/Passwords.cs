@@ -7,9 +7,9 @@ namespace FlameEdge.Diagnostics;
 public static class Passwords
 {
     // The next address of a broker list ends a word too.
-    private static readonly string[] Ends = [" ", "\t", "\r", "\n", ",mqtt://", ",mqtts://", ",ws://", ",wss://"];
-    private static readonly SearchValues<string> EndsOfWord = SearchValues.Create(Ends, StringComparison.Ordinal);
-    private static readonly SearchValues<string> EndsOfQuote = SearchValues.Create([.. Ends, "'", "\""], StringComparison.Ordinal);
+    private static readonly string[] s_ends = [" ", "\t", "\r", "\n", ",mqtt://", ",mqtts://", ",ws://", ",wss://"];
+    private static readonly SearchValues<string> s_endsOfWord = SearchValues.Create(s_ends, StringComparison.Ordinal);
+    private static readonly SearchValues<string> s_endsOfQuote = SearchValues.Create([.. s_ends, "'", "\""], StringComparison.Ordinal);
 
     /// <summary>The text with <c>***</c> in place of the password of each address in it: <c>mqtt://user:***@host</c>, <c>user:***@host</c>.</summary>
     public static string Hide(string text)
@@ -37,7 +37,7 @@ public static class Passwords
             else
             {
                 // No colon of this word begins a password.
-                colon += Until(rest, EndsOfWord).Length;
+                colon += Until(rest, s_endsOfWord).Length;
             }
         }
 
@@ -59,7 +59,7 @@ public static class Passwords
 
     /// <summary>Where the last <c>@</c> of the address stands; below 0 for none. Quotes end it, unless they belong to the password.</summary>
     private static int EndOfPassword(ReadOnlySpan<char> rest) =>
-        Until(rest, EndsOfQuote).LastIndexOf('@') is var at and >= 0 ? at : Until(rest, EndsOfWord).LastIndexOf('@');
+        Until(rest, s_endsOfQuote).LastIndexOf('@') is var at and >= 0 ? at : Until(rest, s_endsOfWord).LastIndexOf('@');
 
     private static ReadOnlySpan<char> Until(ReadOnlySpan<char> text, SearchValues<string> ends) =>
         text.IndexOfAny(ends) is var end and >= 0 ? text[..end] : text;

@@ -6,8 +6,8 @@ namespace FlameEdge.Diagnostics;
 /// <summary>An up-down counter for counts that several objects of a process keep: they are read only when somebody asks, and counts of the same name are added up.</summary>
 internal sealed class ProcessFigures
 {
-    private readonly string tag;
-    private ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> sources;
+    private readonly string _tag;
+    private ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> _sources;
 
     /// <param name="name">Name of the instrument.</param>
     /// <param name="releasedName">A second name for the same figures.</param>
@@ -19,8 +19,8 @@ internal sealed class ProcessFigures
         string name, string releasedName, string unit, string description, string tag,
         params ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> first)
     {
-        this.tag = tag;
-sources = first;
+        _tag = tag;
+_sources = first;
         Instruments =
         [
             FlameEdgeMeter.Meter.CreateObservableUpDownCounter(name, Measure, unit, description),
@@ -32,10 +32,10 @@ sources = first;
     public IReadOnlyList<Instrument> Instruments { get; }
 
     /// <summary>Adds what an object counts. It is asked on any thread.</summary>
-    public void Add(Func<IEnumerable<KeyValuePair<string, int>>> source) => ImmutableInterlocked.Update(ref sources, static (all, one) => all.Add(one), source);
+    public void Add(Func<IEnumerable<KeyValuePair<string, int>>> source) => ImmutableInterlocked.Update(ref _sources, static (all, one) => all.Add(one), source);
 
-    private IEnumerable<Measurement<int>> Measure() => sources
+    private IEnumerable<Measurement<int>> Measure() => _sources
         .SelectMany(static source => source())
         .GroupBy(static count => count.Key, static count => count.Value, StringComparer.Ordinal)
-        .Select(counts => new Measurement<int>(counts.Sum(), new KeyValuePair<string, object?>(tag, counts.Key)));
+        .Select(counts => new Measurement<int>(counts.Sum(), new KeyValuePair<string, object?>(_tag, counts.Key)));
 }

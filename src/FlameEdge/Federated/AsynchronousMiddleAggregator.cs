@@ -24,10 +24,10 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
 
     // A model older than that is nobody's any more, even where no bound is set.
     private const int RememberedBases = 1000;
-    private BufferSettings? settings;
-    private BufferedCollector? collector;
-    private FedBuff? buffer;
-    private string run = string.Empty;
+    private BufferSettings? _settings;
+    private BufferedCollector? _collector;
+    private FedBuff? _buffer;
+    private string _run = string.Empty;
 
     private protected override int HearerCount => Inbox.Present.Count;
 
@@ -44,22 +44,22 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
     {
         // Aggregators that share a group share its trainers.
         var equals = Context.Plan.Members(Lower.Endpoint.Channel, Lower.Endpoint.Group, Context.Worker.Role).Count;
-        settings = BufferSettings.Of(Context.Role, (Cohort.Count + equals - 1) / Math.Max(1, equals));
-        collector = new BufferedCollector(Context, Inbox, settings, cancellationToken);
+        _settings = BufferSettings.Of(Context.Role, (Cohort.Count + equals - 1) / Math.Max(1, equals));
+        _collector = new BufferedCollector(Context, Inbox, _settings, cancellationToken);
     }
 
-    private protected override ValueTask CloseAsync() => collector?.DisposeAsync() ?? ValueTask.CompletedTask;
+    private protected override ValueTask CloseAsync() => _collector?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     // One worker is enough to begin with.
     private protected override async Task<long> GatherGroupAsync(CancellationToken cancellationToken)
     {
-        await collector!.JoinAsync(cancellationToken);
+        await _collector!.JoinAsync(cancellationToken);
         await Lower.JoinAsync(new PeerCard(0), cancellationToken);
         await Inbox.WaitForAnyAsync(Rounds.Patience, cancellationToken);
         return Inbox.Present.Values.Sum(peer => peer.Card.Samples);
     }
 
-    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => collector!.OpenAsync(cancellationToken);
+    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => _collector!.OpenAsync(cancellationToken);
 
     private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(ModelRequest request, CancellationToken cancellationToken)
     {
@@ -68,31 +68,31 @@ var head = request.Head;
         var layout = Reader.LayoutOf(head, request.Arrived.Message.Body) ?? throw new PayloadException("a whole model was sent in place of a change"); // Such a codec is refused above.
         await BeginAsync(head, round, layout, cancellationToken);
         var terms = new RoundTerms(head.Run, round, head.Base, head.Step, head.Ticket, head.Plan) { Traceparent = head.Traceparent };
-        var collected = await collector!.CollectAsync(terms, HandDown(request, layout), buffer!, layout, Cohort, Feed.Superseded, cancellationToken);
+        var collected = await _collector!.CollectAsync(terms, HandDown(request, layout), _buffer!, layout, Cohort, Feed.Superseded, cancellationToken);
         return await KeepAsync(request, collected, layout, cancellationToken);
     }
 
     // What workers below may still start from is written down before they have it: after a crash their updates are known.
     private async Task BeginAsync(ModelHead head, int round, ParameterLayout layout, CancellationToken cancellationToken)
     {
-        if (run != head.Run)
+        if (_run != head.Run)
         {
-            run = head.Run;
-buffer = null;
+            _run = head.Run;
+_buffer = null;
             var stored = await Context.State.ReadAsync(Collection, Context.Worker.Id.Value, cancellationToken) is { } json ? FederatedJson.Read(json, FederatedJson.Default.MiddleAggregatorState) : null;
-            collector!.Restart(stored?.Run == run ? stored : new() { Run = run });
+            _collector!.Restart(stored?.Run == _run ? stored : new() { Run = _run });
         }
 
         // Here nobody has the model's library: which of its values are running statistics is not known, and the factor weighs these too.
-        if (buffer is null)
+        if (_buffer is null)
         {
             var plain = ParameterLayout.Of([("values", [layout.Length], ParameterKind.Trainable)]);
-            buffer = new FedBuff(plain, new FedAvg(plain, 1), settings!.Goal, settings.MaxStaleness);
+            _buffer = new FedBuff(plain, new FedAvg(plain, 1), _settings!.Goal, _settings.MaxStaleness);
         }
 
-        buffer.Restore(round - 1, buffer.Count);
-        collector!.Intake.Know(round, head.Base);
-        await Context.State.CommitAsync([Change(collector.Intake.Consumed)], cancellationToken);
+        _buffer.Restore(round - 1, _buffer.Count);
+        _collector!.Intake.Know(round, head.Base);
+        await Context.State.CommitAsync([Change(_collector.Intake.Consumed)], cancellationToken);
     }
 
     // What came is handed on as it is where both tiers write alike.
@@ -113,7 +113,7 @@ var below = Context.DownCodecOf(Lower);
 
     private async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(ModelRequest request, CollectedRound collected, ParameterLayout layout, CancellationToken cancellationToken)
     {
-        var isFull = buffer!.Count == settings!.Goal;
+        var isFull = _buffer!.Count == _settings!.Goal;
         var verdicts = collected.Verdicts(Inbox.Present.Keys.ToHashSet(), Rounds.Deadline).Where(verdict => verdict.Verdict != Verdict.NotSelected).ToList();
         var head = new UpdateHead
         {
@@ -135,9 +135,9 @@ var below = Context.DownCodecOf(Lower);
         }
 
         var change = new ParameterSet(layout);
-        buffer.Step(change.Values);
-        collector!.Intake.Consume();
-        StateChange[] also = [.. collector.Intake.Forget(collected), Change(collector.Intake.Consumed)];
+        _buffer.Step(change.Values);
+        _collector!.Intake.Consume();
+        StateChange[] also = [.. _collector.Intake.Forget(collected), Change(_collector.Intake.Consumed)];
         var kept = await Writer.KeepAsync(collected.Terms.Round, head, change, verdicts, also, cancellationToken);
         CrashPoint.Reach("middle-kept");
         return kept;
@@ -145,9 +145,9 @@ var below = Context.DownCodecOf(Lower);
 
     private StateChange Change(IReadOnlyDictionary<string, long> consumed)
     {
-        var remembered = Math.Min(settings!.MaxStaleness ?? RememberedBases, RememberedBases) + 1;
-        var bases = collector!.Intake.Bases.OrderByDescending(known => known.Key).Take(remembered).ToDictionary();
-        var state = new MiddleAggregatorState { Run = run, Taken = consumed.ToDictionary(StringComparer.Ordinal), Bases = bases };
+        var remembered = Math.Min(_settings!.MaxStaleness ?? RememberedBases, RememberedBases) + 1;
+        var bases = _collector!.Intake.Bases.OrderByDescending(known => known.Key).Take(remembered).ToDictionary();
+        var state = new MiddleAggregatorState { Run = _run, Taken = consumed.ToDictionary(StringComparer.Ordinal), Bases = bases };
         return new(Collection, Context.Worker.Id.Value, FederatedJson.Write(state, FederatedJson.Default.MiddleAggregatorState));
     }
 }

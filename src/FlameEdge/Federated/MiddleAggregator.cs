@@ -19,11 +19,11 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
 {
     // What is left of the upper deadline after this share is for the way up.
     private const double ShareOfDeadline = 0.8;
-    private RoundCollector? collector;
-    private IRoundCollector? rounds;
-    private IReadOnlyList<WorkerId> cohort = [];
+    private RoundCollector? _collector;
+    private IRoundCollector? _rounds;
+    private IReadOnlyList<WorkerId> _cohort = [];
 
-    private protected override int HearerCount => cohort.Count;
+    private protected override int HearerCount => _cohort.Count;
 
     // A robust rule may need more than the job's quorum.
     private int QuorumOf(CollectedRound collected) => Math.Max(MinimumAfter(collected.Hostile), Rounds.QuorumOf(collected.Expected));
@@ -32,30 +32,30 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
 
     private protected override void Open(CancellationToken cancellationToken)
     {
-        collector = new RoundCollector(Context, Inbox);
-        rounds = Features.CollectorOf(Context, Inbox, collector);
-        cohort = collector.Members.All;
+        _collector = new RoundCollector(Context, Inbox);
+        _rounds = Features.CollectorOf(Context, Inbox, _collector);
+        _cohort = _collector.Members.All;
     }
 
-    private protected override ValueTask CloseAsync() => collector?.DisposeAsync() ?? ValueTask.CompletedTask;
+    private protected override ValueTask CloseAsync() => _collector?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     private protected override async Task<long> GatherGroupAsync(CancellationToken cancellationToken)
     {
         await Lower.JoinAsync(new PeerCard(0), cancellationToken);
-        await collector!.WaitForCohortAsync(Rounds.Gathering, Rounds.Patience, cancellationToken);
-        return collector.Members.Samples.Values.Sum();
+        await _collector!.WaitForCohortAsync(Rounds.Gathering, Rounds.Patience, cancellationToken);
+        return _collector.Members.Samples.Values.Sum();
     }
 
-    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => collector!.OpenAsync(cancellationToken);
+    private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => _collector!.OpenAsync(cancellationToken);
 
-    private protected override void Hear(int round, VerdictHead verdict) => collector!.PassOn(round, verdict);
+    private protected override void Hear(int round, VerdictHead verdict) => _collector!.PassOn(round, verdict);
 
     private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(ModelRequest request, CancellationToken cancellationToken)
     {
         var round = request.Round;
 var head = request.Head;
         using var both = CancellationTokenSource.CreateLinkedTokenSource(Feed.Superseded, cancellationToken);
-        cohort = collector!.Members.All;
+        _cohort = _collector!.Members.All;
         var layout = Reader.LayoutOf(head, request.Arrived.Message.Body);
         if (layout is null || HandDown(head, request.Arrived.Message.Body, layout) is not { } model)
         {
@@ -72,14 +72,14 @@ var head = request.Head;
         };
         var update = head.Update?.LayoutFor(layout) ?? layout;
         var deadline = (TimeSpan.FromSeconds(Math.Clamp(head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds)) - Context.Time.GetElapsedTime(request.ArrivedAt)) * ShareOfDeadline;
-        var collected = await rounds!.CollectAsync(terms, model, update, deadline, MinimumAfter(0), both.Token);
-        cohort = collected.Cohort;
+        var collected = await _rounds!.CollectAsync(terms, model, update, deadline, MinimumAfter(0), both.Token);
+        _cohort = collected.Cohort;
         return await KeepAsync(collected, head.Base, deadline, update, cancellationToken);
     }
 
     // An asynchronous top sums nothing and announces no weights: the group has a fixed point of its own.
     private SumStep StepOf(ModelHead head) =>
-        head.Ticket == 0 ? head.Step : collector!.Members.StepFor(cohort.Count, head.LargestValue);
+        head.Ticket == 0 ? head.Step : _collector!.Members.StepFor(_cohort.Count, head.LargestValue);
 
     // With one codec above and below it hands on what came, so that both tiers hold the same; else it reads the model and writes it anew.
     private OutgoingModel? HandDown(ModelHead head, ReadOnlySequence<byte> body, ParameterLayout layout)
@@ -104,7 +104,7 @@ var below = Context.DownCodecOf(Lower);
     private async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(CollectedRound collected, string upperBase, TimeSpan deadline, ParameterLayout layout, CancellationToken cancellationToken)
     {
         var verdicts = collected.Verdicts(Inbox.Present.Keys.ToHashSet(), deadline);
-        var quorum = Context.Replay is { } script ? cohort.Count(script.Counted(collected.Terms.Round).Contains) : QuorumOf(collected);
+        var quorum = Context.Replay is { } script ? _cohort.Count(script.Counted(collected.Terms.Round).Contains) : QuorumOf(collected);
         var isValid = collected.Counted.Count >= quorum && collected.Counted.Count > 0;
         if (!isValid && Rounds.WaitsForQuorum && Context.Replay is null && collected.Unrefused >= quorum)
         {
@@ -124,12 +124,12 @@ var below = Context.DownCodecOf(Lower);
             HasReport = true,
         };
         CrashPoint.Reach("middle-aggregated");
-        await Context.State.CommitAsync([.. collector!.Learn(collected)], cancellationToken);
+        await Context.State.CommitAsync([.. _collector!.Learn(collected)], cancellationToken);
         var kept = isValid
             ? await Writer.KeepAsync(collected.Terms.Round, head, await MeanAsync(collected, layout, cancellationToken), verdicts, cancellationToken)
             : (await Outbox.SaveAsync(collected.Terms.Round, head, default, verdicts, null, [], cancellationToken), default);
         CrashPoint.Reach("middle-kept");
-        await Context.State.CommitAsync([.. collector.Forget(collected)], cancellationToken);
+        await Context.State.CommitAsync([.. _collector.Forget(collected)], cancellationToken);
         return kept;
     }
 

@@ -8,7 +8,7 @@ namespace FlameEdge.Federated;
 internal sealed class RoundHistory(Checkpoints checkpoints)
 {
     private const int InMemory = 1000;
-    private readonly List<RoundResult> newest = [];
+    private readonly List<RoundResult> _newest = [];
 
     /// <summary>Rounds so far.</summary>
     public int Count { get; private set; }
@@ -22,8 +22,8 @@ internal sealed class RoundHistory(Checkpoints checkpoints)
     /// <summary>One of the newest records.</summary>
     public RoundResult this[int index]
     {
-        get => newest[index - Count + newest.Count];
-        set => newest[index - Count + newest.Count] = value;
+        get => _newest[index - Count + _newest.Count];
+        set => _newest[index - Count + _newest.Count] = value;
     }
 
     /// <summary>Adds the next round's record.</summary>
@@ -31,14 +31,14 @@ internal sealed class RoundHistory(Checkpoints checkpoints)
     {
         Count++;
         Completed += round.Outcome == RoundOutcome.Completed ? 1 : 0;
-        newest.Add(round);
-        if (newest.Count > InMemory)
+        _newest.Add(round);
+        if (_newest.Count > InMemory)
         {
-            newest.RemoveAt(0);
+            _newest.RemoveAt(0);
         }
     }
 
     /// <summary>All records in order.</summary>
     public async Task<IReadOnlyList<RoundResult>> AllAsync(CancellationToken cancellationToken) =>
-        newest.Count == Count ? newest : [.. await checkpoints.RoundsAsync(newest[0].Round - 1, cancellationToken), .. newest];
+        _newest.Count == Count ? _newest : [.. await checkpoints.RoundsAsync(_newest[0].Round - 1, cancellationToken), .. _newest];
 }

@@ -9,19 +9,19 @@ internal sealed class RoundRecords
 {
     // Arrays of 85,000 bytes and more are collected rarely.
     private const int PieceBytes = 64 << 10;
-    private readonly Lock gate = new();
-    private readonly List<byte[]> full = [];
-    private readonly byte[] last = new byte[PieceBytes];
-    private int length;
+    private readonly Lock _gate = new();
+    private readonly List<byte[]> _full = [];
+    private readonly byte[] _last = new byte[PieceBytes];
+    private int _length;
 
     /// <summary>Bytes so far.</summary>
     public int Length
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return length;
+                return _length;
             }
         }
     }
@@ -29,18 +29,18 @@ internal sealed class RoundRecords
     /// <summary>Adds text at the end.</summary>
     public void Add(ReadOnlySpan<byte> text)
     {
-        lock (gate)
+        lock (_gate)
         {
             while (!text.IsEmpty)
             {
-                var at = length % PieceBytes;
+                var at = _length % PieceBytes;
                 var part = text[..Math.Min(text.Length, PieceBytes - at)];
-                part.CopyTo(last.AsSpan(at));
-                length = checked(length + part.Length);
+                part.CopyTo(_last.AsSpan(at));
+                _length = checked(_length + part.Length);
                 text = text[part.Length..];
-                if (length % PieceBytes == 0)
+                if (_length % PieceBytes == 0)
                 {
-                    full.Add(Deflate(last));
+                    _full.Add(Deflate(_last));
                 }
             }
         }
@@ -52,13 +52,13 @@ internal sealed class RoundRecords
         var room = ArrayPool<byte>.Shared.Rent(PieceBytes);
         try
         {
-            lock (gate)
+            lock (_gate)
             {
                 while (from < to)
                 {
                     var (piece, at) = Math.DivRem(from, PieceBytes);
                     var count = Math.Min(PieceBytes - at, to - from);
-                    reader((piece < full.Count ? Inflate(full[piece], room) : last).Slice(at, count));
+                    reader((piece < _full.Count ? Inflate(_full[piece], room) : _last).Slice(at, count));
                     from += count;
                 }
             }

@@ -12,9 +12,9 @@ namespace FlameEdge.Federated;
 /// <param name="worker">The aggregator.</param>
 internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
 {
-    private readonly Checkpoints checkpoints = new(state, worker);
-    private RoundRecords records = new();
-    private (string Run, int Round, byte[]? Record) followed = (string.Empty, 0, null);
+    private readonly Checkpoints _checkpoints = new(state, worker);
+    private RoundRecords _records = new();
+    private (string Run, int Round, byte[]? Record) _followed = (string.Empty, 0, null);
 
     /// <summary>The newest committed round, or null where there is none.</summary>
     public async Task<TakenSnapshot?> TakeAsync(CancellationToken cancellationToken)
@@ -38,24 +38,24 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
     private async Task FollowAsync(Checkpoint checkpoint, CancellationToken cancellationToken)
     {
         var final = Math.Max(0, checkpoint.Round - 1);
-        if (followed.Run != checkpoint.Run || followed.Round > final || !await IsStillThereAsync(cancellationToken))
+        if (_followed.Run != checkpoint.Run || _followed.Round > final || !await IsStillThereAsync(cancellationToken))
         {
-            records = new();
-followed = (checkpoint.Run, 0, null);
+            _records = new();
+_followed = (checkpoint.Run, 0, null);
         }
 
-        while (followed.Round < final)
+        while (_followed.Round < final)
         {
-            var next = followed.Round + 1;
+            var next = _followed.Round + 1;
             var json = await RecordAsync(next, cancellationToken);
-            records.Add(Entry(next, json));
-            followed = (checkpoint.Run, next, json);
+            _records.Add(Entry(next, json));
+            _followed = (checkpoint.Run, next, json);
         }
     }
 
     // A member of a ring may have taken over the history of another.
     private async Task<bool> IsStillThereAsync(CancellationToken cancellationToken) =>
-        followed.Round == 0 || (await RecordAsync(followed.Round, cancellationToken)).AsSpan().SequenceEqual(followed.Record);
+        _followed.Round == 0 || (await RecordAsync(_followed.Round, cancellationToken)).AsSpan().SequenceEqual(_followed.Record);
 
     private async Task<SnapshotText> WriteAsync(string key, Checkpoint checkpoint, byte[] json, int? modelBytes, CancellationToken cancellationToken)
     {
@@ -73,14 +73,14 @@ followed = (checkpoint.Run, 0, null);
         // The checkpoint stands before the rounds, and has no text that looks like theirs.
         var head = FederatedJson.Write(documents, FederatedJson.Default.SnapshotHead);
         var cut = head.AsSpan().IndexOf("\"rounds\":{}"u8) + "\"rounds\":{"u8.Length;
-        var text = new SnapshotText([.. new byte[RunSnapshot.PrefixBytes], .. head[..cut]], records, records.Length, [.. newest, .. head[cut..]]);
+        var text = new SnapshotText([.. new byte[RunSnapshot.PrefixBytes], .. head[..cut]], _records, _records.Length, [.. newest, .. head[cut..]]);
         BinaryPrimitives.WriteInt32LittleEndian(text.Before, text.Length - RunSnapshot.PrefixBytes);
         return text;
     }
 
-    private byte[] Entry(int round, byte[]? record) => record is null ? [] : [.. records.Length == 0 ? ""u8 : ","u8, (byte)'"', .. JsonEncodedText.Encode(checkpoints.KeyOf(round)).EncodedUtf8Bytes, .. "\":"u8, .. record];
+    private byte[] Entry(int round, byte[]? record) => record is null ? [] : [.. _records.Length == 0 ? ""u8 : ","u8, (byte)'"', .. JsonEncodedText.Encode(_checkpoints.KeyOf(round)).EncodedUtf8Bytes, .. "\":"u8, .. record];
 
-    private ValueTask<byte[]?> RecordAsync(int round, CancellationToken cancellationToken) => state.ReadAsync(Checkpoints.RoundsCollection, checkpoints.KeyOf(round), cancellationToken);
+    private ValueTask<byte[]?> RecordAsync(int round, CancellationToken cancellationToken) => state.ReadAsync(Checkpoints.RoundsCollection, _checkpoints.KeyOf(round), cancellationToken);
 
     private async Task<JsonElement?> OwnAsync(string collection, CancellationToken cancellationToken) =>
         await state.ReadAsync(collection, worker.Value, cancellationToken) is { } json ? JsonElement.Parse(json) : null;

@@ -14,7 +14,7 @@ internal sealed class StartModel(ReadOnlyMemory<byte> snapshot) : IStartModel
     /// <summary>What agents list under <c>supports</c> whose aggregators can start from such a model.</summary>
     public const string Support = "start";
 
-    private ReadOnlyMemory<byte> snapshot = snapshot;
+    private ReadOnlyMemory<byte> _snapshot = snapshot;
 
     /// <inheritdoc/>
     public DataDescription? Description { get; } = RunSnapshot.OriginOf(snapshot).Description;
@@ -24,7 +24,7 @@ internal sealed class StartModel(ReadOnlyMemory<byte> snapshot) : IStartModel
     {
         try
         {
-            RunSnapshot.ModelOf(snapshot, job, layout).Values.CopyTo(values);
+            RunSnapshot.ModelOf(_snapshot, job, layout).Values.CopyTo(values);
             return null;
         }
         catch (Exception error) when (error is PayloadException or ModelMismatchException)
@@ -33,7 +33,7 @@ internal sealed class StartModel(ReadOnlyMemory<byte> snapshot) : IStartModel
         }
         finally
         {
-            snapshot = default;
+            _snapshot = default;
         }
     }
 }

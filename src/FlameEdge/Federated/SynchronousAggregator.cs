@@ -14,35 +14,35 @@ namespace FlameEdge.Federated;
 public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(context)
 {
     // Classes and scale are known: an aggregator that begins anew need not wait long for a device that is away.
-    private static readonly TimeSpan Returning = TimeSpan.FromSeconds(10);
-    private RoundCollector? collector;
-    private UpdateRows? updates;
-    private IRoundCollector? rounds;
-    private int cohortCount;
-    private int expected;
-    private int hostile;
+    private static readonly TimeSpan s_returning = TimeSpan.FromSeconds(10);
+    private RoundCollector? _collector;
+    private UpdateRows? _updates;
+    private IRoundCollector? _rounds;
+    private int _cohortCount;
+    private int _expected;
+    private int _hostile;
 
-    private protected override IReadOnlyList<WorkerId> Cohort => collector!.Members.All;
+    private protected override IReadOnlyList<WorkerId> Cohort => _collector!.Members.All;
 
-    private protected override Dictionary<string, long> Samples => collector!.Members.Samples;
+    private protected override Dictionary<string, long> Samples => _collector!.Members.Samples;
 
-    private protected override string Shortage => Context.Job.Robust is { } robust && Server.MinimumAfter(hostile) > Rounds.QuorumOf(expected)
-        ? $"without the {Quorum} updates that the robust rule '{robust.Kind}' needs (there are {expected} workers)"
-        : $"without a quorum of {Quorum} of {expected}";
+    private protected override string Shortage => Context.Job.Robust is { } robust && Server.MinimumAfter(_hostile) > Rounds.QuorumOf(_expected)
+        ? $"without the {Quorum} updates that the robust rule '{robust.Kind}' needs (there are {_expected} workers)"
+        : $"without a quorum of {Quorum} of {_expected}";
 
     private RoundSpec Rounds => Context.Job.Rounds;
 
     private protected override bool CanStillSucceed(CollectedRound collected) => collected.Unrefused >= Quorum;
 
     // A robust rule may need more than the job's quorum.
-    private int Quorum => Math.Max(Server.MinimumAfter(hostile), Rounds.QuorumOf(expected));
+    private int Quorum => Math.Max(Server.MinimumAfter(_hostile), Rounds.QuorumOf(_expected));
 
     /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
-        if (collector is not null)
+        if (_collector is not null)
         {
-            await collector.DisposeAsync();
+            await _collector.DisposeAsync();
         }
 
         await base.DisposeAsync();
@@ -51,25 +51,25 @@ public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(c
 
     private protected override void Open(ChannelInbox inbox, CancellationToken cancellationToken)
     {
-        collector = new RoundCollector(Context, inbox);
-        updates = new UpdateRows(Context.State, Context.Worker.Id, Context.UpCodecOf(inbox.Source));
-        rounds = Features.CollectorOf(Context, inbox, collector);
-        expected = cohortCount = collector.Members.Groups.Count(collector.Members.All);
+        _collector = new RoundCollector(Context, inbox);
+        _updates = new UpdateRows(Context.State, Context.Worker.Id, Context.UpCodecOf(inbox.Source));
+        _rounds = Features.CollectorOf(Context, inbox, _collector);
+        _expected = _cohortCount = _collector.Members.Groups.Count(_collector.Members.All);
     }
 
-    private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) => collector!.EndAsync(end, cancellationToken);
+    private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) => _collector!.EndAsync(end, cancellationToken);
 
-    private protected override Task WaitForCohortAsync(CancellationToken cancellationToken) => collector!.WaitForCohortAsync(HasBegun && Rounds.WaitsForQuorum ? Returning : Rounds.Gathering, Rounds.Patience, cancellationToken);
+    private protected override Task WaitForCohortAsync(CancellationToken cancellationToken) => _collector!.WaitForCohortAsync(HasBegun && Rounds.WaitsForQuorum ? s_returning : Rounds.Gathering, Rounds.Patience, cancellationToken);
 
     private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, Task committed, CancellationToken cancellationToken)
     {
         var collected = Context.Replay?.Round(terms.Round) is { Outcome: RoundOutcome.NoQuorum }
             ? new CollectedRound(terms, Cohort, layout.Length)
-            : await rounds!.CollectAsync(terms, model, layout, Rounds.Deadline, Server.MinimumCount, cancellationToken);
+            : await _rounds!.CollectAsync(terms, model, layout, Rounds.Deadline, Server.MinimumCount, cancellationToken);
 
         await committed;
         var cohort = collected.Cohort;
-        (cohortCount, expected, hostile) = (collected.Groups.Count(cohort), collected.Expected, collected.Hostile);
+        (_cohortCount, _expected, _hostile) = (collected.Groups.Count(cohort), collected.Expected, collected.Hostile);
         var needed = Context.Replay is { } replay ? cohort.Count(replay.Counted(terms.Round).Contains) : Quorum;
         if (Context.Replay is not null && collected.Counted.Count < needed)
         {
@@ -80,10 +80,10 @@ public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(c
     }
 
     private protected override Task StepAsync(CollectedRound collected, ParameterSet model, ParameterSet next, CancellationToken cancellationToken) =>
-        Server.StepAsync(collected, updates!, collected.Participation(Context), model, next, cancellationToken);
+        Server.StepAsync(collected, _updates!, collected.Participation(Context), model, next, cancellationToken);
 
-    private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) => collector!.Forget(collected);
+    private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) => _collector!.Forget(collected);
 
     private protected override SumStep StepOf(int round) =>
-        Context.Replay?.Step(round, (float)Rounds.LargestValue) ?? collector!.Members.StepFor(cohortCount, (float)Rounds.LargestValue);
+        Context.Replay?.Step(round, (float)Rounds.LargestValue) ?? _collector!.Members.StepFor(_cohortCount, (float)Rounds.LargestValue);
 }

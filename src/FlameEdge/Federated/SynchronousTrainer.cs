@@ -15,16 +15,16 @@ namespace FlameEdge.Federated;
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1, ClientUpdate</seealso>
 public partial class SynchronousTrainer(RoleContext context) : IRole
 {
-    private readonly List<TrainerPart> parts = [];
-    private Outbox? outbox;
-    private LocalModel? local;
-    private CarriedVectors? carried;
-    private AggregatorChoice? aggregator;
-    private ModelFeed? feed;
-    private ModelReader? reader;
-    private UpdateWriter? writer;
-    private UpdateSender? sender;
-    private LocalRound? round;
+    private readonly List<TrainerPart> _parts = [];
+    private Outbox? _outbox;
+    private LocalModel? _local;
+    private CarriedVectors? _carried;
+    private AggregatorChoice? _aggregator;
+    private ModelFeed? _feed;
+    private ModelReader? _reader;
+    private UpdateWriter? _writer;
+    private UpdateSender? _sender;
+    private LocalRound? _round;
 
     /// <summary>The context this worker runs in.</summary>
     protected RoleContext Context { get; } = context;
@@ -35,45 +35,45 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     /// <inheritdoc/>
     public virtual Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
-        >> Loop.Until(() => feed?.End is not null, new Tasklet("fetch", FetchAsync) >> new Tasklet("train", TrainAsync) >> new Tasklet("keep", KeepAsync) >> new Tasklet("upload", UploadAsync))
+        >> Loop.Until(() => _feed?.End is not null, new Tasklet("fetch", FetchAsync) >> new Tasklet("train", TrainAsync) >> new Tasklet("keep", KeepAsync) >> new Tasklet("upload", UploadAsync))
         >> new Tasklet("leave", LeaveAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await (feed?.DisposeAsync() ?? ValueTask.CompletedTask);
-        await (aggregator?.DisposeAsync() ?? ValueTask.CompletedTask);
-        foreach (var part in parts)
+        await (_feed?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (_aggregator?.DisposeAsync() ?? ValueTask.CompletedTask);
+        foreach (var part in _parts)
         {
             await part.DisposeAsync();
         }
 
-        local?.Dispose();
+        _local?.Dispose();
         GC.SuppressFinalize(this);
     }
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
     {
         var channel = Context.ChannelOf(FunctionTags.Fetch);
-        aggregator = Features.AggregatorOf(Context, channel);
-        local = await LocalModel.OpenAsync(Context, cancellationToken);
-        await foreach (var part in Features.OfTrainer(local, channel, cancellationToken))
+        _aggregator = Features.AggregatorOf(Context, channel);
+        _local = await LocalModel.OpenAsync(Context, cancellationToken);
+        await foreach (var part in Features.OfTrainer(_local, channel, cancellationToken))
         {
             if (part is not null)
             {
-                parts.Add(part);
+                _parts.Add(part);
             }
         }
 
-        carried = new CarriedVectors([.. local.Step.State, .. parts.SelectMany(part => part.Carried)]);
-        Change = new ParameterSet(local.Update);
-        feed = new ModelFeed(channel, Context.Time, LogVerdict, message => parts.ForEach(part => part.Hear(message)), aggregator.Review);
-        reader = new ModelReader(Context.DownCodecOf(channel));
-        var state = StateOfUpdates(Context.UpCodecOf(channel).KeepsError || !carried.IsEmpty);
-        outbox = new Outbox(state, Context.Worker.Id);
-        writer = new UpdateWriter(Context.UpCodecOf(channel), state, Context.Worker.Id);
-        sender = new UpdateSender(Context, channel);
-        await aggregator.JoinAsync(new PeerCard(local.WeightOf(local.Rows.Count)), cancellationToken);
+        _carried = new CarriedVectors([.. _local.Step.State, .. _parts.SelectMany(part => part.Carried)]);
+        Change = new ParameterSet(_local.Update);
+        _feed = new ModelFeed(channel, Context.Time, LogVerdict, message => _parts.ForEach(part => part.Hear(message)), _aggregator.Review);
+        _reader = new ModelReader(Context.DownCodecOf(channel));
+        var state = StateOfUpdates(Context.UpCodecOf(channel).KeepsError || !_carried.IsEmpty);
+        _outbox = new Outbox(state, Context.Worker.Id);
+        _writer = new UpdateWriter(Context.UpCodecOf(channel), state, Context.Worker.Id);
+        _sender = new UpdateSender(Context, channel);
+        await _aggregator.JoinAsync(new PeerCard(_local.WeightOf(_local.Rows.Count)), cancellationToken);
     }
 
     // Also a simulation stores an update that the next one builds on, or whose noise the privacy ledger has counted.
@@ -85,65 +85,65 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     private async Task<Flow> FetchAsync(CancellationToken cancellationToken)
     {
         var rounds = Context.Job.Rounds;
-        aggregator!.Rest();
-        var request = await feed!.NextAsync(rounds.Patience, (rounds.Deadline * 2) + rounds.Patience, cancellationToken);
-        aggregator.Work();
+        _aggregator!.Rest();
+        var request = await _feed!.NextAsync(rounds.Patience, (rounds.Deadline * 2) + rounds.Patience, cancellationToken);
+        _aggregator.Work();
         if (request is null)
         {
             return Flow.Leave;
         }
 
-        round = new LocalRound(request, feed.Superseded) { Seed = local!.SeedOf(request.Round, request.Head.Ticket, request.Head.Plan), Change = Change! };
+        _round = new LocalRound(request, _feed.Superseded) { Seed = _local!.SeedOf(request.Round, request.Head.Ticket, request.Head.Plan), Change = Change! };
         return Flow.Next;
     }
 
     private async Task<Flow> TrainAsync(CancellationToken cancellationToken)
     {
-        if (aggregator!.HolderOf(round!.Terms.Run, round.Number) is { } holder && holder != round.Request.From)
+        if (_aggregator!.HolderOf(_round!.Terms.Run, _round.Number) is { } holder && holder != _round.Request.From)
         {
             // Another replica may have this round's update. Only the aggregator above can allow a second copy, because it detects both.
-            if (round.Terms.Takeover?.Replaces(holder.Value) != true)
+            if (_round.Terms.Takeover?.Replaces(holder.Value) != true)
             {
                 return Flow.Again;
             }
 
-            await aggregator.RebindAsync(round.Terms.Run, round.Number, round.Request.From, cancellationToken);
+            await _aggregator.RebindAsync(_round.Terms.Run, _round.Number, _round.Request.From, cancellationToken);
         }
 
-        if (await outbox!.FindAsync(round.Terms, round.Number, cancellationToken) is { } kept)
+        if (await _outbox!.FindAsync(_round.Terms, _round.Number, cancellationToken) is { } kept)
         {
-            round.Head = kept.Entry.Head;
-round.Body = kept.Body;
-round.IsRepeated = true;
+            _round.Head = kept.Entry.Head;
+_round.Body = kept.Body;
+_round.IsRepeated = true;
             return Flow.Next;
         }
 
-        if (!await TryReadAsync(round, cancellationToken))
+        if (!await TryReadAsync(_round, cancellationToken))
         {
             return Flow.Again;
         }
 
-        foreach (var part in parts)
+        foreach (var part in _parts)
         {
-            await part.ReceiveAsync(round, cancellationToken);
+            await part.ReceiveAsync(_round, cancellationToken);
         }
 
-        return !round.Terms.ScoreOnly && await TryLearnAsync(round, cancellationToken) ? Flow.Next : Flow.Again;
+        return !_round.Terms.ScoreOnly && await TryLearnAsync(_round, cancellationToken) ? Flow.Next : Flow.Again;
     }
 
     private async Task<bool> TryReadAsync(LocalRound round, CancellationToken cancellationToken)
     {
         try
         {
-            if (reader!.TryRead(round.Terms, round.Request.Arrived.Message.Body, local!.Step.Travel) is { } received)
+            if (_reader!.TryRead(round.Terms, round.Request.Arrived.Message.Body, _local!.Step.Travel) is { } received)
             {
                 round.Received = received.Memory;
-                parts.ForEach(part => part.Check(round));
+                _parts.ForEach(part => part.Check(round));
                 return true;
             }
 
-            feed!.Finish(round.Request);
-            await sender!.AskAsync(round.Request.From, round.Number, round.Superseded, cancellationToken);
+            _feed!.Finish(round.Request);
+            await _sender!.AskAsync(round.Request.From, round.Number, round.Superseded, cancellationToken);
         }
         catch (PayloadException error)
         {
@@ -158,9 +158,9 @@ round.IsRepeated = true;
         using var both = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
         try
         {
-            if (!carried!.IsEmpty)
+            if (!_carried!.IsEmpty)
             {
-                carried.Load(await writer!.CarriedAsync(round.Terms.Run, round.Number, round.Terms.Ticket, cancellationToken));
+                _carried.Load(await _writer!.CarriedAsync(round.Terms.Run, round.Number, round.Terms.Ticket, cancellationToken));
             }
 
             using var trace = FlameEdgeTraces.Step("train", round.Terms.Traceparent, Context.Job.Name.Value, Context.Worker.Id.Value, round.Number);
@@ -169,8 +169,8 @@ round.IsRepeated = true;
             TrainingMetrics.Record(Context, Context.Time.GetElapsedTime(round.BeganAt));
             round.Head = round.Head with
             {
-                Trained = aggregator!.IsCoordinated ? Context.Time.GetElapsedTime(round.BeganAt).TotalSeconds : round.Head.Trained,
-                Samples = local!.WeightOf(result.Samples),
+                Trained = _aggregator!.IsCoordinated ? Context.Time.GetElapsedTime(round.BeganAt).TotalSeconds : round.Head.Trained,
+                Samples = _local!.WeightOf(result.Samples),
                 Loss = double.IsFinite(result.Loss) ? result.Loss : null,
                 Traceparent = trace?.Id,
             };
@@ -184,28 +184,28 @@ round.IsRepeated = true;
     }
 
     // The parts from outside in, then the engine.
-    private TrainingResult Train(LocalRound round, int depth, CancellationToken cancellationToken) => depth < parts.Count
-        ? parts[depth].Train(round, () => Train(round, depth + 1, cancellationToken), cancellationToken)
-        : local!.Trainer.Train(local.Rows, round.Seed, cancellationToken);
+    private TrainingResult Train(LocalRound round, int depth, CancellationToken cancellationToken) => depth < _parts.Count
+        ? _parts[depth].Train(round, () => Train(round, depth + 1, cancellationToken), cancellationToken)
+        : _local!.Trainer.Train(_local.Rows, round.Seed, cancellationToken);
 
     private async Task<Flow> KeepAsync(CancellationToken cancellationToken)
     {
-        if (round!.IsRepeated)
+        if (_round!.IsRepeated)
         {
             return Flow.Next;
         }
 
-        foreach (var part in parts)
+        foreach (var part in _parts)
         {
-            if (!await part.ReleaseAsync(round, cancellationToken))
+            if (!await part.ReleaseAsync(_round, cancellationToken))
             {
                 return Flow.Leave;
             }
         }
 
-        (round.Receiver, var bound) = aggregator!.Bind(round.Terms.Run, round.Number, round.Request.From);
-        (round.Body, var kept) = await writer!.WriteAsync(round.Number, round.Head, round.Change, null, carried!.Save(), bound, cancellationToken);
-        round.Kept = ReachAsync(kept);
+        (_round.Receiver, var bound) = _aggregator!.Bind(_round.Terms.Run, _round.Number, _round.Request.From);
+        (_round.Body, var kept) = await _writer!.WriteAsync(_round.Number, _round.Head, _round.Change, null, _carried!.Save(), bound, cancellationToken);
+        _round.Kept = ReachAsync(kept);
         return Flow.Next;
 
         static async Task ReachAsync(Task kept)
@@ -218,15 +218,15 @@ round.IsRepeated = true;
     // The update travels while it is being kept; the channel holds its last piece back until it is.
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
-        feed!.BeginUpload();
+        _feed!.BeginUpload();
         bool isSent;
         try
         {
-            isSent = await SendAsync(round!, 0, cancellationToken);
+            isSent = await SendAsync(_round!, 0, cancellationToken);
         }
         finally
         {
-            await round!.Kept;
+            await _round!.Kept;
         }
 
         if (isSent)
@@ -237,16 +237,16 @@ round.IsRepeated = true;
 
         // A piece of it may still be under way, so the next change is written elsewhere.
         Change = new ParameterSet(Change!.Layout);
-        writer!.Abandon();
+        _writer!.Abandon();
     }
 
-    private Task<bool> SendAsync(LocalRound round, int depth, CancellationToken cancellationToken) => depth < parts.Count
-        ? parts[depth].SendAsync(round, () => SendAsync(round, depth + 1, cancellationToken), cancellationToken)
-        : sender!.SendAsync(round.Receiver, round.Number, round.Head, round.Body, null, round.Kept, round.Superseded, cancellationToken);
+    private Task<bool> SendAsync(LocalRound round, int depth, CancellationToken cancellationToken) => depth < _parts.Count
+        ? _parts[depth].SendAsync(round, () => SendAsync(round, depth + 1, cancellationToken), cancellationToken)
+        : _sender!.SendAsync(round.Receiver, round.Number, round.Head, round.Body, null, round.Kept, round.Superseded, cancellationToken);
 
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        if (feed!.End is { } end)
+        if (_feed!.End is { } end)
         {
             await EndAsync(end, cancellationToken);
         }
@@ -254,20 +254,20 @@ round.IsRepeated = true;
         await Farewell.SendAsync(
             Farewell.Long,
             Context.Time,
-            aggregator!.LeaveAsync,
+            _aggregator!.LeaveAsync,
             cause => LogNoFarewell(Context.Logger, Context.Worker.Id.Value, cause),
             cancellationToken);
     }
 
     private async Task EndAsync(EndHead end, CancellationToken cancellationToken)
     {
-        if (!carried!.IsEmpty)
+        if (!_carried!.IsEmpty)
         {
             // As it was kept: what was trained of an update that nobody kept has not happened.
-            carried.Load(await writer!.CarriedAsync(end.Run, cancellationToken));
+            _carried.Load(await _writer!.CarriedAsync(end.Run, cancellationToken));
         }
 
-        foreach (var part in parts)
+        foreach (var part in _parts)
         {
             await part.EndAsync(cancellationToken);
         }

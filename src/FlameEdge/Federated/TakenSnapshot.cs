@@ -5,8 +5,8 @@ namespace FlameEdge.Federated;
 /// <summary>A snapshot (<see cref="RunSnapshot"/>) in the parts that it consists of: the whole is made where somebody wants it.</summary>
 internal sealed class TakenSnapshot
 {
-    private readonly byte[] model;
-    private readonly byte[]? held;
+    private readonly byte[] _model;
+    private readonly byte[]? _held;
 
     /// <param name="run">The run.</param>
     /// <param name="round">Its last committed round.</param>
@@ -18,8 +18,8 @@ internal sealed class TakenSnapshot
         Run = run;
 Round = round;
 Text = text;
-this.model = model;
-this.held = held;
+_model = model;
+_held = held;
         using var hasher = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         Read(hasher.AppendData);
         Hash = Convert.ToHexStringLower(hasher.GetHashAndReset());
@@ -41,7 +41,7 @@ this.held = held;
     public int Length => checked(Text.Length + ModelBytes);
 
     /// <summary>Bytes of what follows the documents.</summary>
-    public int ModelBytes => checked(model.Length + (held?.Length ?? 0));
+    public int ModelBytes => checked(_model.Length + (_held?.Length ?? 0));
 
     /// <summary>The whole.</summary>
     public byte[] ToArray()
@@ -59,8 +59,8 @@ this.held = held;
     /// <summary>Gives <paramref name="reader"/> what follows the documents.</summary>
     public void ReadModel(Action<ReadOnlySpan<byte>> reader)
     {
-        reader(model);
-        reader(held);
+        reader(_model);
+        reader(_held);
     }
 
     private void Read(Action<ReadOnlySpan<byte>> reader)

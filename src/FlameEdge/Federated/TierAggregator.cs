@@ -16,64 +16,64 @@ public abstract class TierAggregator : IRole
 {
     // What is left of the time for the last model's score is for the way up.
     private const double ShareOfLastScore = 0.8;
-    private readonly RoleContext context;
-    private IChannel? lower;
-    private IChannel? upper;
-    private ChannelInbox? inbox;
-    private HeldScores? scores;
-    private ModelFeed? feed;
-    private ModelReader? reader;
-    private UpdateWriter? writer;
-    private UpdateSender? sender;
-    private ModelRequest? request;
-    private OutboxEntry? entry;
-    private ReadOnlySequence<byte> body;
+    private readonly RoleContext _context;
+    private IChannel? _lower;
+    private IChannel? _upper;
+    private ChannelInbox? _inbox;
+    private HeldScores? _scores;
+    private ModelFeed? _feed;
+    private ModelReader? _reader;
+    private UpdateWriter? _writer;
+    private UpdateSender? _sender;
+    private ModelRequest? _request;
+    private OutboxEntry? _entry;
+    private ReadOnlySequence<byte> _body;
 
     private protected TierAggregator(RoleContext context) {
-this.context = context;
+_context = context;
 Outbox = new Outbox(context.State, context.Worker.Id);
 }
 
-    private protected RoleContext Context => context;
+    private protected RoleContext Context => _context;
 
     private protected Outbox Outbox { get; }
 
     // All of these are opened by the first step, before any other is run.
-    private protected IChannel Lower => lower!;
+    private protected IChannel Lower => _lower!;
 
-    private protected IChannel Upper => upper!;
+    private protected IChannel Upper => _upper!;
 
-    private protected ChannelInbox Inbox => inbox!;
+    private protected ChannelInbox Inbox => _inbox!;
 
-    private protected ModelFeed Feed => feed!;
+    private protected ModelFeed Feed => _feed!;
 
-    private protected ModelReader Reader => reader!;
+    private protected ModelReader Reader => _reader!;
 
-    private protected UpdateWriter Writer => writer!;
+    private protected UpdateWriter Writer => _writer!;
 
-    private protected UpdateSender Sender => sender!;
+    private protected UpdateSender Sender => _sender!;
 
-    private protected RoundSpec Rounds => context.Job.Rounds;
+    private protected RoundSpec Rounds => _context.Job.Rounds;
 
     /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("gather", GatherAsync)
-        >> Loop.Until(() => feed?.End is not null, new Tasklet("fetch", FetchAsync) >> new Tasklet("aggregate", AggregateAsync) >> new Tasklet("upload", UploadAsync))
+        >> Loop.Until(() => _feed?.End is not null, new Tasklet("fetch", FetchAsync) >> new Tasklet("aggregate", AggregateAsync) >> new Tasklet("upload", UploadAsync))
         >> new Tasklet("finish", FinishAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (feed is not null)
+        if (_feed is not null)
         {
-            await feed.DisposeAsync();
+            await _feed.DisposeAsync();
         }
 
         await CloseAsync();
-        if (inbox is not null)
+        if (_inbox is not null)
         {
-            await inbox.DisposeAsync();
+            await _inbox.DisposeAsync();
         }
 
         GC.SuppressFinalize(this);
@@ -105,15 +105,15 @@ Outbox = new Outbox(context.State, context.Worker.Id);
 
     private Task InitializeAsync(CancellationToken cancellationToken)
     {
-        lower = context.ChannelOf(FunctionTags.Distribute);
-        upper = context.ChannelOf(FunctionTags.Fetch);
-        scores = HeldScores.For(context, lower);
-        inbox = new ChannelInbox(lower, context.Time, scores);
+        _lower = _context.ChannelOf(FunctionTags.Distribute);
+        _upper = _context.ChannelOf(FunctionTags.Fetch);
+        _scores = HeldScores.For(_context, _lower);
+        _inbox = new ChannelInbox(_lower, _context.Time, _scores);
         Open(cancellationToken);
-        feed = new ModelFeed(upper, context.Time, (_, round, verdict) => Hear(round, verdict));
-        reader = new ModelReader(context.DownCodecOf(upper));
-        writer = new UpdateWriter(context.UpCodecOf(upper), context.State, context.Worker.Id);
-        sender = new UpdateSender(context, upper);
+        _feed = new ModelFeed(_upper, _context.Time, (_, round, verdict) => Hear(round, verdict));
+        _reader = new ModelReader(_context.DownCodecOf(_upper));
+        _writer = new UpdateWriter(_context.UpCodecOf(_upper), _context.State, _context.Worker.Id);
+        _sender = new UpdateSender(_context, _upper);
         return Task.CompletedTask;
     }
 
@@ -127,19 +127,19 @@ Outbox = new Outbox(context.State, context.Worker.Id);
 
     private async Task<Flow> FetchAsync(CancellationToken cancellationToken)
     {
-        request = await Feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, cancellationToken);
-        return request is null ? Flow.Leave : Flow.Next;
+        _request = await Feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, cancellationToken);
+        return _request is null ? Flow.Leave : Flow.Next;
     }
 
     private async Task<Flow> AggregateAsync(CancellationToken cancellationToken)
     {
         // Not null: without a request this step is not reached.
-        var asked = request!;
+        var asked = _request!;
 
         // An abstention is not repeated: the replica may have trainers by now.
         if (await Outbox.FindAsync(asked.Head, asked.Round, cancellationToken) is { Entry.IsAbstention: false } known)
         {
-            (entry, body) = known;
+            (_entry, _body) = known;
             return Flow.Next;
         }
 
@@ -159,7 +159,7 @@ Outbox = new Outbox(context.State, context.Worker.Id);
                 return Flow.Again;
             }
 
-            (entry, body) = kept;
+            (_entry, _body) = kept;
             return Flow.Next;
         }
         catch (Exception error) when (error is PayloadException or ModelMismatchException)
@@ -179,7 +179,7 @@ Outbox = new Outbox(context.State, context.Worker.Id);
 
     private async Task ScoreAsync(ModelRequest asked, CancellationToken isOver, CancellationToken cancellationToken)
     {
-        if (scores is not null && await scores.GatherAsync(asked.Head.Run, asked.Round, isOver) is { } score)
+        if (_scores is not null && await _scores.GatherAsync(asked.Head.Run, asked.Round, isOver) is { } score)
         {
             await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
         }
@@ -187,11 +187,11 @@ Outbox = new Outbox(context.State, context.Worker.Id);
 
     private async Task ScoreLastAsync(ModelRequest asked, CancellationToken cancellationToken)
     {
-        if (scores is not null && Reader.LayoutOf(asked.Head, asked.Arrived.Message.Body) is { } layout && Reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model)
+        if (_scores is not null && Reader.LayoutOf(asked.Head, asked.Arrived.Message.Body) is { } layout && Reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model)
         {
-            var outgoing = new ModelWriter(context.DownCodecOf(Lower)).Next(model.Clone(), asked.Head.Base);
+            var outgoing = new ModelWriter(_context.DownCodecOf(Lower)).Next(model.Clone(), asked.Head.Base);
             var left = TimeSpan.FromSeconds(Math.Clamp(asked.Head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds)) * ShareOfLastScore;
-            if (await scores.AskAsync(asked.Head with { Base = outgoing.Base, RemainingSeconds = left.TotalSeconds }, asked.Round, outgoing.Whole.Value, left, cancellationToken) is { } score)
+            if (await _scores.AskAsync(asked.Head with { Base = outgoing.Base, RemainingSeconds = left.TotalSeconds }, asked.Round, outgoing.Whole.Value, left, cancellationToken) is { } score)
             {
                 await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
             }
@@ -201,7 +201,7 @@ Outbox = new Outbox(context.State, context.Worker.Id);
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
         // Neither is null: the step before has seen to both.
-        if (!await Sender.SendAsync(request!.From, request.Round, entry!.Head, body, entry.Report, Task.CompletedTask, Feed.Superseded, cancellationToken))
+        if (!await Sender.SendAsync(_request!.From, _request.Round, _entry!.Head, _body, _entry.Report, Task.CompletedTask, Feed.Superseded, cancellationToken))
         {
             Writer.Abandon();
         }
@@ -215,14 +215,14 @@ Outbox = new Outbox(context.State, context.Worker.Id);
         var head = FederatedJson.Write(Feed.End!, FederatedJson.Default.EndHead); // Not null: the loop has ended.
         return Farewell.SendAsync(
             Farewell.Short,
-            context.Time,
+            _context.Time,
             async token =>
             {
                 await Lower.BroadcastAsync(new Message { Kind = MessageKind.End, Head = head }, HearerCount, token);
                 await Lower.LeaveAsync(token);
                 await Upper.LeaveAsync(token);
             },
-            cause => context.Observer.Say(context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
+            cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
             cancellationToken);
     }
 }

@@ -23,57 +23,57 @@ namespace FlameEdge.Federated;
 public abstract class TopAggregator : IRole
 {
     // The job is over but for the last model's score: no worker should wait long for it.
-    private static readonly TimeSpan LastScore = TimeSpan.FromMinutes(1);
-    private readonly Checkpoints checkpoints;
-    private readonly RoundHistory rounds;
-    private readonly RoleContext context;
-    private readonly PrivacyBudget? budget;
-    private IChannel? channel;
-    private ChannelInbox? inbox;
-    private HeldScores? scores;
-    private ModelWriter? writer;
-    private IOwnUpdates? ownUpdates;
-    private ServerStep? step;
-    private ITrainer? trainer;
-    private Dataset? evaluation;
-    private ParameterSet? model;
-    private ParameterSet? former;
-    private IReadOnlyList<WorkerId> cohort = [];
-    private string run = string.Empty;
-    private int failures;
-    private CollectedRound? collected;
-    private bool isValid;
-    private RoundResult? result;
-    private string modelHash = string.Empty;
-    private System.Diagnostics.Activity? trace;
-    private Task committing = Task.CompletedTask;
+    private static readonly TimeSpan s_lastScore = TimeSpan.FromMinutes(1);
+    private readonly Checkpoints _checkpoints;
+    private readonly RoundHistory _rounds;
+    private readonly RoleContext _context;
+    private readonly PrivacyBudget? _budget;
+    private IChannel? _channel;
+    private ChannelInbox? _inbox;
+    private HeldScores? _scores;
+    private ModelWriter? _writer;
+    private IOwnUpdates? _ownUpdates;
+    private ServerStep? _step;
+    private ITrainer? _trainer;
+    private Dataset? _evaluation;
+    private ParameterSet? _model;
+    private ParameterSet? _former;
+    private IReadOnlyList<WorkerId> _cohort = [];
+    private string _run = string.Empty;
+    private int _failures;
+    private CollectedRound? _collected;
+    private bool _isValid;
+    private RoundResult? _result;
+    private string _modelHash = string.Empty;
+    private System.Diagnostics.Activity? _trace;
+    private Task _committing = Task.CompletedTask;
 
     private protected TopAggregator(RoleContext context)
     {
-        this.context = context;
-        checkpoints = new Checkpoints(context.State, context.Worker.Id);
-        rounds = new RoundHistory(checkpoints);
-        budget = context.Job.Privacy is { } privacy ? new PrivacyBudget(privacy, PrivacyBudget.SamplingRateOf(context.Job) ?? 1) : null;
+        _context = context;
+        _checkpoints = new Checkpoints(context.State, context.Worker.Id);
+        _rounds = new RoundHistory(_checkpoints);
+        _budget = context.Job.Privacy is { } privacy ? new PrivacyBudget(privacy, PrivacyBudget.SamplingRateOf(context.Job) ?? 1) : null;
     }
 
-    private protected RoleContext Context => context;
+    private protected RoleContext Context => _context;
 
-    private protected ServerStep Server => step!;
+    private protected ServerStep Server => _step!;
 
     /// <summary>True where a round has ended before this process began, or in it.</summary>
-    private protected bool HasBegun => rounds.Count > 0;
+    private protected bool HasBegun => _rounds.Count > 0;
 
-    private RoundSpec Rounds => context.Job.Rounds;
+    private RoundSpec Rounds => _context.Job.Rounds;
 
-    private bool IsOver => rounds.Count >= Rounds.Count || IsGivenUp || budget?.IsSpent(rounds) == true;
+    private bool IsOver => _rounds.Count >= Rounds.Count || IsGivenUp || _budget?.IsSpent(_rounds) == true;
 
     // What is scored and handed out at the end; behind it may be what travels with it.
-    private Span<float> Model => model!.Values[..trainer!.Layout.Length];
+    private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
 
-    private bool IsGivenUp => failures >= Rounds.MaxFailures;
+    private bool IsGivenUp => _failures >= Rounds.MaxFailures;
 
     // A model that never moved is no result, however few rounds were asked for.
-    private bool HasFailed => IsGivenUp || rounds.IsInVain;
+    private bool HasFailed => IsGivenUp || _rounds.IsInVain;
 
     /// <inheritdoc/>
     public Step Compose() =>
@@ -87,20 +87,20 @@ public abstract class TopAggregator : IRole
     {
         try
         {
-            await committing.IgnoreCancellationAsync();
+            await _committing.IgnoreCancellationAsync();
         }
         catch (Exception error)
         {
             // The worker may have stopped for another reason before it saw this failure.
-            BackgroundLog.Of(context, "storing the last round")(error);
+            BackgroundLog.Of(_context, "storing the last round")(error);
         }
 
-        if (inbox is not null)
+        if (_inbox is not null)
         {
-            await inbox.DisposeAsync();
+            await _inbox.DisposeAsync();
         }
 
-        trainer?.Dispose();
+        _trainer?.Dispose();
         GC.SuppressFinalize(this);
     }
 
@@ -151,36 +151,36 @@ public abstract class TopAggregator : IRole
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
     {
-        if (budget?.LargestReleases == 0)
+        if (_budget?.LargestReleases == 0)
         {
-            throw new TopologyException($"privacy: not one round fits into epsilon {context.Job.Privacy!.Epsilon}, for the first spends {budget.EpsilonOf(1):0.###}; raise noise or epsilon");
+            throw new TopologyException($"privacy: not one round fits into epsilon {_context.Job.Privacy!.Epsilon}, for the first spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon");
         }
 
-        trainer = await OpenModelAsync(cancellationToken);
-        channel = context.ChannelOf(FunctionTags.Distribute);
-        scores = HeldScores.For(context, channel);
-        inbox = new ChannelInbox(channel, context.Time, scores);
-        writer = new ModelWriter(context.DownCodecOf(channel));
-        ownUpdates = Features.UpdatesOf(context.Job, trainer);
-        step = new ServerStep(context.Job, trainer.Layout, ownUpdates);
-        Open(inbox, cancellationToken);
-        cohort = Cohort;
+        _trainer = await OpenModelAsync(cancellationToken);
+        _channel = _context.ChannelOf(FunctionTags.Distribute);
+        _scores = HeldScores.For(_context, _channel);
+        _inbox = new ChannelInbox(_channel, _context.Time, _scores);
+        _writer = new ModelWriter(_context.DownCodecOf(_channel));
+        _ownUpdates = Features.UpdatesOf(_context.Job, _trainer);
+        _step = new ServerStep(_context.Job, _trainer.Layout, _ownUpdates);
+        Open(_inbox, cancellationToken);
+        _cohort = Cohort;
 
-        var stored = await checkpoints.LoadAsync(step.Kept, step.Travel, cancellationToken);
+        var stored = await _checkpoints.LoadAsync(_step.Kept, _step.Travel, cancellationToken);
         if (stored is not null && !MustBeginAnew(stored.Rounds))
         {
-            (run, model, failures) = (stored.Checkpoint.Run, step.Resume(stored.Model), stored.Checkpoint.Failures);
-            modelHash = model.ContentHash();
-            stored.Rounds.ForEach(rounds.Add);
+            (_run, _model, _failures) = (stored.Checkpoint.Run, _step.Resume(stored.Model), stored.Checkpoint.Failures);
+            _modelHash = _model.ContentHash();
+            stored.Rounds.ForEach(_rounds.Add);
             if (stored.Held is { } held)
             {
-                writer.Resume(held);
+                _writer.Resume(held);
             }
 
-            if (IsGivenUp && rounds.Count < Rounds.Count)
+            if (IsGivenUp && _rounds.Count < Rounds.Count)
             {
                 // Who resumes a job that was given up has repaired something: it deserves as many attempts as a new one.
-                failures = 0;
+                _failures = 0;
             }
 
             foreach (var (worker, samples) in stored.Checkpoint.Samples)
@@ -195,27 +195,27 @@ public abstract class TopAggregator : IRole
 
             stored.Rounds.ForEach(Know);
 
-            context.Observer.Say(context.Worker.Id, $"resuming after round {rounds.Count} of {Rounds.Count}");
+            _context.Observer.Say(_context.Worker.Id, $"resuming after round {_rounds.Count} of {Rounds.Count}");
             return;
         }
 
-        run = Guid.NewGuid().ToString("n");
+        _run = Guid.NewGuid().ToString("n");
 
         // Where no round had a quorum, the model is still the one that the run began with.
-        model = stored is null ? FirstModel(trainer) : step.Resume(stored.Model);
-        modelHash = model.ContentHash();
-        await SaveAsync(null, stored is null ? [] : checkpoints.Replace(stored.Checkpoint.Round, []), cancellationToken);
+        _model = stored is null ? FirstModel(_trainer) : _step.Resume(stored.Model);
+        _modelHash = _model.ContentHash();
+        await SaveAsync(null, stored is null ? [] : _checkpoints.Replace(stored.Checkpoint.Round, []), cancellationToken);
     }
 
     private ParameterSet FirstModel(ITrainer opened)
     {
         var first = new ParameterSet(Server.Travel);
         var values = first.Values[..opened.Layout.Length];
-        opened.Initialize(context.Job.Seed);
+        opened.Initialize(_context.Job.Seed);
         opened.Save(values);
-        if (context.Start?.CopyTo(context.Job, opened.Layout, values) is { } why)
+        if (_context.Start?.CopyTo(_context.Job, opened.Layout, values) is { } why)
         {
-            context.Observer.Say(context.Worker.Id, $"the model of the last run cannot be used, so this run starts from the seed: {why}");
+            _context.Observer.Say(_context.Worker.Id, $"the model of the last run cannot be used, so this run starts from the seed: {why}");
         }
 
         return first;
@@ -224,22 +224,22 @@ public abstract class TopAggregator : IRole
     private static bool IsInVain(List<RoundResult> rounds) => rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
 
     // Who resumes a job whose rounds are used up without a quorum has repaired something: there is no model to lose. What clients have spent of their privacy stays spent.
-    private bool MustBeginAnew(List<RoundResult> former) => budget is null && former.Count >= Rounds.Count && IsInVain(former);
+    private bool MustBeginAnew(List<RoundResult> former) => _budget is null && former.Count >= Rounds.Count && IsInVain(former);
 
     private async Task<ITrainer> OpenModelAsync(CancellationToken cancellationToken)
     {
-        var spec = context.Job.Model ?? throw new TopologyException($"job '{context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}");
-        evaluation = await EvaluationData.LoadAsync(context, cancellationToken);
-        var shape = spec.Input ?? evaluation?.SampleShape ?? context.Description?.SampleShape;
-        var classes = spec.Classes ?? evaluation?.ClassCount ?? context.Description?.Count;
+        var spec = _context.Job.Model ?? throw new TopologyException($"job '{_context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}");
+        _evaluation = await EvaluationData.LoadAsync(_context, cancellationToken);
+        var shape = spec.Input ?? _evaluation?.SampleShape ?? _context.Description?.SampleShape;
+        var classes = spec.Classes ?? _evaluation?.ClassCount ?? _context.Description?.Count;
         return shape is not null && classes is not null
-            ? Features.OpenModel(context, spec, shape, classes.Value, context.Training)
-            : throw new TopologyException($"{context.Worker.Id} does not know the model's shape: {(HeldScores.IsSecret(context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, or give model.input{(spec.Classes is null ? " and model.classes" : "")}");
+            ? Features.OpenModel(_context, spec, shape, classes.Value, _context.Training)
+            : throw new TopologyException($"{_context.Worker.Id} does not know the model's shape: {(HeldScores.IsSecret(_context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, or give model.input{(spec.Classes is null ? " and model.classes" : "")}");
     }
 
     private async Task GatherAsync(CancellationToken cancellationToken)
     {
-        await channel!.JoinAsync(new PeerCard(0), cancellationToken);
+        await _channel!.JoinAsync(new PeerCard(0), cancellationToken);
         if (!IsOver)
         {
             await WaitForCohortAsync(cancellationToken);
@@ -248,25 +248,25 @@ public abstract class TopAggregator : IRole
 
     private async Task AggregateAsync(CancellationToken cancellationToken)
     {
-        var number = rounds.Count + 1;
-        cohort = Cohort;
-        var start = context.Time.GetTimestamp();
-        var before = (channel as IMeteredChannel)?.Traffic ?? default;
-        if (writer!.Held is not null || budget is not null)
+        var number = _rounds.Count + 1;
+        _cohort = Cohort;
+        var start = _context.Time.GetTimestamp();
+        var before = (_channel as IMeteredChannel)?.Traffic ?? default;
+        if (_writer!.Held is not null || _budget is not null)
         {
             // The checkpoint has it too, and it is about to change. Or its noise is drawn: a crash must not send a second model of the same updates after it.
-            await committing;
+            await _committing;
         }
 
-        var outgoing = writer.Next(model!, modelHash) with { Until = committing };
-        trace = FlameEdgeTraces.Round(context.Job.Name.Value, number);
-        var terms = new RoundTerms(run, number, outgoing.Base, StepOf(number))
+        var outgoing = _writer.Next(_model!, _modelHash) with { Until = _committing };
+        _trace = FlameEdgeTraces.Round(_context.Job.Name.Value, number);
+        var terms = new RoundTerms(_run, number, outgoing.Base, StepOf(number))
         {
-            Traceparent = trace?.Id,
+            Traceparent = _trace?.Id,
             Update = UpdateForm.Of(Server.Update, Server.Travel),
         };
-        var script = context.Replay?.Round(number);
-        if (context.Replay is not null && script is null)
+        var script = _context.Replay?.Round(number);
+        if (_context.Replay is not null && script is null)
         {
             throw new TopologyException($"the result to replay has no round {number}: set rounds.count to at most {number - 1}");
         }
@@ -276,7 +276,7 @@ public abstract class TopAggregator : IRole
             var scoring = ScoreFormerAsync(number, isOver.Token);
             try
             {
-                (collected, isValid) = await CollectAsync(terms, outgoing, Server.Update, committing, cancellationToken);
+                (_collected, _isValid) = await CollectAsync(terms, outgoing, Server.Update, _committing, cancellationToken);
             }
             finally
             {
@@ -285,86 +285,86 @@ public abstract class TopAggregator : IRole
             }
         }
 
-        await committing;
-        cohort = collected.Cohort;
-        if (!isValid && Rounds.WaitsForQuorum && context.Replay is null && CanStillSucceed(collected))
+        await _committing;
+        _cohort = _collected.Cohort;
+        if (!_isValid && Rounds.WaitsForQuorum && _context.Replay is null && CanStillSucceed(_collected))
         {
             // What has come is stored: the same round begins again with it.
-            throw new QuorumMissingException($"round {number} ended {Shortage}: {collected.Counted.Count} arrived. It is repeated when enough workers are online");
+            throw new QuorumMissingException($"round {number} ended {Shortage}: {_collected.Counted.Count} arrived. It is repeated when enough workers are online");
         }
 
-        if (isValid)
+        if (_isValid)
         {
             // Not in place where the model of this round may itself still be on its way to somebody. The one before it is on nobody's, if sends end with their round.
-            var next = outgoing.IsView ? former ?? new ParameterSet(model!.Layout) : model!;
-            await StepAsync(collected, model!, next, cancellationToken);
-            former = outgoing.IsView && EndsSends ? model : null;
-model = next;
+            var next = outgoing.IsView ? _former ?? new ParameterSet(_model!.Layout) : _model!;
+            await StepAsync(_collected, _model!, next, cancellationToken);
+            _former = outgoing.IsView && EndsSends ? _model : null;
+_model = next;
         }
 
-        failures = isValid ? 0 : failures + 1;
-        modelHash = model!.ContentHash();
-        var after = (channel as IMeteredChannel)?.Traffic ?? default;
-        result = new RoundResult
+        _failures = _isValid ? 0 : _failures + 1;
+        _modelHash = _model!.ContentHash();
+        var after = (_channel as IMeteredChannel)?.Traffic ?? default;
+        _result = new RoundResult
         {
             Round = number,
-            Outcome = isValid ? RoundOutcome.Completed : RoundOutcome.NoQuorum,
-            TrainingLoss = collected.TrainingLoss,
+            Outcome = _isValid ? RoundOutcome.Completed : RoundOutcome.NoQuorum,
+            TrainingLoss = _collected.TrainingLoss,
             Norm = ParameterMath.Norm(Model),
-            Epsilon = SpentWith(isValid),
-            Samples = collected.Samples,
-            Seconds = context.Time.GetElapsedTime(start).TotalSeconds,
+            Epsilon = SpentWith(_isValid),
+            Samples = _collected.Samples,
+            Seconds = _context.Time.GetElapsedTime(start).TotalSeconds,
             BytesUp = after.Received - before.Received,
             BytesDown = after.Sent - before.Sent,
-            UpdateBytes = collected.UpdateBytes,
-            ModelBytes = collected.ModelBytes,
+            UpdateBytes = _collected.UpdateBytes,
+            ModelBytes = _collected.ModelBytes,
             Base = terms.Base,
-            Model = modelHash,
+            Model = _modelHash,
             StepExponent = terms.Step.Exponent,
             WeightLimit = terms.Step.WeightLimit,
-            Verdicts = script is { Outcome: RoundOutcome.NoQuorum } ? script.Verdicts : UnheardWorkers.AddTo(collected.Verdicts(inbox!.Present.Keys.ToHashSet(), Rounds.Deadline), context),
+            Verdicts = script is { Outcome: RoundOutcome.NoQuorum } ? script.Verdicts : UnheardWorkers.AddTo(_collected.Verdicts(_inbox!.Present.Keys.ToHashSet(), Rounds.Deadline), _context),
         };
     }
 
     private double? SpentWith(bool isReleased) =>
-        budget?.EpsilonOf(budget.ReleasesOf(rounds) + (isReleased || context.Job.Privacy?.Kind == PrivacySpec.Client ? 1 : 0));
+        _budget?.EpsilonOf(_budget.ReleasesOf(_rounds) + (isReleased || _context.Job.Privacy?.Kind == PrivacySpec.Client ? 1 : 0));
 
     private async Task EvaluateAsync(CancellationToken cancellationToken)
     {
-        if (evaluation is null)
+        if (_evaluation is null)
         {
             return;
         }
 
-        trainer!.Load(Model);
-        var score = await context.Compute.RunAsync(context.Training.Threads, () => trainer.Evaluate(evaluation, cancellationToken), cancellationToken);
-        result = result!.With(score, context.Description);
+        _trainer!.Load(Model);
+        var score = await _context.Compute.RunAsync(_context.Training.Threads, () => _trainer.Evaluate(_evaluation, cancellationToken), cancellationToken);
+        _result = _result!.With(score, _context.Description);
     }
 
     // Devices score the model that they are about to train: the one that the round before ended with.
     private async Task ScoreFormerAsync(int number, CancellationToken isOver)
     {
-        if (scores is not null && rounds.Count > 0 && await scores.GatherAsync(run, number, isOver) is { } score)
+        if (_scores is not null && _rounds.Count > 0 && await _scores.GatherAsync(_run, number, isOver) is { } score)
         {
-            rounds[^1] = rounds[^1].With(score, context.Description);
-            context.Observer.RoundScored(context.Worker.Id, rounds[^1]);
+            _rounds[^1] = _rounds[^1].With(score, _context.Description);
+            _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1]);
         }
     }
 
     private async Task ScoreLastAsync(CancellationToken cancellationToken)
     {
-        if (scores is null || rounds is not [.., { EvaluationRows: null, Accuracy: null }])
+        if (_scores is null || _rounds is not [.., { EvaluationRows: null, Accuracy: null }])
         {
             return;
         }
 
-        var outgoing = writer!.Next(model!, modelHash);
-        var terms = new RoundTerms(run, rounds.Count + 1, outgoing.Base, StepOf(rounds.Count + 1));
-        if (await scores.AskAsync(terms.Head(LastScore, null), terms.Round, outgoing.Whole.Value, LastScore, cancellationToken) is { } score)
+        var outgoing = _writer!.Next(_model!, _modelHash);
+        var terms = new RoundTerms(_run, _rounds.Count + 1, outgoing.Base, StepOf(_rounds.Count + 1));
+        if (await _scores.AskAsync(terms.Head(s_lastScore, null), terms.Round, outgoing.Whole.Value, s_lastScore, cancellationToken) is { } score)
         {
-            rounds[^1] = rounds[^1].With(score, context.Description);
-            await SaveAsync(rounds[^1], [], cancellationToken);
-            context.Observer.RoundScored(context.Worker.Id, rounds[^1]);
+            _rounds[^1] = _rounds[^1].With(score, _context.Description);
+            await SaveAsync(_rounds[^1], [], cancellationToken);
+            _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1]);
         }
     }
 
@@ -372,64 +372,64 @@ model = next;
     private Task CommitAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("round-aggregated");
-        var round = result!;
-var forgotten = Forget(collected!, isValid).ToList();
-var traced = trace;
-        if (rounds.Count > 0)
+        var round = _result!;
+var forgotten = Forget(_collected!, _isValid).ToList();
+var traced = _trace;
+        if (_rounds.Count > 0)
         {
-            rounds[^1] = rounds[^1].AsFormer();
-            forgotten.AddRange(scores is null ? [] : [checkpoints.Again(rounds[^1])]);
+            _rounds[^1] = _rounds[^1].AsFormer();
+            forgotten.AddRange(_scores is null ? [] : [_checkpoints.Again(_rounds[^1])]);
         }
 
-        rounds.Add(round);
-        committing = Task.Run(WriteAsync, CancellationToken.None);
+        _rounds.Add(round);
+        _committing = Task.Run(WriteAsync, CancellationToken.None);
         return Task.CompletedTask;
 
         async Task WriteAsync()
         {
             await SaveAsync(round, forgotten, cancellationToken);
             traced?.Dispose();
-            context.Observer.RoundEnded(context.Worker.Id, round);
+            _context.Observer.RoundEnded(_context.Worker.Id, round);
         }
     }
 
     private async Task SaveAsync(RoundResult? round, IEnumerable<State.StateChange> also, CancellationToken cancellationToken)
     {
-        var blob = await StoreAsync(step!.Keep(model!));
-        var held = writer!.Held is { } set ? await StoreAsync(set) : null;
+        var blob = await StoreAsync(_step!.Keep(_model!));
+        var held = _writer!.Held is { } set ? await StoreAsync(set) : null;
         CrashPoint.Reach("model-stored");
-        var checkpoint = new Checkpoint { Run = run, Round = rounds.Count, Blob = blob, Held = held, Samples = new(Samples, StringComparer.Ordinal), Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null, Failures = failures };
-        await checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
+        var checkpoint = new Checkpoint { Run = _run, Round = _rounds.Count, Blob = blob, Held = held, Samples = new(Samples, StringComparer.Ordinal), Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null, Failures = _failures };
+        await _checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
 
         async Task<string> StoreAsync(ParameterSet values) =>
-            await context.State.BlobsOf(context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, values), cancellationToken);
+            await _context.State.BlobsOf(_context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, values), cancellationToken);
     }
 
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
-        await committing;
+        await _committing;
         await ScoreLastAsync(cancellationToken);
-        var divergence = rounds.Count == 0 ? null : Divergence.Of(rounds[^1], evaluation, context.Description, context.Job.Training.LearningRate);
-        var reason = HasFailed ? divergence ?? (IsGivenUp ? $"{failures} rounds in a row ended {Shortage}" : $"no round had a quorum: the last of {rounds.Count} ended {Shortage}")
-            : rounds.Count < Rounds.Count ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {context.Job.Privacy?.Epsilon:0.###} after {rounds.Count} of {Rounds.Count}"
+        var divergence = _rounds.Count == 0 ? null : Divergence.Of(_rounds[^1], _evaluation, _context.Description, _context.Job.Training.LearningRate);
+        var reason = HasFailed ? divergence ?? (IsGivenUp ? $"{_failures} rounds in a row ended {Shortage}" : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}")
+            : _rounds.Count < Rounds.Count ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {_context.Job.Privacy?.Epsilon:0.###} after {_rounds.Count} of {Rounds.Count}"
             : null;
         IReadOnlyList<string> doubts = HasFailed ? []
             : divergence is not null ? [divergence]
-            : ModelDoubts.Of(context, rounds.Count == 0 ? null : rounds[^1]);
+            : ModelDoubts.Of(_context, _rounds.Count == 0 ? null : _rounds[^1]);
         var state = HasFailed ? "failed" : "completed";
-        trainer!.Load(Model);
-        var end = Server.Travel == trainer.Layout ? model! : new ParameterSet(trainer.Layout, Model.ToArray());
-        var all = await rounds.AllAsync(cancellationToken);
-        var ended = new JobEnd(run, state, ModelDoubts.After(reason, doubts), all, end, trainer as IModelExporter)
+        _trainer!.Load(Model);
+        var end = Server.Travel == _trainer.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
+        var all = await _rounds.AllAsync(cancellationToken);
+        var ended = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), all, end, _trainer as IModelExporter)
         {
-            Description = context.Description,
-            Data = context.Data,
+            Description = _context.Description,
+            Data = _context.Data,
             Doubts = doubts,
-            Importance = ownUpdates?.ImportanceOf(context.Description),
+            Importance = _ownUpdates?.ImportanceOf(_context.Description),
         };
-        context.Observer.JobEnded(context.Worker.Id, ended);
+        _context.Observer.JobEnded(_context.Worker.Id, ended);
         CrashPoint.Reach("job-ended");
-        await SayGoodbyeAsync(new EndHead(run, state, reason), cancellationToken);
+        await SayGoodbyeAsync(new EndHead(_run, state, reason), cancellationToken);
         if (HasFailed)
         {
             throw new JobFailedException(divergence ?? $"{reason}. Look at the verdicts, then lower rounds.quorum, raise rounds.deadline or repair the workers, and go on with --resume.");
@@ -440,17 +440,17 @@ var traced = trace;
     private Task SayGoodbyeAsync(EndHead end, CancellationToken cancellationToken)
     {
         var head = FederatedJson.Write(end, FederatedJson.Default.EndHead);
-        var message = new Message { Kind = MessageKind.End, Round = rounds.Count, Head = head };
+        var message = new Message { Kind = MessageKind.End, Round = _rounds.Count, Head = head };
         return Farewell.SendAsync(
             Farewell.Long,
-            context.Time,
+            _context.Time,
             async token =>
             {
-                await channel!.BroadcastAsync(message, cohort.Count, token);
+                await _channel!.BroadcastAsync(message, _cohort.Count, token);
                 await EndCoordinationAsync(message, token);
-                await channel.LeaveAsync(token);
+                await _channel.LeaveAsync(token);
             },
-            cause => context.Observer.Say(context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
+            cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
             cancellationToken);
     }
 }

@@ -12,24 +12,24 @@ internal sealed partial class MappedBody : IDisposable
     private const int PartBytes = 4 * 1024 * 1024;
     private const int DoNotNeed = 4; // MADV_DONTNEED of Linux; the pages of a file come back when they are touched again.
 
-    private readonly MemoryMappedFile map;
-    private readonly MemoryMappedViewAccessor view;
-    private readonly List<Part> parts = [];
-    private readonly SafeFileHandle file;
-    private readonly long length;
-    private Part? latest;
+    private readonly MemoryMappedFile _map;
+    private readonly MemoryMappedViewAccessor _view;
+    private readonly List<Part> _parts = [];
+    private readonly SafeFileHandle _file;
+    private readonly long _length;
+    private Part? _latest;
 
     /// <param name="file">The file; it stays its opener's.</param>
     /// <param name="length">Its bytes, at least one.</param>
     public MappedBody(SafeFileHandle file, long length)
     {
-        this.file = file;
-this.length = length;
-        map = MemoryMappedFile.CreateFromFile(file, null, length, MemoryMappedFileAccess.Read, HandleInheritability.None, leaveOpen: true);
-        view = map.CreateViewAccessor(0, length, MemoryMappedFileAccess.Read);
+        _file = file;
+_length = length;
+        _map = MemoryMappedFile.CreateFromFile(file, null, length, MemoryMappedFileAccess.Read, HandleInheritability.None, leaveOpen: true);
+        _view = _map.CreateViewAccessor(0, length, MemoryMappedFileAccess.Read);
         for (var offset = 0L; offset < length; offset += PartBytes)
         {
-            parts.Add(new Part(this, view, offset, (int)Math.Min(PartBytes, length - offset)));
+            _parts.Add(new Part(this, _view, offset, (int)Math.Min(PartBytes, length - offset)));
         }
     }
 
@@ -37,33 +37,33 @@ this.length = length;
     public UInt128? Checksum { get; init; }
 
     /// <summary>The file; it stays its opener's.</summary>
-    public SafeFileHandle File => file;
+    public SafeFileHandle File => _file;
 
     /// <summary>Its name, where whoever wrote it is done with it: it may be given another one.</summary>
     public string? Path { get; init; }
 
     /// <summary>The body whose whole content <paramref name="bytes"/> are; null where they lie elsewhere.</summary>
     public static MappedBody? Of(ReadOnlySequence<byte> bytes) =>
-        MemoryMarshal.TryGetMemoryManager<byte, Part>(bytes.First, out var part) && part is { IsFirst: true } && part.Body.length == bytes.Length ? part.Body : null;
+        MemoryMarshal.TryGetMemoryManager<byte, Part>(bytes.First, out var part) && part is { IsFirst: true } && part.Body._length == bytes.Length ? part.Body : null;
 
     /// <summary>The whole file; valid until this is disposed.</summary>
-    public ReadOnlySequence<byte> ToSequence() => BufferSegment.Join([.. parts.Select(part => (ReadOnlyMemory<byte>)part.Memory)]);
+    public ReadOnlySequence<byte> ToSequence() => BufferSegment.Join([.. _parts.Select(part => (ReadOnlyMemory<byte>)part.Memory)]);
 
     public void Dispose()
     {
-        foreach (IDisposable part in parts)
+        foreach (IDisposable part in _parts)
         {
             part.Dispose();
         }
 
-        view.Dispose();
-        map.Dispose();
+        _view.Dispose();
+        _map.Dispose();
     }
 
     /// <summary>Another part is read: the one before needs no memory for now. Who still reads it finds it again in its file.</summary>
     private void Turn(Part part)
     {
-        if (Interlocked.Exchange(ref latest, part) is { } former && former != part && OperatingSystem.IsLinux())
+        if (Interlocked.Exchange(ref _latest, part) is { } former && former != part && OperatingSystem.IsLinux())
         {
             former.Rest();
         }
@@ -74,18 +74,18 @@ this.length = length;
 
     private sealed unsafe class Part : MemoryManager<byte>
     {
-        private readonly MemoryMappedViewAccessor view;
-        private readonly int length;
-        private byte* start;
+        private readonly MemoryMappedViewAccessor _view;
+        private readonly int _length;
+        private byte* _start;
 
         public Part(MappedBody body, MemoryMappedViewAccessor view, long offset, int length)
         {
             Body = body;
             IsFirst = offset == 0;
-            this.view = view;
-            this.length = length;
-            view.SafeMemoryMappedViewHandle.AcquirePointer(ref start);
-            start += view.PointerOffset + offset;
+            _view = view;
+            _length = length;
+            view.SafeMemoryMappedViewHandle.AcquirePointer(ref _start);
+            _start += view.PointerOffset + offset;
         }
 
         public MappedBody Body { get; }
@@ -94,22 +94,22 @@ this.length = length;
 
         public override Span<byte> GetSpan()
         {
-            ObjectDisposedException.ThrowIf(start is null, this);
+            ObjectDisposedException.ThrowIf(_start is null, this);
             Body.Turn(this);
-            return new Span<byte>(start, length);
+            return new Span<byte>(_start, _length);
         }
 
         /// <summary>Gives its pages back; a hint, so that a refusal costs memory alone.</summary>
         public void Rest()
         {
-            if (start is not null)
+            if (_start is not null)
             {
-                _ = Advise((nint)start, (nuint)length, DoNotNeed);
+                _ = Advise((nint)_start, (nuint)_length, DoNotNeed);
             }
         }
 
         // The mapping never moves: pinning needs nothing.
-        public override MemoryHandle Pin(int elementIndex = 0) => new(start + elementIndex);
+        public override MemoryHandle Pin(int elementIndex = 0) => new(_start + elementIndex);
 
         public override void Unpin()
         {
@@ -117,10 +117,10 @@ this.length = length;
 
         protected override void Dispose(bool disposing)
         {
-            if (disposing && start is not null)
+            if (disposing && _start is not null)
             {
-                start = null;
-                view.SafeMemoryMappedViewHandle.ReleasePointer();
+                _start = null;
+                _view.SafeMemoryMappedViewHandle.ReleasePointer();
             }
         }
     }

@@ -6,7 +6,7 @@ namespace FlameEdge.Hosting;
 internal static partial class FreedMemory
 {
     // It takes some milliseconds, in which other threads may wait for memory.
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_interval = TimeSpan.FromMinutes(1);
 
     /// <summary>Gives it back to the system.</summary>
     public static void GiveBack()
@@ -27,7 +27,7 @@ internal static partial class FreedMemory
     }
 
     /// <summary>The same every minute until disposed.</summary>
-    public static ITimer GiveBackRegularly(TimeProvider time) => time.CreateTimer(static _ => GiveBack(), null, Interval, Interval);
+    public static ITimer GiveBackRegularly(TimeProvider time) => time.CreateTimer(static _ => GiveBack(), null, s_interval, s_interval);
 
     [LibraryImport("libc", EntryPoint = "malloc_trim")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

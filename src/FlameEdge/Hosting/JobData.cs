@@ -15,7 +15,7 @@ internal sealed class JobData(JobSetup setup)
     // Beyond it lines push the run itself off the screen.
     private const int LinesShown = 16;
 
-    private CommonScale? scale;
+    private CommonScale? _scale;
 
     /// <summary>What the workers agreed on; null where nothing had to be agreed.</summary>
     public DataDescription? Description { get; private set; }
@@ -79,7 +79,7 @@ internal sealed class JobData(JobSetup setup)
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         IsDescribed ? (await Scale(setup.Datasets!).LoadAsync(dataset, Description, cancellationToken)).Rows : await setup.LoadAsync(dataset, cancellationToken); // Described only where there are such datasets.
 
-    private CommonScale Scale(IDescribedDatasets datasets) => scale ??= new(setup.Plan, datasets);
+    private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);
 
     private void Exclude(IReadOnlyDictionary<DatasetId, string> faults, IReadOnlyDictionary<string, string> refused)
     {

@@ -9,7 +9,7 @@ namespace FlameEdge.Hosting;
 /// <summary>Posts what happens at one worker on the job's topic <c>event</c>.</summary>
 public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, AgentId agent) : IJobObserver, IAsyncDisposable
 {
-    private readonly NoticeQueue queue = new(bulletin, job, agent);
+    private readonly NoticeQueue _queue = new(bulletin, job, agent);
 
     /// <summary>True for a worker whose events are for all: those of a Canoe job, a coordinator, and one that agrees with others on what their data are.</summary>
     public static bool AreToldBy(JobPlan plan, WorkerPlan worker) =>
@@ -20,7 +20,7 @@ public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, Age
     {
         if (happened.IsForAll && worker == own.Id)
         {
-            queue.Post(BulletinKind.Event, happened.Json.ToArray());
+            _queue.Post(BulletinKind.Event, happened.Json.ToArray());
         }
     }
 
@@ -49,5 +49,5 @@ public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, Age
     }
 
     /// <summary>Sends what is still to be said, within a bound.</summary>
-    public ValueTask DisposeAsync() => queue.DisposeAsync();
+    public ValueTask DisposeAsync() => _queue.DisposeAsync();
 }

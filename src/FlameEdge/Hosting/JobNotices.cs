@@ -20,9 +20,9 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 
     // Each round has a notice of its own; "running" need not be said more often than this.
     private const double SecondsBetweenStates = 1;
-    private double unsaidSeconds = SecondsBetweenStates;
-    private readonly NoticeQueue queue;
-    private readonly JobPlan plan;
+    private double _unsaidSeconds = SecondsBetweenStates;
+    private readonly NoticeQueue _queue;
+    private readonly JobPlan _plan;
 
     /// <param name="bulletin">Where it is said.</param>
     /// <param name="plan">The job.</param>
@@ -31,8 +31,8 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <param name="announcesStart">False for a worker that tells only where the first of its equals is away.</param>
     public JobNotices(IBulletin bulletin, JobPlan plan, AgentId agent, bool announcesSpec = true, bool announcesStart = true)
     {
-        this.plan = plan;
-        queue = new NoticeQueue(bulletin, plan.Job.Name, agent);
+        _plan = plan;
+        _queue = new NoticeQueue(bulletin, plan.Job.Name, agent);
         if (announcesSpec)
         {
             var spec = new SpecNotice(plan.Job.Name.Value, plan.Job.Title, plan.Job.Rounds.Count, plan.Workers.CountBy(worker => worker.Role.Value).ToDictionary());
@@ -68,11 +68,11 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
             Post(BulletinKind.Event, JsonSerializer.SerializeToUtf8Bytes(new VerdictsEvent("verdicts", round.Round, [.. page.Select(Short)]), NoticeJson.Default.VerdictsEvent));
         }
 
-        unsaidSeconds += round.Seconds;
-        if (unsaidSeconds >= SecondsBetweenStates)
+        _unsaidSeconds += round.Seconds;
+        if (_unsaidSeconds >= SecondsBetweenStates)
         {
-            unsaidSeconds = 0;
-            State(new StateNotice("running", round.Round, plan.Job.Rounds.Count, null, null));
+            _unsaidSeconds = 0;
+            State(new StateNotice("running", round.Round, _plan.Job.Rounds.Count, null, null));
         }
     }
 
@@ -100,13 +100,13 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         }
 
         var reason = RetainedForm.Cut(end.Reason, LongestReason);
-        var bare = new StateNotice(end.State, end.Rounds.Count, plan.Job.Rounds.Count, end.Run, reason);
+        var bare = new StateNotice(end.State, end.Rounds.Count, _plan.Job.Rounds.Count, end.Run, reason);
         var whole = bare with { Importance = end.Importance?.Take(FeatureShare.MostPosted).Select(Short).ToList() };
         Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(whole), () => Json(bare)]));
     }
 
     /// <summary>Sends what is still to be said, within a bound.</summary>
-    public ValueTask DisposeAsync() => queue.DisposeAsync();
+    public ValueTask DisposeAsync() => _queue.DisposeAsync();
 
     // People read these; the record of the round has all digits.
     private static WorkerVerdict Short(WorkerVerdict verdict) =>
@@ -119,7 +119,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     private void Post(RoundResult round)
     {
         var others = round.Verdicts.Where(verdict => verdict.Verdict != Verdict.Counted).ToList();
-        var notice = new RoundNotice(round.Round, plan.Job.Rounds.Count, round.Outcome, round.Accuracy, round.Loss, Math.Round(round.Seconds, 3), round.BytesUp, round.BytesDown,
+        var notice = new RoundNotice(round.Round, _plan.Job.Rounds.Count, round.Outcome, round.Accuracy, round.Loss, Math.Round(round.Seconds, 3), round.BytesUp, round.BytesDown,
             round.Verdicts.Count - others.Count, round.Verdicts.Count, [.. others.Take(ListedInRound).Select(verdict => new NotCounted(verdict.Worker, verdict.Verdict))])
         {
             EvaluationRows = round.EvaluationRows,
@@ -148,7 +148,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 
     private void State(StateNotice notice) => Post(BulletinKind.State, Json(notice));
 
-    private void Post(BulletinKind kind, byte[] json) => queue.Post(kind, json);
+    private void Post(BulletinKind kind, byte[] json) => _queue.Post(kind, json);
 }
 
 /// <summary>A job in brief.</summary>

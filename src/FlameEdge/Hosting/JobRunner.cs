@@ -18,10 +18,10 @@ namespace FlameEdge.Hosting;
 public sealed class JobRunner(JobSetup setup)
 {
     private const string Incarnations = "incarnations";
-    private readonly ConcurrentDictionary<WorkerId, IReadOnlyList<IChannel>> open = new();
-    private readonly JobData data = new(setup);
-    private readonly ObserverGroup observer = new(setup.Observer, new RoundMetrics(setup.Plan.Job.Name));
-    private volatile JobPlan plan = setup.Plan;
+    private readonly ConcurrentDictionary<WorkerId, IReadOnlyList<IChannel>> _open = new();
+    private readonly JobData _data = new(setup);
+    private readonly ObserverGroup _observer = new(setup.Observer, new RoundMetrics(setup.Plan.Job.Name));
+    private volatile JobPlan _plan = setup.Plan;
 
     /// <inheritdoc cref="RunAsync(CancellationToken)"/>
     public Task RunAsync() => RunAsync(CancellationToken.None);
@@ -40,8 +40,8 @@ public sealed class JobRunner(JobSetup setup)
         var workers = Chosen();
         if (workers.Count == setup.Plan.Workers.Count)
         {
-            await data.AgreeAsync(cancellationToken);
-            workers.RemoveAll(worker => data.Absences.ContainsKey(worker.Id));
+            await _data.AgreeAsync(cancellationToken);
+            workers.RemoveAll(worker => _data.Absences.ContainsKey(worker.Id));
         }
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -84,8 +84,8 @@ public sealed class JobRunner(JobSetup setup)
     public async Task PlaceAsync(JobPlan latest, CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();
-        plan = latest;
-        foreach (var channel in open.Values.SelectMany(channels => channels))
+        _plan = latest;
+        foreach (var channel in _open.Values.SelectMany(channels => channels))
         {
             await PlaceAsync(channel, latest, cancellationToken);
         }
@@ -128,15 +128,15 @@ public sealed class JobRunner(JobSetup setup)
                 channels[endpoint.Channel] = await backend.OpenAsync(endpoint with { Incarnation = incarnation }, cancellationToken);
             }
 
-            open[worker.Id] = [.. channels.Values];
+            _open[worker.Id] = [.. channels.Values];
             foreach (var channel in channels.Values)
             {
                 // A placement that came while the channels were being opened.
-                await PlaceAsync(channel, plan, cancellationToken);
+                await PlaceAsync(channel, _plan, cancellationToken);
             }
 
             var context = ContextOf(worker, channels, compute) with { Simulation = simulation };
-            if (setup.Datasets is { } datasets && !data.IsSettled)
+            if (setup.Datasets is { } datasets && !_data.IsSettled)
             {
                 agreement = new DataAgreement(setup.Plan, worker, channels, datasets, setup.State, setup.Time, setup.Observer, context.Logger) { Start = setup.Start };
                 context = await AgreedAsync(context, agreement, cancellationToken);
@@ -146,7 +146,7 @@ public sealed class JobRunner(JobSetup setup)
         }
         finally
         {
-            open.TryRemove(worker.Id, out _);
+            _open.TryRemove(worker.Id, out _);
             await (agreement?.DisposeAsync() ?? ValueTask.CompletedTask);
             foreach (var channel in agreement?.Channels.Values ?? channels.Values)
             {
@@ -223,34 +223,34 @@ public sealed class JobRunner(JobSetup setup)
         };
 
         // Only a broker charges for presence, and a direct connection needs it beforehand.
-        if (BackendOf(spec).Name == "mqtt" && !setup.Roles.IsOwn(Programs.Site) && ManySites.WatchOnDemand(plan, worker, spec))
+        if (BackendOf(spec).Name == "mqtt" && !setup.Roles.IsOwn(Programs.Site) && ManySites.WatchOnDemand(_plan, worker, spec))
         {
             return end with { Wanted = new(FailureLog.Of(setup.Loggers.CreateLogger<JobRunner>(), $"Watching the peers of {worker.Id}")) };
         }
 
-        var placement = PlacementOf(plan, end);
+        var placement = PlacementOf(_plan, end);
         return end with { Placement = placement, IsLeaf = worker.Groups.Count == 1 && placement.Count == 1 };
     }
 
     private RoleContext ContextOf(WorkerPlan worker, Dictionary<ChannelName, IChannel> channels, ComputeGate compute) => new()
     {
         Plan = setup.Plan,
-        LatestPlan = () => plan,
+        LatestPlan = () => _plan,
         Worker = worker,
         Channels = channels,
         Engine = EngineOf(worker),
         Training = setup.Plan.Job.TrainingOf(worker.Role),
         Compute = compute,
-        LoadAsync = (id, token) => data.LoadAsync(setup.Plan.Job.Datasets[id], token),
-        LoadRowsAsync = data.LoadAsync,
+        LoadAsync = (id, token) => _data.LoadAsync(setup.Plan.Job.Datasets[id], token),
+        LoadRowsAsync = _data.LoadAsync,
         Followed = setup.Datasets as IFollowedDatasets,
         HasAllData = setup.Workers is null || setup.Workers.Count == setup.Plan.Workers.Count,
-        Description = data.Description,
-        Reports = () => data.Reports,
-        Absences = data.Absences,
+        Description = _data.Description,
+        Reports = () => _data.Reports,
+        Absences = _data.Absences,
         State = setup.State,
         Time = setup.Time,
-        Observer = observer,
+        Observer = _observer,
         Logger = setup.Loggers.CreateLogger($"FlameEdge.{worker.Role}"),
         Replay = setup.Replay,
         Start = setup.Start,

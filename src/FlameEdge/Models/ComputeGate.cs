@@ -6,9 +6,9 @@ namespace FlameEdge.Models;
 /// <param name="limit">Threads at once; the number of cores by default.</param>
 public sealed class ComputeGate(int? limit = null) : IDisposable
 {
-    private readonly int limit = limit ?? Environment.ProcessorCount;
-    private readonly SemaphoreSlim places = new(limit ?? Environment.ProcessorCount);
-    private readonly AsyncLock entry = new();
+    private readonly int _limit = limit ?? Environment.ProcessorCount;
+    private readonly SemaphoreSlim _places = new(limit ?? Environment.ProcessorCount);
+    private readonly AsyncLock _entry = new();
 
     /// <summary>True to compute on the thread pool. That is cheaper than a new thread each time, but can delay connections.</summary>
     internal bool UsesPool { get; init; }
@@ -23,11 +23,11 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
         try
         {
             // One at a time: two that each hold half of what they need would wait for each other.
-            using (await entry.EnterAsync(cancellationToken))
+            using (await _entry.EnterAsync(cancellationToken))
             {
-                for (; taken < Math.Clamp(threads, 1, limit); taken++)
+                for (; taken < Math.Clamp(threads, 1, _limit); taken++)
                 {
-                    await places.WaitAsync(cancellationToken);
+                    await _places.WaitAsync(cancellationToken);
                 }
             }
 
@@ -38,11 +38,11 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
         {
             if (taken > 0)
             {
-                places.Release(taken);
+                _places.Release(taken);
             }
         }
     }
 
     /// <inheritdoc/>
-    public void Dispose() => places.Dispose();
+    public void Dispose() => _places.Dispose();
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.Models;
 /// <remarks>Immutable; safe to share between trainers. Features: [rows, featureCount], row-major.</remarks>
 public sealed class Dataset
 {
-    private float[]? targets;
+    private float[]? _targets;
 
     /// <summary>Makes a dataset over buffers it then owns.</summary>
     /// <exception cref="ArgumentException">Lengths do not fit, or a label is outside [0, classCount).</exception>
@@ -68,7 +68,7 @@ public sealed class Dataset
     public bool HasNumbers => Measured is { Labels.Count: > 0 };
 
     /// <summary>[rows, labels], what a model should give for each row, in deviations of the label; empty where labels are classes.</summary>
-    public ReadOnlyMemory<float> Targets => targets ??= TargetsOf(Measured);
+    public ReadOnlyMemory<float> Targets => _targets ??= TargetsOf(Measured);
 
     /// <summary>Demands that the rows are what a model was opened for: so many features, and no class that it does not know.</summary>
     /// <exception cref="DatasetException">They are not.</exception>

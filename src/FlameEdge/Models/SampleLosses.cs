@@ -6,17 +6,17 @@ namespace FlameEdge.Models;
 public sealed class SampleLosses : IDisposable
 {
     private const int RowsAtOnce = 256;
-    private readonly ITrainer trainer;
-    private readonly TrainingSpec training;
-    private readonly IGradientPass? pass;
+    private readonly ITrainer _trainer;
+    private readonly TrainingSpec _training;
+    private readonly IGradientPass? _pass;
 
     /// <param name="trainer">One that gives no outputs of single rows is asked row by row.</param>
     /// <param name="training">Says which loss.</param>
     public SampleLosses(ITrainer trainer, TrainingSpec training)
     {
-        this.trainer = trainer;
-this.training = training;
-        pass = (trainer as IGradientSource)?.OpenPass([]);
+        _trainer = trainer;
+_training = training;
+        _pass = (trainer as IGradientSource)?.OpenPass([]);
     }
 
     /// <summary>The loss of every row, in their order.</summary>
@@ -26,20 +26,20 @@ this.training = training;
     {
         var losses = new float[data.Count];
         var logits = new float[Math.Min(RowsAtOnce, data.Count) * data.ClassCount];
-        for (var start = 0; start < data.Count; start += pass is null ? 1 : RowsAtOnce)
+        for (var start = 0; start < data.Count; start += _pass is null ? 1 : RowsAtOnce)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (pass is null)
+            if (_pass is null)
             {
-                losses[start] = (float)trainer.Evaluate(data.Of([start]), cancellationToken).Loss;
+                losses[start] = (float)_trainer.Evaluate(data.Of([start]), cancellationToken).Loss;
                 continue;
             }
 
             var count = Math.Min(RowsAtOnce, data.Count - start);
-            pass.Forward(data.Features.Slice(start * data.FeatureCount, count * data.FeatureCount), logits.AsSpan(0, count * data.ClassCount));
+            _pass.Forward(data.Features.Slice(start * data.FeatureCount, count * data.FeatureCount), logits.AsSpan(0, count * data.ClassCount));
             for (var row = 0; row < count; row++)
             {
-                losses[start + row] = (float)Scoring.Loss(training, logits.AsSpan(row * data.ClassCount, data.ClassCount), data, start + row);
+                losses[start + row] = (float)Scoring.Loss(_training, logits.AsSpan(row * data.ClassCount, data.ClassCount), data, start + row);
             }
         }
 
@@ -59,5 +59,5 @@ this.training = training;
     }
 
     /// <inheritdoc/>
-    public void Dispose() => pass?.Dispose();
+    public void Dispose() => _pass?.Dispose();
 }

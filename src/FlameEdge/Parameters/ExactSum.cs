@@ -20,19 +20,19 @@ public enum SumRefusal
 public sealed class ExactSum
 {
     private const int MeanTile = 1024;
-    private readonly long[] sums;
-    private double stepsPerUnit;
+    private readonly long[] _sums;
+    private double _stepsPerUnit;
 
     /// <summary>An empty sum of <paramref name="length"/> values.</summary>
     public ExactSum(int length, SumStep step)
     {
-        sums = new long[length];
+        _sums = new long[length];
         Step = step;
-        stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
+        _stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     }
 
     /// <summary>Number of values.</summary>
-    public int Length => sums.Length;
+    public int Length => _sums.Length;
 
     /// <summary>The fixed point, announced before the first update.</summary>
     public SumStep Step { get; private set; }
@@ -43,22 +43,22 @@ public sealed class ExactSum
     /// <summary>Forgets what was added and goes on with another step, in the same memory.</summary>
     public void Restart(SumStep step)
     {
-        Array.Clear(sums);
+        Array.Clear(_sums);
         Step = step;
 Weight = 0;
-stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
+_stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     }
 
     /// <summary>Adds weight · values, or refuses the whole update untouched.</summary>
     public SumRefusal Add(long weight, ReadOnlySpan<float> values)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(values.Length, sums.Length, nameof(values));
+        ArgumentOutOfRangeException.ThrowIfNotEqual(values.Length, _sums.Length, nameof(values));
         if (!IsWithin(weight))
         {
             return SumRefusal.WeightOutOfRange;
         }
 
-        if (!FixedPoint.TryAccumulate(values, Step.LargestValue, FactorOf(weight), sums))
+        if (!FixedPoint.TryAccumulate(values, Step.LargestValue, FactorOf(weight), _sums))
         {
             return SumRefusal.ValueOutOfRange;
         }
@@ -71,7 +71,7 @@ stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     /// <exception cref="Diagnostics.PayloadException">Reading a tile failed.</exception>
     public SumRefusal Add(long weight, IValueTiles tiles)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(tiles.Length, sums.Length, nameof(tiles));
+        ArgumentOutOfRangeException.ThrowIfNotEqual(tiles.Length, _sums.Length, nameof(tiles));
         if (!IsWithin(weight))
         {
             return SumRefusal.WeightOutOfRange;
@@ -107,7 +107,7 @@ stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
         var factor = FactorOf(weight);
         for (var i = 0; i < indices.Length; i++)
         {
-            sums[indices[i]] += (long)Math.Round(values[i] * factor, MidpointRounding.ToEven);
+            _sums[indices[i]] += (long)Math.Round(values[i] * factor, MidpointRounding.ToEven);
         }
 
         Weight += weight;
@@ -118,15 +118,15 @@ stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     public SumRefusal Merge(ExactSum other)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(other.Step, Step, nameof(other));
-        ArgumentOutOfRangeException.ThrowIfNotEqual(other.sums.Length, sums.Length, nameof(other));
+        ArgumentOutOfRangeException.ThrowIfNotEqual(other._sums.Length, _sums.Length, nameof(other));
         if (other.Weight > Step.WeightLimit - Weight)
         {
             return SumRefusal.WeightOutOfRange;
         }
 
-        for (var i = 0; i < sums.Length; i++)
+        for (var i = 0; i < _sums.Length; i++)
         {
-            sums[i] += other.sums[i];
+            _sums[i] += other._sums[i];
         }
 
         Weight += other.Weight;
@@ -137,9 +137,9 @@ stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     /// <exception cref="InvalidOperationException">Nothing was added.</exception>
     public void Mean(Span<float> mean)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(mean.Length, sums.Length, nameof(mean));
+        ArgumentOutOfRangeException.ThrowIfNotEqual(mean.Length, _sums.Length, nameof(mean));
         RequireUpdates();
-        FixedPoint.Mean(sums, Weight, Step.Exponent, mean);
+        FixedPoint.Mean(_sums, Weight, Step.Exponent, mean);
     }
 
     private void RequireUpdates()
@@ -154,8 +154,8 @@ stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     /// <exception cref="InvalidOperationException">Nothing was added.</exception>
     public void AddMean(ReadOnlySpan<float> model, Span<float> next)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(model.Length, sums.Length, nameof(model));
-        ArgumentOutOfRangeException.ThrowIfNotEqual(next.Length, sums.Length, nameof(next));
+        ArgumentOutOfRangeException.ThrowIfNotEqual(model.Length, _sums.Length, nameof(model));
+        ArgumentOutOfRangeException.ThrowIfNotEqual(next.Length, _sums.Length, nameof(next));
         RequireUpdates();
         unsafe
         {
@@ -164,13 +164,13 @@ stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
             {
                 var from = (nint)source;
 var to = (nint)target;
-                Ranges.Run(sums.Length, (_, start, count) =>
+                Ranges.Run(_sums.Length, (_, start, count) =>
                 {
                     Span<float> tile = stackalloc float[MeanTile];
                     for (var at = start; at < start + count; at += MeanTile)
                     {
                         var length = Math.Min(MeanTile, start + count - at);
-                        FixedPoint.Mean(sums.AsSpan(at, length), Weight, Step.Exponent, tile[..length]);
+                        FixedPoint.Mean(_sums.AsSpan(at, length), Weight, Step.Exponent, tile[..length]);
                         TensorPrimitives.Add(new ReadOnlySpan<float>((float*)from + at, length), tile[..length], new Span<float>((float*)to + at, length));
                     }
                 });
@@ -180,10 +180,10 @@ var to = (nint)target;
 
     /// <summary>Adds the values from <paramref name="start"/> on, or none of them where one is out of range.</summary>
     internal bool TryAccumulate(int start, ReadOnlySpan<float> values, double factor) =>
-        FixedPoint.TryAccumulate(values, Step.LargestValue, factor, sums.AsSpan(start, values.Length));
+        FixedPoint.TryAccumulate(values, Step.LargestValue, factor, _sums.AsSpan(start, values.Length));
 
     private bool IsWithin(long weight) => weight > 0 && weight <= Step.WeightLimit - Weight;
 
     // A product with a power of two is exact, so weight · value is rounded no more than once before it is rounded to the step.
-    private double FactorOf(long weight) => weight * stepsPerUnit;
+    private double FactorOf(long weight) => weight * _stepsPerUnit;
 }

@@ -7,7 +7,7 @@ namespace FlameEdge.Parameters;
 /// <remarks>Not thread-safe while written.</remarks>
 public sealed class ParameterSet
 {
-    private readonly float[] values;
+    private readonly float[] _values;
 
     /// <summary>All zeros.</summary>
     public ParameterSet(ParameterLayout layout)
@@ -21,24 +21,24 @@ public sealed class ParameterSet
     {
         layout.RequireLength(values);
         Layout = layout;
-        this.values = values;
+        _values = values;
     }
 
     /// <summary>Names, shapes and offsets.</summary>
     public ParameterLayout Layout { get; }
 
     /// <summary>All values, in layout order.</summary>
-    public Span<float> Values => values;
+    public Span<float> Values => _values;
 
     /// <summary>The same, where a span cannot go.</summary>
-    internal ReadOnlyMemory<float> Memory => values;
+    internal ReadOnlyMemory<float> Memory => _values;
 
     /// <summary>The values of one tensor, row-major.</summary>
-    public Span<float> this[ParameterEntry entry] => values.AsSpan(entry.Offset, entry.Length);
+    public Span<float> this[ParameterEntry entry] => _values.AsSpan(entry.Offset, entry.Length);
 
     /// <summary>A copy with a buffer of its own.</summary>
-    public ParameterSet Clone() => new(Layout, [.. values]);
+    public ParameterSet Clone() => new(Layout, [.. _values]);
 
     /// <summary>SHA-256 of the little-endian bytes: two sets with this in common are the same bit for bit.</summary>
-    public string ContentHash() => Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes<float>(values)));
+    public string ContentHash() => Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes<float>(_values)));
 }

@@ -9,7 +9,7 @@ internal static class Ranges
     // More threads than this add nothing once memory is the limit, and the rest of the device has work of its own.
     private const int LargestDegree = 4;
 
-    private static readonly int Degree = Math.Min(LargestDegree, Environment.ProcessorCount);
+    private static readonly int s_degree = Math.Min(LargestDegree, Environment.ProcessorCount);
 
     /// <summary>Number of ranges of <paramref name="length"/> values.</summary>
     public static int CountOf(int length, int rangeLength = Length) => (int)(((long)length + rangeLength - 1) / rangeLength);
@@ -21,7 +21,7 @@ internal static class Ranges
         // Not Parallel.For: a device's program would carry a tenth of a megabyte for it.
         var count = CountOf(length, rangeLength);
         var next = -1;
-        var others = new Task[Math.Max(0, Math.Min(Degree, count) - 1)];
+        var others = new Task[Math.Max(0, Math.Min(s_degree, count) - 1)];
         for (var other = 0; other < others.Length; other++)
         {
             others[other] = Task.Run(TakeRanges);

@@ -6,9 +6,9 @@ namespace FlameEdge.Parameters;
 /// <summary>One update on its way into a sum, by ranges on several threads; it can be taken back.</summary>
 internal sealed class TileAddition(ExactSum sum, IValueTiles tiles, double factor)
 {
-    private readonly int rangeLength = Math.Max(1, Ranges.Length / tiles.TileLength) * tiles.TileLength;
-    private readonly int[] added = new int[Ranges.CountOf(tiles.Length, Math.Max(1, Ranges.Length / tiles.TileLength) * tiles.TileLength)];
-    private volatile bool isRefused;
+    private readonly int _rangeLength = Math.Max(1, Ranges.Length / tiles.TileLength) * tiles.TileLength;
+    private readonly int[] _added = new int[Ranges.CountOf(tiles.Length, Math.Max(1, Ranges.Length / tiles.TileLength) * tiles.TileLength)];
+    private volatile bool _isRefused;
 
     /// <summary>Why a tile could not be read; null where it was, or was only out of range.</summary>
     public PayloadException? Fault { get; private set; }
@@ -16,12 +16,12 @@ internal sealed class TileAddition(ExactSum sum, IValueTiles tiles, double facto
     /// <summary>Adds every tile that is within range; false where one is not.</summary>
     public bool Run()
     {
-        Ranges.Run(tiles.Length, AddRange, rangeLength);
-        return !isRefused;
+        Ranges.Run(tiles.Length, AddRange, _rangeLength);
+        return !_isRefused;
     }
 
     /// <summary>Subtracts again what was added.</summary>
-    public void Undo() => Ranges.Run(tiles.Length, (range, start, _) => ForTiles(start, added[range], (from, values) => sum.TryAccumulate(from, values, -factor)), rangeLength);
+    public void Undo() => Ranges.Run(tiles.Length, (range, start, _) => ForTiles(start, _added[range], (from, values) => sum.TryAccumulate(from, values, -factor)), _rangeLength);
 
     private void AddRange(int range, int start, int count)
     {
@@ -29,20 +29,20 @@ internal sealed class TileAddition(ExactSum sum, IValueTiles tiles, double facto
         {
             ForTiles(start, count, (from, values) =>
             {
-                if (isRefused || !sum.TryAccumulate(from, values, factor))
+                if (_isRefused || !sum.TryAccumulate(from, values, factor))
                 {
-                    isRefused = true;
+                    _isRefused = true;
                     return false;
                 }
 
-                added[range] += values.Length;
+                _added[range] += values.Length;
                 return true;
             });
         }
         catch (PayloadException error)
         {
             Fault = error;
-            isRefused = true;
+            _isRefused = true;
         }
     }
 

@@ -9,10 +9,10 @@ public sealed class ReplayScript(JobResult result)
     /// <summary>Why an aggregator in the middle is refused that has no update: nothing hostile.</summary>
     internal const string NoQuorumBelow = "no quorum among its own workers";
 
-    private readonly Dictionary<int, RoundResult> rounds = result.Rounds.ToDictionary(round => round.Round);
+    private readonly Dictionary<int, RoundResult> _rounds = result.Rounds.ToDictionary(round => round.Round);
 
     /// <summary>The record of a round, or null beyond the former run's end.</summary>
-    public RoundResult? Round(int round) => rounds.GetValueOrDefault(round);
+    public RoundResult? Round(int round) => _rounds.GetValueOrDefault(round);
 
     /// <summary>Workers counted in a round, at any level of the tree.</summary>
     public IReadOnlySet<WorkerId> Counted(int round) => Round(round) is { } record

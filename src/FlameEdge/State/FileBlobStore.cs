@@ -16,13 +16,13 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     // Arrays of 85,000 bytes and more are collected rarely. A multiple of every element's size.
     private const int PieceBytes = 64 * 1024;
 
-    private readonly string folder;
+    private readonly string _folder;
 
     /// <summary>Opens or creates the folder and sweeps what an interrupted write left.</summary>
     /// <exception cref="StateException">The folder cannot be created.</exception>
     public FileBlobStore(string folder)
     {
-        this.folder = folder;
+        _folder = folder;
         try
         {
             Directory.CreateDirectory(folder);
@@ -95,7 +95,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 
     /// <inheritdoc/>
     public ValueTask<IReadOnlyList<string>> ListAsync(CancellationToken cancellationToken) =>
-        new([.. Directory.EnumerateFiles(folder).Select(path => Path.GetFileName(path)).Where(IsHash)]);
+        new([.. Directory.EnumerateFiles(_folder).Select(path => Path.GetFileName(path)).Where(IsHash)]);
 
     private string Put(string name, ReadOnlySequence<byte> content)
     {
@@ -158,5 +158,5 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     private static bool IsHash(string? name) => name is { Length: 64 } && name.All(char.IsAsciiHexDigitLower);
 
     private string PathOf(string hash) =>
-        IsHash(hash) ? Path.Combine(folder, hash) : throw new ArgumentException($"'{hash}' is not a SHA-256 in lower-case hex", nameof(hash));
+        IsHash(hash) ? Path.Combine(_folder, hash) : throw new ArgumentException($"'{hash}' is not a SHA-256 in lower-case hex", nameof(hash));
 }

@@ -6,35 +6,35 @@ namespace FlameEdge.Tasklets;
 /// <summary>The programs that roles can name in a job file, with selectors, rules, optimizers and formats of a program's own beside them.</summary>
 public sealed class RoleCatalog : IKindOwner
 {
-    private readonly Dictionary<string, Func<RoleContext, IRole>> factories = new(StringComparer.Ordinal);
-    private HashSet<Func<RoleContext, IRole>> builtIn = [];
+    private readonly Dictionary<string, Func<RoleContext, IRole>> _factories = new(StringComparer.Ordinal);
+    private HashSet<Func<RoleContext, IRole>> _builtIn = [];
 
     /// <inheritdoc/>
     public KindCatalog Kinds { get; } = new();
 
     /// <summary>Names of the programs, sorted.</summary>
-    public IReadOnlySet<string> Names => new SortedSet<string>(factories.Keys, StringComparer.Ordinal);
+    public IReadOnlySet<string> Names => new SortedSet<string>(_factories.Keys, StringComparer.Ordinal);
 
     /// <summary>Adds a program. One with the same name is replaced.</summary>
     public RoleCatalog Add(string name, Func<RoleContext, IRole> factory)
     {
-        factories[name] = factory;
+        _factories[name] = factory;
         return this;
     }
 
     /// <summary>Takes what is there for FlameEdge's own: all that follows is the user's.</summary>
     internal RoleCatalog AsBuiltIn()
     {
-        builtIn = [.. factories.Values];
+        _builtIn = [.. _factories.Values];
         return this;
     }
 
     /// <summary>True for a program that a user has added, or put in the place of one of ours.</summary>
-    internal bool IsOwn(string name) => factories.TryGetValue(name, out var factory) && !builtIn.Contains(factory);
+    internal bool IsOwn(string name) => _factories.TryGetValue(name, out var factory) && !_builtIn.Contains(factory);
 
     /// <summary>Creates the program for a worker.</summary>
     /// <exception cref="TopologyException">No program of that name is on board.</exception>
-    public IRole Create(string name, RoleContext context) => factories.TryGetValue(name, out var factory)
+    public IRole Create(string name, RoleContext context) => _factories.TryGetValue(name, out var factory)
         ? factory(context)
         : throw new TopologyException($"role '{context.Worker.Role}' asks for the program '{name}', which this program does not include; it has: {string.Join(", ", Names)}");
 }

@@ -19,7 +19,7 @@ internal sealed class AddedClasses
     private const int LongestName = 40;
 
     // The last is Home Assistant's word for no value.
-    private static readonly string[] Reserved = ["usual", "unusual", "None"];
+    private static readonly string[] s_reserved = ["usual", "unusual", "None"];
     private readonly IStateStore _state;
     private readonly string _dataset;
     private readonly AsyncLock _gate = new();
@@ -55,7 +55,7 @@ internal sealed class AddedClasses
         if (!IsName(name))
         {
             return $"{ReceivedText.Quote(name)} cannot be a class; write 1 to {LongestName} characters without quotes, "
-                + $"begin with a letter or a digit, and use none of {string.Join(", ", Reserved)}";
+                + $"begin with a letter or a digit, and use none of {string.Join(", ", s_reserved)}";
         }
 
         return After(named).Count - named.Count < Most
@@ -93,7 +93,7 @@ internal sealed class AddedClasses
         && !char.IsWhiteSpace(name[^1])
         && !name.Any(static letter => letter == '"' || char.GetUnicodeCategory(letter)
             is UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator)
-        && !Reserved.Contains(name, StringComparer.OrdinalIgnoreCase);
+        && !s_reserved.Contains(name, StringComparer.OrdinalIgnoreCase);
 
     // What is damaged must not stop the agent. The rows stay, and count again when the class is added again.
     private static string[] Read(byte[]? json)

@@ -7,8 +7,8 @@ namespace FlameEdge.Telemetry;
 /// <summary>Objects that stand for one tag, such as <c>{"id":"Oven.Temp","v":180,"q":true}</c>.</summary>
 internal static class JsonItem
 {
-    private static readonly string[] NameKeys = ["name", "id", "n", "tag"];
-    private static readonly string[] ValueKeys = ["value", "Value", "val", "v", "vb"];
+    private static readonly string[] s_nameKeys = ["name", "id", "n", "tag"];
+    private static readonly string[] s_valueKeys = ["value", "Value", "val", "v", "vb"];
 
     /// <summary>The texts and numbers that name an item, each with its key.</summary>
     public static IEnumerable<(string Key, string Text)> NamesOf(JsonElement item) => HasName(item) ? Names(item) : [];
@@ -50,12 +50,12 @@ internal static class JsonItem
         name.Text.All(char.IsAsciiDigit) ? $"{name.Key}={name.Text}" : name.Text;
 
     /// <summary>True for a key under which items have their value.</summary>
-    public static bool IsValueKey(string key) => ValueKeys.Contains(key);
+    public static bool IsValueKey(string key) => s_valueKeys.Contains(key);
 
     /// <summary>The value in an object; null if the object has no value.</summary>
     public static JsonElement? ValueOf(JsonElement item)
     {
-        foreach (var key in ValueKeys)
+        foreach (var key in s_valueKeys)
         {
             if (item.TryGetProperty(key, out var value))
             {
@@ -85,7 +85,7 @@ internal static class JsonItem
 
     private static IEnumerable<(string Key, string Text)> Names(JsonElement item)
     {
-        foreach (var key in NameKeys)
+        foreach (var key in s_nameKeys)
         {
             if (item.TryGetProperty(key, out var name) && name.ValueKind is JsonValueKind.String or JsonValueKind.Number)
             {

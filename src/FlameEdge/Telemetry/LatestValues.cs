@@ -7,8 +7,8 @@ namespace FlameEdge.Telemetry;
 /// <param name="isOwn">Which fields have a topic of their own: [fields].</param>
 internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
 {
-    private readonly double[] latest = [.. Enumerable.Repeat(double.NaN, isOwn.Count)];
-    private readonly bool[] isNew = new bool[isOwn.Count];
+    private readonly double[] _latest = [.. Enumerable.Repeat(double.NaN, isOwn.Count)];
+    private readonly bool[] _isNew = new bool[isOwn.Count];
 
     /// <summary>Takes a value.</summary>
     /// <param name="field">The field.</param>
@@ -17,10 +17,10 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     /// <returns>The sample that it completes: [fields][1]; null for none.</returns>
     public double[][]? Take(int field, double value, bool isReading)
     {
-        var completed = isReading && isNew[field] ? Sample() : null;
-        latest[field] = value;
-        isNew[field] |= isReading;
-        return completed ?? (isNew.SequenceEqual(isOwn) ? Sample() : null);
+        var completed = isReading && _isNew[field] ? Sample() : null;
+        _latest[field] = value;
+        _isNew[field] |= isReading;
+        return completed ?? (_isNew.SequenceEqual(isOwn) ? Sample() : null);
     }
 
     /// <summary>Puts the last values in the place of fields that the samples lack.</summary>
@@ -28,15 +28,15 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     /// <param name="isNewest">True if their own values are the last ones from here on; false for a late message.</param>
     public void Fill(TelemetrySamples samples, bool isNewest)
     {
-        for (var field = 0; field < latest.Length; field++)
+        for (var field = 0; field < _latest.Length; field++)
         {
             if (isOwn[field] || samples.Absent?[field] == true)
             {
-                Array.Fill(samples.Fields[field], latest[field]);
+                Array.Fill(samples.Fields[field], _latest[field]);
             }
             else if (isNewest)
             {
-                latest[field] = samples.Fields[field][^1];
+                _latest[field] = samples.Fields[field][^1];
             }
         }
     }
@@ -45,41 +45,41 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     /// <param name="fields">Bit n stands for field n.</param>
     public void Forget(ulong fields)
     {
-        for (var field = 0; field < latest.Length && fields != 0; field++, fields >>= 1)
+        for (var field = 0; field < _latest.Length && fields != 0; field++, fields >>= 1)
         {
             if ((fields & 1) == 1)
 {
-latest[field] = double.NaN;
+_latest[field] = double.NaN;
 }
         }
     }
 
     /// <summary>Lets no value that came before now complete a sample.</summary>
-    public void Clear() => Array.Clear(isNew);
+    public void Clear() => Array.Clear(_isNew);
 
     /// <summary>Writes all values.</summary>
     public void Write(BinaryWriter writer)
     {
-        for (var field = 0; field < latest.Length; field++)
+        for (var field = 0; field < _latest.Length; field++)
         {
-            writer.Write(latest[field]);
-            writer.Write(isNew[field]);
+            writer.Write(_latest[field]);
+            writer.Write(_isNew[field]);
         }
     }
 
     /// <summary>Continues with the values that were written for the same fields.</summary>
     public void Restore(BinaryReader reader)
     {
-        for (var field = 0; field < latest.Length; field++)
+        for (var field = 0; field < _latest.Length; field++)
         {
-            latest[field] = reader.ReadDouble();
-isNew[field] = reader.ReadBoolean();
+            _latest[field] = reader.ReadDouble();
+_isNew[field] = reader.ReadBoolean();
         }
     }
 
     private double[][]? Sample()
     {
-        Array.Clear(isNew);
-        return latest.All(double.IsNaN) ? null : [.. latest.Select(static value => new[] { value })];
+        Array.Clear(_isNew);
+        return _latest.All(double.IsNaN) ? null : [.. _latest.Select(static value => new[] { value })];
     }
 }

@@ -8,43 +8,43 @@ namespace FlameEdge.Telemetry;
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985: random sampling with a reservoir, algorithm R</seealso>
 internal sealed class TelemetryReservoir
 {
-    private readonly TelemetryReservoirSettings settings;
-    private readonly TelemetryRow?[] rows;
-    private readonly long[] seen;
-    private readonly int[] counts;
+    private readonly TelemetryReservoirSettings _settings;
+    private readonly TelemetryRow?[] _rows;
+    private readonly long[] _seen;
+    private readonly int[] _counts;
 
     public TelemetryReservoir(TelemetryReservoirSettings settings, int classCount)
     {
-        this.settings = settings;
-        rows = new TelemetryRow?[settings.Capacity];
-        seen = new long[settings.Balanced ? classCount : 1];
-        counts = new int[classCount];
+        _settings = settings;
+        _rows = new TelemetryRow?[settings.Capacity];
+        _seen = new long[settings.Balanced ? classCount : 1];
+        _counts = new int[classCount];
     }
 
     /// <summary>Rows offered so far, by class where the reservoir is balanced.</summary>
-    public IReadOnlyList<long> Seen => seen;
+    public IReadOnlyList<long> Seen => _seen;
 
     /// <summary>Rows it holds, in the order of their places.</summary>
-    public IEnumerable<TelemetryRow> Rows => rows.OfType<TelemetryRow>();
+    public IEnumerable<TelemetryRow> Rows => _rows.OfType<TelemetryRow>();
 
     /// <summary>The same, each with its place.</summary>
-    public IEnumerable<(int Place, TelemetryRow Row)> Placed => rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // not null: asked just now
+    public IEnumerable<(int Place, TelemetryRow Row)> Placed => _rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // not null: asked just now
 
     /// <summary>Number of rows it holds.</summary>
     public int Count { get; private set; }
 
     /// <summary>The same by class.</summary>
-    public IReadOnlyList<int> Counts => counts;
+    public IReadOnlyList<int> Counts => _counts;
 
     /// <summary>Offers a row; the place it took, with its number, or null where it is not kept.</summary>
     public (int Place, TelemetryRow Row)? Offer(TelemetryRow row)
     {
-        var part = settings.Balanced ? row.Label : 0;
+        var part = _settings.Balanced ? row.Label : 0;
         var (start, length) = PartOf(part);
-        var number = seen[part]++;
+        var number = _seen[part]++;
 
         // The draw depends on the row's number alone, so that a restart goes on with the same choices.
-        var place = number < length ? number : (long)(new PortableRandom(settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
+        var place = number < length ? number : (long)(new PortableRandom(_settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
         if (place >= length)
         {
             return null;
@@ -58,45 +58,45 @@ internal sealed class TelemetryReservoir
     /// <summary>Goes on where an earlier run stopped.</summary>
     public void Restore(IReadOnlyList<long> counts, IEnumerable<(int Place, TelemetryRow Row)> kept)
     {
-        for (var part = 0; part < seen.Length && part < counts.Count; part++)
+        for (var part = 0; part < _seen.Length && part < counts.Count; part++)
         {
-            seen[part] = counts[part];
+            _seen[part] = counts[part];
         }
 
-        foreach (var (place, row) in kept.Where(entry => entry.Place >= 0 && entry.Place < rows.Length))
+        foreach (var (place, row) in kept.Where(entry => entry.Place >= 0 && entry.Place < _rows.Length))
         {
             Put(place, row);
         }
     }
 
     /// <summary>Gives rows places where classes have come or gone: the parts of a balanced reservoir have moved, and where one has shrunk, chance decides which rows stay.</summary>
-    public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) => !settings.Balanced ? kept :
+    public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) => !_settings.Balanced ? kept :
         from entry in kept
         group entry by entry.Row.Label into one
         let part = PartOf(one.Key)
-        from placed in one.OrderBy(entry => new PortableRandom(settings.Seed, (ulong)one.Key, (ulong)entry.Place).NextDouble()).Take(part.Length)
+        from placed in one.OrderBy(entry => new PortableRandom(_settings.Seed, (ulong)one.Key, (ulong)entry.Place).NextDouble()).Take(part.Length)
             .OrderBy(entry => entry.Row.Number).ThenBy(entry => entry.Place).Index()
         select (part.Start + placed.Index, placed.Item.Row);
 
     private void Put(int place, TelemetryRow row)
     {
-        if (rows[place] is { } former)
+        if (_rows[place] is { } former)
         {
-            counts[former.Label]--;
+            _counts[former.Label]--;
         }
         else
         {
             Count++;
         }
 
-        counts[row.Label]++;
-        rows[place] = row;
+        _counts[row.Label]++;
+        _rows[place] = row;
     }
 
     private (int Start, int Length) PartOf(int part)
     {
-        var start = (int)((long)settings.Capacity * part / seen.Length);
-        return (start, (int)((long)settings.Capacity * (part + 1) / seen.Length) - start);
+        var start = (int)((long)_settings.Capacity * part / _seen.Length);
+        return (start, (int)((long)_settings.Capacity * (part + 1) / _seen.Length) - start);
     }
 }
 

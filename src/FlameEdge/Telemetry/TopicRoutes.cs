@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry;
 internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<string> fields)
 {
     // Comparing a topic with every filter takes longer than reading a small message.
-    private readonly Dictionary<string, TopicRoute> known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TopicRoute> _known = new(StringComparer.Ordinal);
 
     /// <summary>What to subscribe to. Labels come in the same stream: one counts for what comes after it.</summary>
     public IReadOnlyList<string> Filters { get; } =
@@ -19,19 +19,19 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     /// <summary>What a topic brings.</summary>
     public TopicRoute Of(string topic)
     {
-        if (!known.TryGetValue(topic, out var route))
+        if (!_known.TryGetValue(topic, out var route))
         {
             route = new(
                 settings.Label.Topic is { } label && TopicFilter.Matches(label, topic),
                 settings.OfflineTopic is { } offline && TopicFilter.Matches(offline, topic),
                 settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
                 [.. Enumerable.Range(0, fields.Count).Where(field => settings.Topics.TryGetValue(fields[field], out var own) && TopicFilter.Matches(own, topic))]);
-            if (known.Count == settings.MostNames)
+            if (_known.Count == settings.MostNames)
             {
-                known.Clear();
+                _known.Clear();
             }
 
-            known[topic] = route;
+            _known[topic] = route;
         }
 
         return route;

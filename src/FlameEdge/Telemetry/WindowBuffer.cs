@@ -7,18 +7,18 @@ namespace FlameEdge.Telemetry;
 /// <summary>One device's samples until they make a window. A gap, a step back in time or a new label starts afresh: a window shows one thing without a break.</summary>
 internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
 {
-    private readonly (int Samples, int Step) lengths = LengthsOf(settings);
-    private readonly List<double>[] fields = [.. Enumerable.Range(0, fieldCount).Select(_ => new List<double>())];
-    private double? expectedSeconds;
+    private readonly (int Samples, int Step) _lengths = LengthsOf(settings);
+    private readonly List<double>[] _fields = [.. Enumerable.Range(0, fieldCount).Select(_ => new List<double>())];
+    private double? _expectedSeconds;
 
     /// <summary>Windows that were begun and given up at a gap.</summary>
     public long GapCount { get; private set; }
 
     /// <summary>Samples that have come after the window that was given last.</summary>
-    public int Later => fields[0].Count - lengths.Samples;
+    public int Later => _fields[0].Count - _lengths.Samples;
 
     /// <summary>Samples of the open window.</summary>
-    public int Count => fields[0].Count;
+    public int Count => _fields[0].Count;
 
     /// <summary>True for a dataset whose windows have a fixed time and any number of samples. This buffer is not for those.</summary>
     public static bool IsByTime(TelemetrySettings settings) => settings is { Window: { Samples: null, Seconds: not null }, RateHz: null };
@@ -50,10 +50,10 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
             Clear();
         }
 
-        expectedSeconds = message.TimeSeconds is { } time && settings.RateHz is { } rate ? time + (message.Count / rate) : null;
-        for (var field = 0; field < fields.Length; field++)
+        _expectedSeconds = message.TimeSeconds is { } time && settings.RateHz is { } rate ? time + (message.Count / rate) : null;
+        for (var field = 0; field < _fields.Length; field++)
         {
-            fields[field].AddRange(message.Fields[field]);
+            _fields[field].AddRange(message.Fields[field]);
         }
 
         return Complete();
@@ -63,9 +63,9 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     public IEnumerable<double[][]> Insert(TelemetrySamples message, int newer)
     {
         var at = Math.Max(0, Count - newer);
-        for (var field = 0; field < fields.Length; field++)
+        for (var field = 0; field < _fields.Length; field++)
         {
-            fields[field].InsertRange(at, message.Fields[field]);
+            _fields[field].InsertRange(at, message.Fields[field]);
         }
 
         return Complete();
@@ -74,43 +74,43 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     /// <summary>Forgets what is not a window yet.</summary>
     public void Clear()
     {
-        foreach (var samples in fields)
+        foreach (var samples in _fields)
         {
             samples.Clear();
         }
 
-        expectedSeconds = null;
+        _expectedSeconds = null;
     }
 
     /// <summary>True if a message of this time does not continue the open window.</summary>
     /// <remarks>Two samples of slack: sensors round their stamps.</remarks>
     public bool IsGap(double? time) =>
-        fields[0].Count > 0 && time is { } found && expectedSeconds is { } expected && settings.RateHz is { } rate && Math.Abs(found - expected) > 2 / rate;
+        _fields[0].Count > 0 && time is { } found && _expectedSeconds is { } expected && settings.RateHz is { } rate && Math.Abs(found - expected) > 2 / rate;
 
     /// <summary>Writes the open window.</summary>
     public void Write(BinaryWriter writer)
     {
-        writer.Write(expectedSeconds ?? double.NaN);
-        Array.ForEach(fields, samples => writer.WriteNumbers(CollectionsMarshal.AsSpan(samples)));
+        writer.Write(_expectedSeconds ?? double.NaN);
+        Array.ForEach(_fields, samples => writer.WriteNumbers(CollectionsMarshal.AsSpan(samples)));
     }
 
     /// <summary>Continues the window that was written with the same settings.</summary>
     public void Restore(BinaryReader reader)
     {
-        expectedSeconds = reader.ReadDouble() is not double.NaN and var expected ? expected : null;
-        Array.ForEach(fields, samples => samples.AddRange(reader.ReadNumbers()));
+        _expectedSeconds = reader.ReadDouble() is not double.NaN and var expected ? expected : null;
+        Array.ForEach(_fields, samples => samples.AddRange(reader.ReadNumbers()));
     }
 
-    private IEnumerable<double[][]> Complete() => Count < lengths.Samples ? [] : Windows();
+    private IEnumerable<double[][]> Complete() => Count < _lengths.Samples ? [] : Windows();
 
     private IEnumerable<double[][]> Windows()
     {
-        while (Count >= lengths.Samples)
+        while (Count >= _lengths.Samples)
         {
-            yield return Array.ConvertAll(fields, samples => CollectionsMarshal.AsSpan(samples)[..lengths.Samples].ToArray());
-            foreach (var samples in fields)
+            yield return Array.ConvertAll(_fields, samples => CollectionsMarshal.AsSpan(samples)[.._lengths.Samples].ToArray());
+            foreach (var samples in _fields)
             {
-                samples.RemoveRange(0, lengths.Step);
+                samples.RemoveRange(0, _lengths.Step);
             }
         }
     }

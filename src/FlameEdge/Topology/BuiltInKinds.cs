@@ -8,7 +8,7 @@ internal static class BuiltInKinds
     public const string Selector = "selector", Robust = "robust", Optimizer = "optimizer", Format = "format", Codec = "codec", Runtime = "runtime";
 
     // A test compares them with what the readers accept.
-    private static readonly Dictionary<string, IReadOnlyCollection<string>> Words = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, IReadOnlyCollection<string>> s_words = new(StringComparer.Ordinal)
     {
         [Selector] =
         [
@@ -30,7 +30,7 @@ internal static class BuiltInKinds
     };
 
     /// <summary>The words of a family; none of an unknown one.</summary>
-    public static IReadOnlyCollection<string> Of(string family) => Words.GetValueOrDefault(family) ?? [];
+    public static IReadOnlyCollection<string> Of(string family) => s_words.GetValueOrDefault(family) ?? [];
 
     /// <summary>The kind of a program's own that a node names; null for a word that is built in, or that nobody knows.</summary>
     public static OwnKind? OwnOf(string family, SpecNode? node, string element, KindCatalog kinds, SpecProblems problems) =>

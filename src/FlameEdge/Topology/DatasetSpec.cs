@@ -6,8 +6,8 @@ namespace FlameEdge.Topology;
 public sealed record DatasetSpec
 {
     // A job of a million datasets shares its empty parts.
-    private static readonly IReadOnlyDictionary<string, string> NoLabels = new Dictionary<string, string>(StringComparer.Ordinal);
-    private static readonly StandardizeSpec NotStandardized = new();
+    private static readonly IReadOnlyDictionary<string, string> s_noLabels = new Dictionary<string, string>(StringComparer.Ordinal);
+    private static readonly StandardizeSpec s_notStandardized = new();
 
     /// <summary>The dataset's name.</summary>
     public required DatasetId Id { get; init; }
@@ -16,7 +16,7 @@ public sealed record DatasetSpec
     public AgentId? Agent { get; init; }
 
     /// <summary>Labels such as <c>region: north</c>, from which groups can be derived.</summary>
-    public IReadOnlyDictionary<string, string> Labels { get; init; } = NoLabels;
+    public IReadOnlyDictionary<string, string> Labels { get; init; } = s_noLabels;
 
     /// <summary>Where the rows come from; null for a dataset that is only named (Flame's metadata).</summary>
     public SourceSpec? Source { get; init; }
@@ -31,7 +31,7 @@ public sealed record DatasetSpec
     public PartSpec? Part { get; init; }
 
     /// <summary>How features are standardized.</summary>
-    public StandardizeSpec Standardize { get; init; } = NotStandardized;
+    public StandardizeSpec Standardize { get; init; } = s_notStandardized;
 
     /// <summary>True where its job learns measured values: labels are numbers then, not classes.</summary>
     public bool PredictsNumbers { get; init; }
@@ -76,7 +76,7 @@ public sealed record DatasetSpec
 /// <summary>Files with rows, or settings of generated rows.</summary>
 public sealed record SourceSpec
 {
-    private static readonly CsvSpec FoundByLooking = new();
+    private static readonly CsvSpec s_foundByLooking = new();
 
     /// <summary><c>csv</c>, <c>idx</c>, <c>vibration</c>, or a format of a program's own.</summary>
     public required string Format { get; init; }
@@ -127,7 +127,7 @@ public sealed record SourceSpec
     public IReadOnlyList<string> ClassNames { get; init; } = [];
 
     /// <summary>How the csv files are written.</summary>
-    public CsvSpec Csv { get; init; } = FoundByLooking;
+    public CsvSpec Csv { get; init; } = s_foundByLooking;
 
     /// <summary>Columns whose empty fields drop the row; the single name <c>*</c> for any column. Other missing features become the mean.</summary>
     public IReadOnlyList<string> Require { get; init; } = [];

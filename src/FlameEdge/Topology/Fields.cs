@@ -7,13 +7,13 @@ namespace FlameEdge.Topology;
 /// <summary>The values of one mapping by their meaning. Unknown keys and values of the wrong kind are reported, with the element they belong to.</summary>
 internal sealed class Fields
 {
-    private readonly SpecMapping node;
-    private readonly string[] keys;
+    private readonly SpecMapping _node;
+    private readonly string[] _keys;
 
     public Fields(SpecMapping node, string element, string[] keys, SpecProblems problems)
     {
-        this.node = node;
-        this.keys = keys;
+        _node = node;
+        _keys = keys;
         Element = element;
         Problems = problems;
         foreach (var entry in node.Entries)
@@ -26,7 +26,7 @@ internal sealed class Fields
         }
     }
 
-    public SpecMapping Node => node;
+    public SpecMapping Node => _node;
 
     public string Element { get; }
 
@@ -37,8 +37,8 @@ internal sealed class Fields
     {
         get
         {
-            Debug.Assert(keys.Contains(key), $"'{key}' is not a key of {Element}");
-            return node[key] is var value and not SpecScalar { IsNull: true } ? value : null;
+            Debug.Assert(_keys.Contains(key), $"'{key}' is not a key of {Element}");
+            return _node[key] is var value and not SpecScalar { IsNull: true } ? value : null;
         }
     }
 

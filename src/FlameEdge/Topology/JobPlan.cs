@@ -25,8 +25,8 @@ public sealed record WorkerPlan
 /// <summary>A job with all its workers. Safe for several threads.</summary>
 public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
 {
-    private readonly Lazy<Dictionary<WorkerId, WorkerPlan>> byId = new(() => workers.ToDictionary(worker => worker.Id));
-    private readonly Lazy<Dictionary<(ChannelName, GroupName, RoleName), List<WorkerPlan>>> byGroup = new(() => IndexGroups(workers));
+    private readonly Lazy<Dictionary<WorkerId, WorkerPlan>> _byId = new(() => workers.ToDictionary(worker => worker.Id));
+    private readonly Lazy<Dictionary<(ChannelName, GroupName, RoleName), List<WorkerPlan>>> _byGroup = new(() => IndexGroups(workers));
 
     /// <summary>The job.</summary>
     public JobSpec Job { get; } = job;
@@ -35,7 +35,7 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
     public IReadOnlyList<WorkerPlan> Workers { get; } = workers;
 
     /// <summary>The worker with this name, or null.</summary>
-    public WorkerPlan? Find(WorkerId id) => byId.Value.GetValueOrDefault(id);
+    public WorkerPlan? Find(WorkerId id) => _byId.Value.GetValueOrDefault(id);
 
     /// <summary>The top of a federated job; in one without a server the first of its equals; null where there is none.</summary>
     public WorkerPlan? Top => Workers.FirstOrDefault(IsTop);
@@ -68,7 +68,7 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
 
     /// <summary>Workers of <paramref name="role"/> in one group of a channel, in plan order. The first call indexes the whole plan; every call then is a look-up.</summary>
     public IReadOnlyList<WorkerPlan> Members(ChannelName channel, GroupName group, RoleName role) =>
-        byGroup.Value.TryGetValue((channel, group, role), out var members) ? members : [];
+        _byGroup.Value.TryGetValue((channel, group, role), out var members) ? members : [];
 
     private bool Distributes(WorkerPlan worker) => Job.Graph.Channels.Any(channel => channel.Has(worker.Role, FunctionTags.Distribute));
 

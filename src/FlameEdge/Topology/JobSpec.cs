@@ -224,7 +224,7 @@ public sealed record TrainingSpec
 /// <summary>How many rounds a job has, and when a round is over.</summary>
 public sealed record RoundSpec
 {
-    private static readonly TimeSpan LongestGathering = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_longestGathering = TimeSpan.FromMinutes(1);
 
     /// <summary>Rounds to run.</summary>
     public int Count { get; init; } = 10;
@@ -251,7 +251,7 @@ public sealed record RoundSpec
     internal bool WaitsForQuorum { get; init; }
 
     /// <summary>How long workers that are there wait for the rest of the cohort before the first round.</summary>
-    internal TimeSpan Gathering => WaitsForQuorum && Deadline > LongestGathering ? LongestGathering : Deadline;
+    internal TimeSpan Gathering => WaitsForQuorum && Deadline > s_longestGathering ? s_longestGathering : Deadline;
 
     /// <summary>The largest magnitude of an update's value that is accepted; fixes the step of the exact sum.</summary>
     public double LargestValue { get; init; } = 1024;

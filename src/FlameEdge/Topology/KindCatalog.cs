@@ -13,7 +13,7 @@ public interface IKindOwner
 /// <remarks>Use the typed methods, such as <c>AddRobustRule</c>: they know what a kind is made by.</remarks>
 public sealed class KindCatalog : IKindOwner
 {
-    private readonly Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> kinds;
+    private readonly Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> _kinds;
 
     /// <summary>An empty catalog.</summary>
     public KindCatalog()
@@ -21,7 +21,7 @@ public sealed class KindCatalog : IKindOwner
     {
     }
 
-    private KindCatalog(Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> kinds) => this.kinds = kinds;
+    private KindCatalog(Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> kinds) => _kinds = kinds;
 
     /// <summary>What agents list as supported that read jobs with kinds of other programs.</summary>
     internal const string Support = "kinds";
@@ -33,7 +33,7 @@ public sealed class KindCatalog : IKindOwner
     private Func<string, string, bool>? IsOfOthers { get; init; }
 
     /// <summary>Family and name of each but the engines, such as <c>selector/my-selector</c>.</summary>
-    public IReadOnlyList<string> All => [.. kinds.Keys.Where(static key => key.Family != BuiltInKinds.Runtime).Select(static key => $"{key.Family}/{key.Kind}").Order(StringComparer.Ordinal)];
+    public IReadOnlyList<string> All => [.. _kinds.Keys.Where(static key => key.Family != BuiltInKinds.Runtime).Select(static key => $"{key.Family}/{key.Kind}").Order(StringComparer.Ordinal)];
 
     /// <summary>Adds a kind.</summary>
     /// <param name="family">What it is: <c>selector</c>, <c>robust</c>, <c>optimizer</c>, <c>format</c>, <c>codec</c> or <c>runtime</c>.</param>
@@ -49,30 +49,30 @@ public sealed class KindCatalog : IKindOwner
             throw new ArgumentException($"'{kind}' cannot name another {family}: it is taken, or has other characters than a-z, 0-9 and dashes", nameof(kind));
         }
 
-        kinds.Add((family, kind), (create, tryOnce));
+        _kinds.Add((family, kind), (create, tryOnce));
         return this;
     }
 
     /// <summary>True for a name that can be added: it is valid in a job file, and not taken.</summary>
-    public bool IsFree(string family, string kind) => SafeName.IsSafe(kind) && !BuiltInKinds.Of(family).Contains(kind) && !kinds.ContainsKey((family, kind));
+    public bool IsFree(string family, string kind) => SafeName.IsSafe(kind) && !BuiltInKinds.Of(family).Contains(kind) && !_kinds.ContainsKey((family, kind));
 
     /// <summary>What makes a kind; null where there is none of this name.</summary>
     public TFactory? Find<TFactory>(string family, string kind)
-        where TFactory : Delegate => kinds.GetValueOrDefault((family, kind)).Create as TFactory;
+        where TFactory : Delegate => _kinds.GetValueOrDefault((family, kind)).Create as TFactory;
 
     /// <summary>The same kinds, for a job whose workers also run in other programs: an unknown word is a kind of theirs.</summary>
-    internal KindCatalog AmongOthers() => new(kinds) { IsOfOthers = static (_, _) => true };
+    internal KindCatalog AmongOthers() => new(_kinds) { IsOfOthers = static (_, _) => true };
 
     /// <summary>The same for people: a word close to a built-in one is taken for a typing error.</summary>
-    internal KindCatalog AmongOthersExceptTypingErrors() => new(kinds) { IsOfOthers = static (family, kind) => NearestName.Of(kind, BuiltInKinds.Of(family)) is null };
+    internal KindCatalog AmongOthersExceptTypingErrors() => new(_kinds) { IsOfOthers = static (family, kind) => NearestName.Of(kind, BuiltInKinds.Of(family)) is null };
 
     /// <summary>The kinds of a family.</summary>
-    internal IEnumerable<string> Names(string family) => kinds.Keys.Where(key => key.Family == family).Select(static key => key.Kind);
+    internal IEnumerable<string> Names(string family) => _kinds.Keys.Where(key => key.Family == family).Select(static key => key.Kind);
 
     /// <summary>The kind as a job names it; null for a word that nobody can mean.</summary>
     internal OwnKind? Read(string family, string kind, KindSettings settings)
     {
-        var isKnown = kinds.TryGetValue((family, kind), out var found);
+        var isKnown = _kinds.TryGetValue((family, kind), out var found);
         if (!isKnown && (!SafeName.IsSafe(kind) || IsOfOthers?.Invoke(family, kind) != true))
         {
             return null;

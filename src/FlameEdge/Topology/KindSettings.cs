@@ -7,22 +7,22 @@ namespace FlameEdge.Topology;
 /// <remarks>While a job is read, each fault is reported with file and line, and the value asked for is the usual or the smallest one. A key that nobody reads is reported as unknown.</remarks>
 public sealed class KindSettings
 {
-    private readonly string element;
-    private readonly SpecMapping node;
-    private readonly SpecProblems problems;
-    private readonly HashSet<string> read = new(StringComparer.Ordinal) { "kind" };
+    private readonly string _element;
+    private readonly SpecMapping _node;
+    private readonly SpecProblems _problems;
+    private readonly HashSet<string> _read = new(StringComparer.Ordinal) { "kind" };
 
     /// <param name="element">What messages call it.</param>
     /// <param name="node">The kind as it was written: a word, or a mapping.</param>
     /// <param name="problems">Takes faults.</param>
     internal KindSettings(string element, SpecNode node, SpecProblems problems) {
-this.element = element;
-this.node = node as SpecMapping ?? new(node.Position, []);
-this.problems = problems;
+_element = element;
+_node = node as SpecMapping ?? new(node.Position, []);
+_problems = problems;
 }
 
     /// <summary>Where the kind stands.</summary>
-    internal SpecPosition Position => node.Position;
+    internal SpecPosition Position => _node.Position;
 
     /// <summary>A number; required where there is no usual one.</summary>
     public double Number(string key, double atLeast, double atMost, double? usual = null) =>
@@ -38,7 +38,7 @@ this.problems = problems;
     /// <summary>A text; required where there is no usual one.</summary>
     public string Text(string key, string? usual = null)
     {
-        read.Add(key);
+        _read.Add(key);
         return Scalar(key)?.Text ?? usual ?? Missing(key, string.Empty);
     }
 
@@ -47,12 +47,12 @@ this.problems = problems;
 
     /// <summary>The settings as they were written, in the order of the file.</summary>
     public override string ToString() =>
-        string.Join(' ', node.Entries.Where(static entry => !SpecMapping.IsComment(entry.Key.Text) && entry.Key.Text != "kind").Select(static entry => $"{entry.Key.Text} {(entry.Value as SpecScalar)?.Text}"));
+        string.Join(' ', _node.Entries.Where(static entry => !SpecMapping.IsComment(entry.Key.Text) && entry.Key.Text != "kind").Select(static entry => $"{entry.Key.Text} {(entry.Value as SpecScalar)?.Text}"));
 
     /// <summary>Makes a kind of the settings, to find what is wrong with them.</summary>
     internal void Try(Action<KindSettings>? make)
     {
-        var before = problems.Count;
+        var before = _problems.Count;
         try
         {
             make?.Invoke(this);
@@ -60,25 +60,25 @@ this.problems = problems;
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // Where a setting is wrong already, the value in its place may not fit the rest.
-            if (problems.Count == before)
+            if (_problems.Count == before)
             {
-                problems.Add(node, $"{element}: {exception.Message}");
+                _problems.Add(_node, $"{_element}: {exception.Message}");
             }
         }
 
-        foreach (var (key, _) in node.Entries.Where(entry => !read.Contains(entry.Key.Text) && !SpecMapping.IsComment(entry.Key.Text)))
+        foreach (var (key, _) in _node.Entries.Where(entry => !_read.Contains(entry.Key.Text) && !SpecMapping.IsComment(entry.Key.Text)))
         {
-            problems.Add(key, $"{element}: unknown key '{key.Text}'; known are {string.Join(", ", read)}{problems.Hint(key.Text, read)}");
+            _problems.Add(key, $"{_element}: unknown key '{key.Text}'; known are {string.Join(", ", _read)}{_problems.Hint(key.Text, _read)}");
         }
     }
 
-    private SpecScalar? Scalar(string key) => node[key] is SpecScalar { IsNull: false } scalar ? scalar : null;
+    private SpecScalar? Scalar(string key) => _node[key] is SpecScalar { IsNull: false } scalar ? scalar : null;
 
     private T Value<T>(string key, T? usual, T fallback, TryRead<T> tryRead, string wanted)
         where T : struct
     {
-        read.Add(key);
-        if (node[key] is null)
+        _read.Add(key);
+        if (_node[key] is null)
         {
             return usual ?? Missing(key, fallback);
         }
@@ -88,13 +88,13 @@ this.problems = problems;
             return value;
         }
 
-        problems.Add(node[key]!, $"{element}: {key} is {node[key]!.Kind}, but must be {wanted}"); // It is there.
+        _problems.Add(_node[key]!, $"{_element}: {key} is {_node[key]!.Kind}, but must be {wanted}"); // It is there.
         return usual ?? fallback;
     }
 
     private T Missing<T>(string key, T fallback)
     {
-        problems.Add(node, $"{element}: {key} is missing");
+        _problems.Add(_node, $"{_element}: {key} is missing");
         return fallback;
     }
 

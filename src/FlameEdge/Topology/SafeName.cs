@@ -8,13 +8,13 @@ public static class SafeName
     /// <summary>Longest name.</summary>
     public const int MaxLength = 36;
 
-    private static readonly string[] ReservedNames = ["here", "spec", "state", "round", "event"];
+    private static readonly string[] s_reservedNames = ["here", "spec", "state", "round", "event"];
 
     /// <summary>Words with a meaning of their own in topics.</summary>
-    public static IReadOnlyList<string> Reserved => ReservedNames;
+    public static IReadOnlyList<string> Reserved => s_reservedNames;
 
     /// <summary>True for a name that can be a topic level as it is.</summary>
-    public static bool IsSafe(string name) => HasSafeLetters(name) && !ReservedNames.AsSpan().Contains(name);
+    public static bool IsSafe(string name) => HasSafeLetters(name) && !s_reservedNames.AsSpan().Contains(name);
 
     /// <summary>The nearest safe name: lower case, everything else a single dash, cut at a word; null where nothing is left or the word is reserved.</summary>
     public static string? From(string name)

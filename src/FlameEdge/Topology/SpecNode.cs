@@ -50,8 +50,8 @@ public readonly record struct SpecEntry(SpecScalar Key, SpecNode Value);
 public sealed class SpecMapping : SpecNode
 {
     private const int SmallEnoughToScan = 12;
-    private readonly List<SpecEntry> entries;
-    private Dictionary<string, int>? index;
+    private readonly List<SpecEntry> _entries;
+    private Dictionary<string, int>? _index;
 
     /// <summary>A mapping of these entries.</summary>
     public SpecMapping(SpecPosition position, IEnumerable<SpecEntry> entries)
@@ -61,16 +61,16 @@ public sealed class SpecMapping : SpecNode
 
     /// <summary>Takes the list as it is: readers make one per mapping and keep nothing of it.</summary>
     internal SpecMapping(SpecPosition position, List<SpecEntry> owned)
-        : base(position) => entries = owned;
+        : base(position) => _entries = owned;
 
     /// <summary>The entries, in the order of the file, comments included.</summary>
-    public IReadOnlyList<SpecEntry> Entries => entries;
+    public IReadOnlyList<SpecEntry> Entries => _entries;
 
     /// <inheritdoc/>
     public override string Kind => "a mapping";
 
     /// <summary>The value of <paramref name="key"/>, or null where it is absent.</summary>
-    public SpecNode? this[string key] => IndexOf(key) is var at and >= 0 ? entries[at].Value : null;
+    public SpecNode? this[string key] => IndexOf(key) is var at and >= 0 ? _entries[at].Value : null;
 
     /// <summary>True for a key that is a comment.</summary>
     public static bool IsComment(string key) => key.StartsWith("//", StringComparison.Ordinal);
@@ -81,21 +81,21 @@ public sealed class SpecMapping : SpecNode
         var at = IndexOf(key.Text);
         if (at >= 0)
         {
-            entries[at] = new(key, value);
+            _entries[at] = new(key, value);
             return;
         }
 
-        index?.TryAdd(key.Text, entries.Count);
-        entries.Add(new(key, value));
+        _index?.TryAdd(key.Text, _entries.Count);
+        _entries.Add(new(key, value));
     }
 
     private int IndexOf(string key)
     {
-        if (entries.Count <= SmallEnoughToScan)
+        if (_entries.Count <= SmallEnoughToScan)
         {
-            for (var at = 0; at < entries.Count; at++)
+            for (var at = 0; at < _entries.Count; at++)
             {
-                if (entries[at].Key.Text == key)
+                if (_entries[at].Key.Text == key)
                 {
                     return at;
                 }
@@ -104,15 +104,15 @@ public sealed class SpecMapping : SpecNode
             return -1;
         }
 
-        if (index is null)
+        if (_index is null)
         {
-            index = new(entries.Count, StringComparer.Ordinal);
-            for (var at = 0; at < entries.Count; at++)
+            _index = new(_entries.Count, StringComparer.Ordinal);
+            for (var at = 0; at < _entries.Count; at++)
             {
-                index.TryAdd(entries[at].Key.Text, at);
+                _index.TryAdd(_entries[at].Key.Text, at);
             }
         }
 
-        return index.GetValueOrDefault(key, -1);
+        return _index.GetValueOrDefault(key, -1);
     }
 }

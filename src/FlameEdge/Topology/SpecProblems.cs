@@ -15,18 +15,18 @@ public sealed class SpecProblems
     /// <summary>How many are kept; further ones are only counted, since a hundred lines are enough to know that a file is wrong.</summary>
     public const int Kept = 100;
 
-    private readonly List<SpecProblem> problems = [];
-    private readonly List<string> notes = [];
-    private readonly HashSet<SpecProblem> known = [];
+    private readonly List<SpecProblem> _problems = [];
+    private readonly List<string> _notes = [];
+    private readonly HashSet<SpecProblem> _known = [];
 
     /// <summary>The problems, in the order they were found.</summary>
-    public IReadOnlyList<SpecProblem> All => problems;
+    public IReadOnlyList<SpecProblem> All => _problems;
 
     /// <summary>Problems found, kept or not.</summary>
     public int Count { get; private set; }
 
     /// <summary>What the reader did that the author may not expect, such as a changed name.</summary>
-    public IReadOnlyList<string> Notes => notes;
+    public IReadOnlyList<string> Notes => _notes;
 
     /// <summary>Notes made, kept or not.</summary>
     public int NoteCount { get; private set; }
@@ -44,15 +44,15 @@ public sealed class SpecProblems
     public void Add(SpecPosition at, string message)
     {
         var problem = new SpecProblem(at with { File = Plain(at.File) }, Excerpt.InQuotes(Plain(message)));
-        if (!known.Add(problem))
+        if (!_known.Add(problem))
         {
             return;
         }
 
         Count++;
-        if (problems.Count < Kept)
+        if (_problems.Count < Kept)
         {
-            problems.Add(problem);
+            _problems.Add(problem);
         }
     }
 
@@ -61,7 +61,7 @@ public sealed class SpecProblems
     {
         if (NoteCount < Kept)
         {
-            notes.Add(Excerpt.InQuotes(message));
+            _notes.Add(Excerpt.InQuotes(message));
         }
 
         NoteCount++;

@@ -7,7 +7,7 @@ public static class TopicFilter
     public const int MaxLength = 256;
 
     // The topics of jobs and of the fleet, below the prefix. Models travel on them.
-    private static readonly string[] Work =
+    private static readonly string[] s_work =
     [
         .. new[] { "alive", "birth", "state", "metrics", "event", "task", "config" }.Select(static kind => $"fleet/+/{kind}"),
         .. new[] { "spec", "state", "round", "event", "desired" }.Select(static kind => $"job/+/+/{kind}"),
@@ -15,7 +15,7 @@ public static class TopicFilter
         "here/+/+/+/+/+",
     ];
 
-    private static readonly string[] Live = ["live/+/devices", "live/+/+/model", "live/+/+/+/+"];
+    private static readonly string[] s_live = ["live/+/devices", "live/+/+/model", "live/+/+/+/+"];
 
     /// <summary>Why a text is no filter for sensors' topics; null if it is one.</summary>
     /// <remarks>A filter may begin with <c>+</c> if it cannot match the messages of jobs and of the fleet.</remarks>
@@ -25,7 +25,7 @@ public static class TopicFilter
         _ when filter.Any(char.IsControl) => "it has control characters",
         ['/' or '#' or '$', ..] => "its first level must be a name or +",
         _ when WildcardProblem(filter) is { } problem => problem,
-        ['+', ..] when Array.Exists(Work, topic => Overlap(filter, $"+/{topic}")) =>
+        ['+', ..] when Array.Exists(s_work, topic => Overlap(filter, $"+/{topic}")) =>
             "it would bring FlameEdge's own messages too; write out its first or its last level",
         _ => null,
     };
@@ -89,7 +89,7 @@ var asked = wanted.Split('/');
     {
         // RabbitMQ reads a dot as a slash.
         string[] forms = [filter, filter.Replace('.', '/')];
-        var own = Work.Concat(Live).Select(topic => $"{prefix}/{topic}").FirstOrDefault(topic => forms.Any(form => Overlap(form, topic)));
+        var own = s_work.Concat(s_live).Select(topic => $"{prefix}/{topic}").FirstOrDefault(topic => forms.Any(form => Overlap(form, topic)));
         return Problem(filter) ?? (own is null ? null : $"it covers the fleet's own topics, such as {own}");
     }
 

@@ -10,16 +10,16 @@ internal static class AlgorithmCurves
 {
     private const int TuningSeed = 1000;
     private const int RoundCount = 30;
-    private static readonly int[] Seeds = [0, 1];
+    private static readonly int[] s_seeds = [0, 1];
 
     // Small networks on the devices, some two local epochs a round: clients drift apart.
-    private static readonly string[] Small = ["model.kind=mlp", "training.learningRate=0.1", "training.batchSize=20"];
-    private static readonly int[] Users = [1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 13, 14, 15, 16, 17, 19, 20, 21, 22, 23, 25, 26, 27, 28, 29, 31, 32, 33, 34, 35];
+    private static readonly string[] s_small = ["model.kind=mlp", "training.learningRate=0.1", "training.batchSize=20"];
+    private static readonly int[] s_users = [1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 13, 14, 15, 16, 17, 19, 20, 21, 22, 23, 25, 26, 27, 28, 29, 31, 32, 33, 34, 35];
 
-    private static readonly TestBed[] Beds =
+    private static readonly TestBed[] s_beds =
     [
-        new("mnist", "MNIST, ten clients of two shards", "mnist-small", [.. Enumerable.Range(0, 10).Select(client => $"train-{client}")], [.. Small, "model.hidden=[64]", "training.steps=60", "partition=shards"]),
-        new("wisdm-har", "wisdm-har, thirty users", "wisdm-har", [.. Users.Select(user => $"user-{user}")], [.. Small, "model.hidden=[32]", "training.steps=12"], "RESULTANT"),
+        new("mnist", "MNIST, ten clients of two shards", "mnist-small", [.. Enumerable.Range(0, 10).Select(client => $"train-{client}")], [.. s_small, "model.hidden=[64]", "training.steps=60", "partition=shards"]),
+        new("wisdm-har", "wisdm-har, thirty users", "wisdm-har", [.. s_users.Select(user => $"user-{user}")], [.. s_small, "model.hidden=[32]", "training.steps=12"], "RESULTANT"),
     ];
 
     /// <param name="data">The datasets' folder.</param>
@@ -28,9 +28,9 @@ internal static class AlgorithmCurves
     /// <param name="only">Families and datasets; all where none is named.</param>
     public static async Task RunAsync(string data, string folder, TextWriter writer, string[] only)
     {
-        var beds = Beds.Where(bed => only.Contains(bed.Name)).ToList();
+        var beds = s_beds.Where(bed => only.Contains(bed.Name)).ToList();
         var families = only.Except(beds.Select(bed => bed.Name)).ToList();
-        foreach (var bed in beds.Count > 0 ? beds : [.. Beds])
+        foreach (var bed in beds.Count > 0 ? beds : [.. s_beds])
         {
             foreach (var (family, cases) in AlgorithmFamilies.Of(bed.Clients.Count, bed.Attribute).Where(family => families.Count == 0 || families.Contains(family.Name)))
             {
@@ -39,7 +39,7 @@ internal static class AlgorithmCurves
                 {
                     var rate = await ChooseAsync(data, bed, one);
                     List<JobResult> results = [];
-                    foreach (var seed in Seeds)
+                    foreach (var seed in s_seeds)
                     {
                         results.Add(await RunAsync(data, bed, one, rate, seed));
                     }

@@ -24,7 +24,7 @@ internal sealed class LatePlay(LabelledStream stream, int late, double labelled 
     /// <summary>Rows that are learned together.</summary>
     public const int Batch = 16;
 
-    private readonly LabelledStream rows = stream.Half(0);
+    private readonly LabelledStream _rows = stream.Half(0);
 
     /// <summary>How live sites learn here.</summary>
     public static CanoeSettings LiveSettings { get; } = CanoeTerms.SettingsOf(new() { IsLive = true }) with { Collaborates = false };
@@ -42,9 +42,9 @@ internal sealed class LatePlay(LabelledStream stream, int late, double labelled 
         var site = PlayedSite.Make(stream, "here", seed, 0, settings with { Collaborates = method == PlayedMethod.Packets && others.Length > 0 });
         IPlayer player = method switch
         {
-            PlayedMethod.Live => new LivePlayer(rows, site, others),
-            PlayedMethod.Packets => new PacketPlayer(rows, site.Site, others),
-            _ => new AveragingPlayer(rows, site, others),
+            PlayedMethod.Live => new LivePlayer(_rows, site, others),
+            PlayedMethod.Packets => new PacketPlayer(_rows, site.Site, others),
+            _ => new AveragingPlayer(_rows, site, others),
         };
         return (Play(player, others, seed), player.Bytes);
     }
@@ -54,14 +54,14 @@ internal sealed class LatePlay(LabelledStream stream, int late, double labelled 
     {
         var waiting = new List<int>();
         var right = 0;
-        for (var row = 0; row < rows.Labels.Length; row++)
+        for (var row = 0; row < _rows.Labels.Length; row++)
         {
             foreach (var other in row % Batch == 0 ? others : [])
             {
                 other.LearnUntil(row - (late / 2));
             }
 
-            right += player.Name(row) == rows.Labels[row] ? 1 : 0;
+            right += player.Name(row) == _rows.Labels[row] ? 1 : 0;
             if (row - (late / 2) is var told and >= 0 && IsLabelled(told, seed, labelled))
             {
                 waiting.Add(told);
@@ -74,6 +74,6 @@ internal sealed class LatePlay(LabelledStream stream, int late, double labelled 
             }
         }
 
-        return (double)right / rows.Labels.Length;
+        return (double)right / _rows.Labels.Length;
     }
 }

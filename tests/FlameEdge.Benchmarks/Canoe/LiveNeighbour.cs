@@ -26,12 +26,12 @@ internal sealed class LiveNeighbour(Neighbour neighbour, LabelledStream stream, 
 {
     private const int Batch = LatePlay.Batch;
     private const int Remembered = 100;
-    private readonly LabelledStream rows = stream.Half(1).Part(neighbour.Part, neighbour.Of);
-    private readonly List<int>[] recent = [.. stream.Classes.Select(static _ => new List<int>())];
-    private readonly List<int> waiting = [];
-    private readonly PortableRandom random = new((ulong)seed, 5);
-    private readonly List<(Naming, long)> named = [];
-    private int seen;
+    private readonly LabelledStream _rows = stream.Half(1).Part(neighbour.Part, neighbour.Of);
+    private readonly List<int>[] _recent = [.. stream.Classes.Select(static _ => new List<int>())];
+    private readonly List<int> _waiting = [];
+    private readonly PortableRandom _random = new((ulong)seed, 5);
+    private readonly List<(Naming, long)> _named = [];
+    private int _seen;
 
     /// <summary>Its name.</summary>
     public string Name => site.Name;
@@ -42,19 +42,19 @@ internal sealed class LiveNeighbour(Neighbour neighbour, LabelledStream stream, 
     /// <summary>Learns what has a label by the time at which the measured site's labels reach this row.</summary>
     public void LearnUntil(int row)
     {
-        var until = Math.Min(rows.Labels.Length, (row + (neighbour.Ahead / 2)) / neighbour.Of);
-        for (; seen < until; seen++)
+        var until = Math.Min(_rows.Labels.Length, (row + (neighbour.Ahead / 2)) / neighbour.Of);
+        for (; _seen < until; _seen++)
         {
-            named.Add((site.See(rows.Rows[seen]), site.Live.Rows));
-            if (LatePlay.IsLabelled(seen, seed, labelled))
+            _named.Add((site.See(_rows.Rows[_seen]), site.Live.Rows));
+            if (LatePlay.IsLabelled(_seen, seed, labelled))
             {
-                waiting.Add(seen);
+                _waiting.Add(_seen);
             }
 
-            if (waiting.Count == Batch)
+            if (_waiting.Count == Batch)
             {
-                Learn([.. waiting]);
-                waiting.Clear();
+                Learn([.. _waiting]);
+                _waiting.Clear();
             }
         }
     }
@@ -65,16 +65,16 @@ internal sealed class LiveNeighbour(Neighbour neighbour, LabelledStream stream, 
         {
             foreach (var row in taken)
             {
-                var like = recent[rows.Labels[row]];
+                var like = _recent[_rows.Labels[row]];
                 like.Add(row);
                 like.RemoveRange(0, Math.Max(0, like.Count - Remembered));
             }
 
-            List<int>[] present = [.. recent.Where(static like => like.Count > 0)];
-            taken = [.. taken.Select(_ => present[random.Below(present.Length)]).Select(like => like[random.Below(like.Count)])];
+            List<int>[] present = [.. _recent.Where(static like => like.Count > 0)];
+            taken = [.. taken.Select(_ => present[_random.Below(present.Length)]).Select(like => like[_random.Below(like.Count)])];
         }
 
-        int[] labels = [.. taken.Select(row => neighbour.IsWrong ? random.Below(rows.Classes.Count) : rows.Labels[row])];
-        site.Learn(rows.Samples(taken), labels, [.. taken.Select(row => named[row])]);
+        int[] labels = [.. taken.Select(row => neighbour.IsWrong ? _random.Below(_rows.Classes.Count) : _rows.Labels[row])];
+        site.Learn(_rows.Samples(taken), labels, [.. taken.Select(row => _named[row])]);
     }
 }

@@ -15,27 +15,27 @@ internal sealed class LivePlayer(LabelledStream rows, PlayedSite played, IReadOn
     // Names, numbers and heads of a request and of an answer, beside the conditions.
     private const int BytesOfWish = 48;
     private const int BytesOfAnswer = 16;
-    private readonly LiveSite site = played.Live;
-    private readonly List<(ClassDemand Demand, IReadOnlyList<string> Excluded)> open = [];
-    private readonly string[] names = [.. others.Select(static other => other.Name)];
-    private readonly (Naming Naming, long Row)[] named = new (Naming, long)[rows.Labels.Length];
+    private readonly LiveSite _site = played.Live;
+    private readonly List<(ClassDemand Demand, IReadOnlyList<string> Excluded)> _open = [];
+    private readonly string[] _names = [.. others.Select(static other => other.Name)];
+    private readonly (Naming Naming, long Row)[] _named = new (Naming, long)[rows.Labels.Length];
 
     /// <inheritdoc/>
     public long Bytes { get; private set; }
 
     /// <summary>What the site made of a row.</summary>
-    public Naming Of(int row) => named[row].Naming;
+    public Naming Of(int row) => _named[row].Naming;
 
     /// <inheritdoc/>
     public int Name(int row)
     {
         var naming = played.See(rows.Rows[row]);
-        named[row] = (naming, site.Rows);
-        if (site.Ask(names) is { } asked)
+        _named[row] = (naming, _site.Rows);
+        if (_site.Ask(_names) is { } asked)
         {
-            var lent = others[Array.IndexOf(names, asked.Helper)].Site.Live.Lend(asked.Wish);
+            var lent = others[Array.IndexOf(_names, asked.Helper)].Site.Live.Lend(asked.Wish);
             Bytes += BytesOfWish + asked.Wish.Conditions.Means.Count + BytesOfAnswer + (lent is null ? 0 : PacketWriter.Write(lent.Model).Length + lent.Conditions.Means.Count);
-            site.Receive(asked.Helper, lent, names.Length);
+            _site.Receive(asked.Helper, lent, _names.Length);
         }
 
         if (row % LatePlay.Batch == 0 && played.Relative is { } relative)
@@ -48,18 +48,18 @@ internal sealed class LivePlayer(LabelledStream rows, PlayedSite played, IReadOn
 
     /// <inheritdoc/>
     public void Learn(int[] taken) =>
-        played.Learn(rows.Samples(taken), [.. taken.Select(row => rows.Labels[row])], [.. taken.Select(row => named[row])]);
+        played.Learn(rows.Samples(taken), [.. taken.Select(row => rows.Labels[row])], [.. taken.Select(row => _named[row])]);
 
     // Requests stay open until a neighbour has enough rows.
     private void Borrow(RelativeSpecialists relative)
     {
         foreach (var wanted in relative.TakeDemands(rows.Classes.Count))
         {
-            open.RemoveAll(older => older.Demand.LabelId == wanted.Demand.LabelId);
-            open.Add(wanted);
+            _open.RemoveAll(older => older.Demand.LabelId == wanted.Demand.LabelId);
+            _open.Add(wanted);
         }
 
-        foreach (var (demand, excluded) in open.ToList())
+        foreach (var (demand, excluded) in _open.ToList())
         {
             var request = played.Site.Request([demand], excluded);
             foreach (var other in others.Where(other => !excluded.Contains(other.Name) && Covers(other.Site, demand)))
@@ -69,7 +69,7 @@ internal sealed class LivePlayer(LabelledStream rows, PlayedSite played, IReadOn
                     Bytes += RequestMessage.Write(request).Length + BytesOfAnswer + packet.Length;
                     relative.Deliver(packet, other.Name, []);
                     relative.Review();
-                    open.Remove((demand, excluded));
+                    _open.Remove((demand, excluded));
                     break;
                 }
             }

@@ -12,27 +12,27 @@ internal sealed class NewClassWatch(double confidence, int least, int classCount
     public const int Recent = 50;
 
     private const int Pause = 1000;
-    private readonly Queue<int> recent = new();
-    private readonly int[] named = new int[classCount];
-    private readonly int[] quietUntil = new int[classCount];
+    private readonly Queue<int> _recent = new();
+    private readonly int[] _named = new int[classCount];
+    private readonly int[] _quietUntil = new int[classCount];
 
     /// <summary>The class that it reports at this row; null for none.</summary>
     public int? Add(int row, Naming naming, IReadOnlySet<int> known)
     {
         var name = naming.BorrowedConfidence >= confidence ? naming.By.Borrowed : -1;
-        recent.Enqueue(name);
+        _recent.Enqueue(name);
         Count(name, 1);
-        if (recent.Count > Recent)
+        if (_recent.Count > Recent)
         {
-            Count(recent.Dequeue(), -1);
+            Count(_recent.Dequeue(), -1);
         }
 
-        if (name < 0 || known.Contains(name) || named[name] < least || row < quietUntil[name])
+        if (name < 0 || known.Contains(name) || _named[name] < least || row < _quietUntil[name])
         {
             return null;
         }
 
-        quietUntil[name] = row + Pause;
+        _quietUntil[name] = row + Pause;
         return name;
     }
 
@@ -40,7 +40,7 @@ internal sealed class NewClassWatch(double confidence, int least, int classCount
     {
         if (name >= 0)
         {
-            named[name] += by;
+            _named[name] += by;
         }
     }
 }

@@ -13,10 +13,10 @@ internal static class CodecCurves
 {
     private const double LargestLoss = 0.01;
     private const double LeastSaving = 50;
-    private static readonly string[] Datasets = ["mnist", "beijing-air"];
-    private static readonly int[] Seeds = [0, 1];
+    private static readonly string[] s_datasets = ["mnist", "beijing-air"];
+    private static readonly int[] s_seeds = [0, 1];
 
-    private static readonly (string Up, string Down)[] Codecs =
+    private static readonly (string Up, string Down)[] s_codecs =
     [
         ("float32", "float32"), ("float16", "float32"), ("bfloat16", "float32"), ("int8", "float32"), ("sign", "float32"),
         ("top-k 1%", "float32"), ("top-k 1% + int8", "float32"), ("top-k 1% + int8", "delta + int8"),
@@ -25,13 +25,13 @@ internal static class CodecCurves
     public static async Task<bool> RunAsync(string data, string folder, TextWriter writer)
     {
         var isKept = true;
-        foreach (var dataset in Datasets)
+        foreach (var dataset in s_datasets)
         {
             var runs = new List<(string Name, IReadOnlyList<JobResult> Results)>();
-            foreach (var (up, down) in Codecs)
+            foreach (var (up, down) in s_codecs)
             {
                 var results = new List<JobResult>();
-                foreach (var seed in Seeds)
+                foreach (var seed in s_seeds)
                 {
                     results.Add(await RunAsync(dataset, Path.Combine(data, dataset), up, down, seed));
                 }

@@ -10,15 +10,15 @@ namespace FlameEdge.Benchmarks.Kernels;
 public class KernelBenchmarks
 {
     private const int Length = 10_000_000;
-    private readonly float[] update = new float[Length];
-    private readonly float[] target = new float[Length];
-    private readonly ArrayBufferWriter<byte> output = new(Length * 5);
-    private readonly ParameterLayout layout = ParameterLayout.Of([("w", [Length], ParameterKind.Trainable)]);
+    private readonly float[] _update = new float[Length];
+    private readonly float[] _target = new float[Length];
+    private readonly ArrayBufferWriter<byte> _output = new(Length * 5);
+    private readonly ParameterLayout _layout = ParameterLayout.Of([("w", [Length], ParameterKind.Trainable)]);
 
     // Its limit of weights is out of reach of a benchmark's repeats.
-    private readonly ExactSum sum = new(Length, SumStep.For(1L << 40, 1024));
-    private UpdateCodec codec = UpdateCodec.Plain;
-    private byte[] payload = [];
+    private readonly ExactSum _sum = new(Length, SumStep.For(1L << 40, 1024));
+    private UpdateCodec _codec = UpdateCodec.Plain;
+    private byte[] _payload = [];
 
     /// <summary>The codec that is measured.</summary>
     [Params("float32", "float16", "bfloat16", "int8", "sign", "top-k 1% + int8")]
@@ -30,10 +30,10 @@ public class KernelBenchmarks
     {
         for (var i = 0; i < Length; i++)
         {
-            update[i] = ((i * 7919L) % 20011 / 10007f) - 1f;
+            _update[i] = ((i * 7919L) % 20011 / 10007f) - 1f;
         }
 
-        codec = Codec switch
+        _codec = Codec switch
         {
             "float16" => new(new Float16Values()),
             "bfloat16" => new(new BFloat16Values()),
@@ -43,31 +43,31 @@ public class KernelBenchmarks
             _ => UpdateCodec.Plain,
         };
         Encode();
-        payload = output.WrittenSpan.ToArray();
-        sum.Add(600, update);
+        _payload = _output.WrittenSpan.ToArray();
+        _sum.Add(600, _update);
     }
 
     /// <summary>The limit: 40 MB from here to there.</summary>
     [Benchmark(Baseline = true)]
-    public void Copy() => update.AsSpan().CopyTo(target);
+    public void Copy() => _update.AsSpan().CopyTo(_target);
 
     /// <summary>Writes an update.</summary>
     [Benchmark]
     public void Encode()
     {
-        output.ResetWrittenCount();
-        codec.Encode(layout, update, output);
+        _output.ResetWrittenCount();
+        _codec.Encode(_layout, _update, _output);
     }
 
     /// <summary>Reads one and checks every value.</summary>
     [Benchmark]
-    public void Decode() => codec.Decode(new ReadOnlySequence<byte>(payload), layout, target);
+    public void Decode() => _codec.Decode(new ReadOnlySequence<byte>(_payload), _layout, _target);
 
     /// <summary>Reads one, checks its range and adds weight times values as integers.</summary>
     [Benchmark]
-    public SumRefusal Fold() => codec.Fold(new ReadOnlySequence<byte>(payload), layout, 600, sum);
+    public SumRefusal Fold() => _codec.Fold(new ReadOnlySequence<byte>(_payload), _layout, 600, _sum);
 
     /// <summary>Rounds every sum once.</summary>
     [Benchmark]
-    public void Mean() => sum.Mean(target);
+    public void Mean() => _sum.Mean(_target);
 }

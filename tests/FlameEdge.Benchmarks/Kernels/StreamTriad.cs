@@ -12,30 +12,30 @@ internal sealed unsafe class StreamTriad : IDisposable
 {
     public const int BytesPerValue = 12;
     private const int Alignment = 64;
-    private readonly int length;
-    private readonly float* a;
-    private readonly float* b;
-    private readonly float* c;
+    private readonly int _length;
+    private readonly float* _a;
+    private readonly float* _b;
+    private readonly float* _c;
 
     /// <summary>Three vectors of a multiple of 32 values.</summary>
     public StreamTriad(int length)
     {
-        this.length = length / 32 * 32;
-        a = Allocate();
-        b = Allocate();
-        c = Allocate();
-        new Span<float>(a, length).Fill(1);
-        new Span<float>(b, length).Fill(2);
-        new Span<float>(c, length).Fill(3);
+        _length = length / 32 * 32;
+        _a = Allocate();
+        _b = Allocate();
+        _c = Allocate();
+        new Span<float>(_a, length).Fill(1);
+        new Span<float>(_b, length).Fill(2);
+        new Span<float>(_c, length).Fill(3);
 
         float* Allocate() => (float*)NativeMemory.AlignedAlloc((nuint)length * sizeof(float), Alignment);
     }
 
     public void Dispose()
     {
-        NativeMemory.AlignedFree(a);
-        NativeMemory.AlignedFree(b);
-        NativeMemory.AlignedFree(c);
+        NativeMemory.AlignedFree(_a);
+        NativeMemory.AlignedFree(_b);
+        NativeMemory.AlignedFree(_c);
     }
 
     /// <summary>One pass on <paramref name="threads"/> threads.</summary>
@@ -43,13 +43,13 @@ internal sealed unsafe class StreamTriad : IDisposable
     {
         if (threads == 1)
         {
-            Part(0, length, isNonTemporal);
+            Part(0, _length, isNonTemporal);
             return;
         }
 
-        var share = length / threads / 32 * 32;
+        var share = _length / threads / 32 * 32;
         Parallel.For(0, threads, new ParallelOptions { MaxDegreeOfParallelism = threads }, thread =>
-            Part(thread * share, thread == threads - 1 ? length : (thread + 1) * share, isNonTemporal));
+            Part(thread * share, thread == threads - 1 ? _length : (thread + 1) * share, isNonTemporal));
     }
 
     private void Part(int from, int to, bool isNonTemporal)
@@ -59,10 +59,10 @@ internal sealed unsafe class StreamTriad : IDisposable
         {
             for (var i = from; i < to; i += 32)
             {
-                (Vector256.LoadAligned(b + i) + (factor * Vector256.LoadAligned(c + i))).StoreAlignedNonTemporal(a + i);
-                (Vector256.LoadAligned(b + i + 8) + (factor * Vector256.LoadAligned(c + i + 8))).StoreAlignedNonTemporal(a + i + 8);
-                (Vector256.LoadAligned(b + i + 16) + (factor * Vector256.LoadAligned(c + i + 16))).StoreAlignedNonTemporal(a + i + 16);
-                (Vector256.LoadAligned(b + i + 24) + (factor * Vector256.LoadAligned(c + i + 24))).StoreAlignedNonTemporal(a + i + 24);
+                (Vector256.LoadAligned(_b + i) + (factor * Vector256.LoadAligned(_c + i))).StoreAlignedNonTemporal(_a + i);
+                (Vector256.LoadAligned(_b + i + 8) + (factor * Vector256.LoadAligned(_c + i + 8))).StoreAlignedNonTemporal(_a + i + 8);
+                (Vector256.LoadAligned(_b + i + 16) + (factor * Vector256.LoadAligned(_c + i + 16))).StoreAlignedNonTemporal(_a + i + 16);
+                (Vector256.LoadAligned(_b + i + 24) + (factor * Vector256.LoadAligned(_c + i + 24))).StoreAlignedNonTemporal(_a + i + 24);
             }
 
             return;
@@ -70,10 +70,10 @@ internal sealed unsafe class StreamTriad : IDisposable
 
         for (var i = from; i < to; i += 32)
         {
-            (Vector256.LoadAligned(b + i) + (factor * Vector256.LoadAligned(c + i))).StoreAligned(a + i);
-            (Vector256.LoadAligned(b + i + 8) + (factor * Vector256.LoadAligned(c + i + 8))).StoreAligned(a + i + 8);
-            (Vector256.LoadAligned(b + i + 16) + (factor * Vector256.LoadAligned(c + i + 16))).StoreAligned(a + i + 16);
-            (Vector256.LoadAligned(b + i + 24) + (factor * Vector256.LoadAligned(c + i + 24))).StoreAligned(a + i + 24);
+            (Vector256.LoadAligned(_b + i) + (factor * Vector256.LoadAligned(_c + i))).StoreAligned(_a + i);
+            (Vector256.LoadAligned(_b + i + 8) + (factor * Vector256.LoadAligned(_c + i + 8))).StoreAligned(_a + i + 8);
+            (Vector256.LoadAligned(_b + i + 16) + (factor * Vector256.LoadAligned(_c + i + 16))).StoreAligned(_a + i + 16);
+            (Vector256.LoadAligned(_b + i + 24) + (factor * Vector256.LoadAligned(_c + i + 24))).StoreAligned(_a + i + 24);
         }
     }
 }

@@ -10,31 +10,31 @@ namespace FlameEdge.Benchmarks.Lines;
 /// <summary>A model that goes from a device to a hub and back, over whatever line lies between the two.</summary>
 internal static class LineModel
 {
-    private static readonly TimeSpan Bound = TimeSpan.FromMinutes(20);
-    private static readonly (WorkerId Worker, AgentId Agent, RoleName Role) Hub = (new("aggregator_0"), new("hub"), new("aggregator"));
-    private static readonly (WorkerId Worker, AgentId Agent, RoleName Role) Device = (new("trainer_0"), new("device"), new("trainer"));
+    private static readonly TimeSpan s_bound = TimeSpan.FromMinutes(20);
+    private static readonly (WorkerId Worker, AgentId Agent, RoleName Role) s_hub = (new("aggregator_0"), new("hub"), new("aggregator"));
+    private static readonly (WorkerId Worker, AgentId Agent, RoleName Role) s_device = (new("trainer_0"), new("device"), new("trainer"));
 
     /// <summary>Waits for a model and sends it back.</summary>
     public static async Task AnswerAsync(string broker)
     {
-        using var bound = new CancellationTokenSource(Bound);
+        using var bound = new CancellationTokenSource(s_bound);
         var losses = new LossCounter();
-        await using var session = await ConnectAsync(broker, Hub.Agent, losses, bound.Token);
+        await using var session = await ConnectAsync(broker, s_hub.Agent, losses, bound.Token);
         await using var backend = new MqttChannelBackend(session);
-        var channel = await backend.OpenAsync(EndOf(Hub, Device), bound.Token);
+        var channel = await backend.OpenAsync(EndOf(s_hub, s_device), bound.Token);
         await channel.JoinAsync(new PeerCard(0), bound.Token);
         var model = await ReceiveAsync(channel, bound.Token);
-        await SendAsync("down", channel, Device.Worker, model, losses, bound.Token);
+        await SendAsync("down", channel, s_device.Worker, model, losses, bound.Token);
     }
 
     /// <summary>Sends a model and waits for it to come back.</summary>
     public static async Task SendAsync(string broker, int bytes)
     {
-        using var bound = new CancellationTokenSource(Bound);
+        using var bound = new CancellationTokenSource(s_bound);
         var losses = new LossCounter();
-        await using var session = await ConnectAsync(broker, Device.Agent, losses, bound.Token);
+        await using var session = await ConnectAsync(broker, s_device.Agent, losses, bound.Token);
         await using var backend = new MqttChannelBackend(session);
-        var channel = await backend.OpenAsync(EndOf(Device, Hub), bound.Token);
+        var channel = await backend.OpenAsync(EndOf(s_device, s_hub), bound.Token);
         await channel.JoinAsync(new PeerCard(1), bound.Token);
         while (channel.Peers.Count == 0)
         {
@@ -43,7 +43,7 @@ internal static class LineModel
 
         var model = new byte[bytes];
         new Random(1).NextBytes(model);
-        await SendAsync("up", channel, Hub.Worker, model, losses, bound.Token);
+        await SendAsync("up", channel, s_hub.Worker, model, losses, bound.Token);
         await ReceiveAsync(channel, bound.Token);
 
         // The hub leaves when it knows that all has arrived.

@@ -5,9 +5,9 @@ namespace FlameEdge.Benchmarks.Lines;
 /// <summary>Counts the connections that sessions report as lost, and writes each to the error stream.</summary>
 internal sealed class LossCounter : ILoggerFactory, ILogger
 {
-    private int losses;
+    private int _losses;
 
-    public int Losses => Volatile.Read(ref losses);
+    public int Losses => Volatile.Read(ref _losses);
 
     public ILogger CreateLogger(string categoryName) => this;
 
@@ -25,7 +25,7 @@ internal sealed class LossCounter : ILoggerFactory, ILogger
     {
         if (formatter(state, exception) is var line && line.Contains("was lost", StringComparison.Ordinal))
         {
-            Interlocked.Increment(ref losses);
+            Interlocked.Increment(ref _losses);
             Console.Error.WriteLine(line);
         }
     }

@@ -18,8 +18,8 @@ namespace FlameEdge.Benchmarks.Live;
 internal sealed class ExchangingMonitor
 {
     private const string Device = "press-1";
-    private static readonly TimeSpan Pause = TimeSpan.FromHours(12);
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_pause = TimeSpan.FromHours(12);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly TextWriter _output;
     private readonly FakeTimeProvider _time;
     private readonly Random _random;
@@ -92,7 +92,7 @@ _memories = new(state);
 
     private async Task WatchAsync(CancellationToken cancellationToken)
     {
-        await PassAsync(Pause, cancellationToken);
+        await PassAsync(s_pause, cancellationToken);
         await OfferAsync(cancellationToken);
         var isFaulty = _random.Next(2) == 1;
 var shownAt = _time.GetUtcNow();
@@ -101,7 +101,7 @@ var shownAt = _time.GetUtcNow();
         float[] window = [(float)((isFaulty ? 7 : 3) + _random.NextDouble()), (float)(shownAt - DateTimeOffset.UnixEpoch).TotalDays];
         _run.Monitor.Hear(Device);
         _run.Monitor.Take(Device, window);
-        await PassAsync(Minute, cancellationToken);
+        await PassAsync(s_minute, cancellationToken);
 
         var name = isFaulty ? "bearing" : "healthy";
         var from = $"{shownAt:O}";

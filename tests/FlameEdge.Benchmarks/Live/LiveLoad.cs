@@ -15,8 +15,8 @@ namespace FlameEdge.Benchmarks.Live;
 internal static class LiveLoad
 {
     private const int Devices = 25;
-    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(10);
-    private static readonly AgentId Agent = new("line");
+    private static readonly TimeSpan s_burst = TimeSpan.FromMilliseconds(10);
+    private static readonly AgentId s_agent = new("line");
 
     /// <summary>Changes what a device shows after a quiet second each time, and writes the time until its state says so.</summary>
     public static async Task AnswerAsync(string broker, int count, TextWriter output)
@@ -24,7 +24,7 @@ internal static class LiveLoad
         using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(30 + (count * 3)));
         await using var session = await ConnectAsync(broker, bound.Token);
         using var sensor = await SensorAsync(broker, bound.Token);
-        var states = session.Live.WatchAsync(Agent, [LiveKind.State], bound.Token).GetAsyncEnumerator(bound.Token);
+        var states = session.Live.WatchAsync(s_agent, [LiveKind.State], bound.Token).GetAsyncEnumerator(bound.Token);
         await using (states)
         {
             var times = new List<double>();
@@ -77,7 +77,7 @@ internal static class LiveLoad
                     Interlocked.Increment(ref sent);
                 }
 
-                await Task.Delay(Burst, TimeProvider.System, bound.Token);
+                await Task.Delay(s_burst, TimeProvider.System, bound.Token);
             }
         }
     }
@@ -95,7 +95,7 @@ internal static class LiveLoad
     // The messages of both datasets, as soon as a notice of the agent's metrics fits.
     private static async Task<long> ReadAsync(MqttSession session, Func<long, bool> fits, CancellationToken cancellationToken)
     {
-        await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(Agent, BulletinKind.Metrics), cancellationToken))
+        await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(s_agent, BulletinKind.Metrics), cancellationToken))
         {
             if (FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentMetrics)?.Telemetry is { Count: > 0 } telemetry && telemetry.Values.Sum(static figures => figures.Messages) is var sum && fits(sum))
             {

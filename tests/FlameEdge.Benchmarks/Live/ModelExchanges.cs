@@ -15,10 +15,10 @@ internal sealed class ModelExchanges
     private const int Settled = 250;
     private const int MostLinesOfLife = 200;
     private const int Seed = 1;
-    private static readonly TimeSpan LongestLine = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_longestLine = TimeSpan.FromMinutes(1);
 
     // Longer than a turn takes, so that kills hit all of it.
-    private static readonly TimeSpan LongestDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_longestDelay = TimeSpan.FromMilliseconds(100);
     private readonly Random _random = new(Seed);
     private readonly string _folder;
     private readonly List<string> _answers = [];
@@ -71,22 +71,22 @@ var settled = default(long?);
         {
             for (var rest = _random.Next(1, MostLinesOfLife); rest > 0; rest--)
             {
-                Take(await process.StandardOutput.ReadLineAsync().WaitAsync(LongestLine) ?? throw new InvalidOperationException("the monitor has ended by itself"));
+                Take(await process.StandardOutput.ReadLineAsync().WaitAsync(s_longestLine) ?? throw new InvalidOperationException("the monitor has ended by itself"));
             }
 
-            await Task.Delay(_random.NextDouble() * LongestDelay, TimeProvider.System);
+            await Task.Delay(_random.NextDouble() * s_longestDelay, TimeProvider.System);
         }
         finally
         {
             process.Kill();
         }
 
-        while (await process.StandardOutput.ReadLineAsync().WaitAsync(LongestLine) is { } line)
+        while (await process.StandardOutput.ReadLineAsync().WaitAsync(s_longestLine) is { } line)
         {
             Take(line);
         }
 
-        await process.WaitForExitAsync().WaitAsync(LongestLine);
+        await process.WaitForExitAsync().WaitAsync(s_longestLine);
     }
 
     private void Take(string line)

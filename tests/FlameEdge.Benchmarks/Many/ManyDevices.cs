@@ -20,7 +20,7 @@ internal static class ManyDevices
     private const int Seconds = 15;
     private const int AgedDevices = 100;
     private const int StepsOfDay = 144;
-    private static readonly TimeSpan Step = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_step = TimeSpan.FromMinutes(10);
 
     public static async Task RunAsync(int devices, TextWriter output)
     {
@@ -84,9 +84,9 @@ var random = new PortableRandom(1);
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var monitor = new DatasetMonitor(MonitorTerms.Of(new() { Dataset = "rooms" }, Dataset(fields)), time);
         List<HistoryRow> history = [];
-        for (var passed = TimeSpan.Zero; passed < TimeSpan.FromDays(7); passed += Step)
+        for (var passed = TimeSpan.Zero; passed < TimeSpan.FromDays(7); passed += s_step)
         {
-            time.Advance(Step);
+            time.Advance(s_step);
             history.Add(new(time.GetUtcNow(), [.. Enumerable.Range(0, fields).Select(_ => (float)random.Normal())], false));
             for (var device = 0; device < AgedDevices; device++)
             {

@@ -14,9 +14,9 @@ internal static class NumberFigures
 
     // More above the model of all data is a miss.
     private const double MostAbove = 0.05;
-    private static readonly int[] Seeds = [0, 1];
+    private static readonly int[] s_seeds = [0, 1];
 
-    private static readonly (string Title, string? Ahead)[] Tasks = [("the same hour", null), ("1 hour ahead", "1h"), ("6 hours ahead", "6h"), ("24 hours ahead", "24h")];
+    private static readonly (string Title, string? Ahead)[] s_tasks = [("the same hour", null), ("1 hour ahead", "1h"), ("6 hours ahead", "6h"), ("24 hours ahead", "24h")];
 
     public static async Task<bool> RunAsync(string data, TextWriter writer)
     {
@@ -24,12 +24,12 @@ internal static class NumberFigures
         var isKept = true;
         writer.WriteLine("| | the mean | the last value | each station alone | all data | all data, best pass | **federated** | federated against all data |");
         writer.WriteLine("|---|---|---|---|---|---|---|---|");
-        foreach (var (title, ahead) in Tasks)
+        foreach (var (title, ahead) in s_tasks)
         {
             var alone = new List<IReadOnlyList<NumberScore>>();
 var all = new List<IReadOnlyList<NumberScore>>();
 var together = new List<IReadOnlyList<NumberScore>>();
-            foreach (var seed in Seeds)
+            foreach (var seed in s_seeds)
             {
                 together.Add(await ScoresAsync(data, stations, stations, ahead, seed, isMerged: false));
                 all.Add(await ScoresAsync(data, stations, stations, ahead, seed, isMerged: true));

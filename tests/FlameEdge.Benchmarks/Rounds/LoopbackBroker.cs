@@ -9,21 +9,21 @@ namespace FlameEdge.Benchmarks.Rounds;
 /// <summary>A mosquitto of our own on the loopback, without persistence and with unlimited queues; the same for the floor and for us.</summary>
 internal sealed class LoopbackBroker : IDisposable
 {
-    private readonly string configuration;
-    private Process process;
+    private readonly string _configuration;
+    private Process _process;
 
     private LoopbackBroker(string configuration, int port)
     {
-        this.configuration = configuration;
+        _configuration = configuration;
         Port = port;
-        process = Launch();
+        _process = Launch();
     }
 
     /// <summary>Where it listens.</summary>
     public int Port { get; }
 
     /// <summary>The broker's process.</summary>
-    public int ProcessId => process.Id;
+    public int ProcessId => _process.Id;
 
     /// <summary>Its address.</summary>
     public string Address => $"mqtt://127.0.0.1:{Port}";
@@ -48,18 +48,18 @@ internal sealed class LoopbackBroker : IDisposable
     public async Task KillAndRestartAsync()
     {
         Dispose();
-        process = Launch();
+        _process = Launch();
         await AnswersAsync();
     }
 
     public void Dispose()
     {
-        process.Kill();
-        process.WaitForExit();
-        process.Dispose();
+        _process.Kill();
+        _process.WaitForExit();
+        _process.Dispose();
     }
 
-    private Process Launch() => Process.Start(new ProcessStartInfo("mosquitto", ["-c", configuration]) { UseShellExecute = false })!; // Null only with the shell.
+    private Process Launch() => Process.Start(new ProcessStartInfo("mosquitto", ["-c", _configuration]) { UseShellExecute = false })!; // Null only with the shell.
 
     private Task AnswersAsync() => FreePort.UntilOpenAsync(Port, Eventually.Limit);
 }

@@ -13,7 +13,7 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
 {
     // The first rounds of a process fill its caches and pools.
     private const int WarmUp = 2;
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_lookEvery = TimeSpan.FromMilliseconds(5);
 
     /// <summary>Plays it.</summary>
     /// <param name="played">The case.</param>
@@ -86,7 +86,7 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
             while (!round.IsCompleted && ProcessUse.Loopback().Bytes - roundBegan < enough)
             {
                 // The kill must hit the uploads, so the pauses stay short however long the round takes.
-                await Task.Delay(LookEvery, TimeProvider.System);
+                await Task.Delay(s_lookEvery, TimeProvider.System);
             }
         }
     }

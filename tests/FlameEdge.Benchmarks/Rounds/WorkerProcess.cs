@@ -9,9 +9,9 @@ namespace FlameEdge.Benchmarks.Rounds;
 /// <summary>A started process of <see cref="RoundWorkers"/>.</summary>
 internal sealed class WorkerProcess : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
-    private readonly Process process;
-    private readonly Channel<string[]> lines = Channel.CreateUnbounded<string[]>();
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(10);
+    private readonly Process _process;
+    private readonly Channel<string[]> _lines = Channel.CreateUnbounded<string[]>();
 
     public WorkerProcess(string program, string broker, RoundJob job, IReadOnlyList<WorkerId> workers, string folder)
     {
@@ -19,27 +19,27 @@ internal sealed class WorkerProcess : IDisposable
         [
             broker, $"{job.Bytes}", $"{job.Trainers}", $"{job.Groups}", $"{job.Rounds}", job.Codec, job.Backend, folder, .. workers.Select(worker => worker.Value),
         ];
-        process = new Process { StartInfo = new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardOutput = true } };
-        process.OutputDataReceived += (_, line) =>
+        _process = new Process { StartInfo = new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardOutput = true } };
+        _process.OutputDataReceived += (_, line) =>
         {
             if (line.Data is { } text)
             {
-                lines.Writer.TryWrite(text.Split(' '));
+                _lines.Writer.TryWrite(text.Split(' '));
             }
             else
             {
-                lines.Writer.TryComplete();
+                _lines.Writer.TryComplete();
             }
         };
-        process.Start();
-        process.BeginOutputReadLine();
+        _process.Start();
+        _process.BeginOutputReadLine();
     }
 
     /// <summary>Its number.</summary>
-    public int Id => process.Id;
+    public int Id => _process.Id;
 
     /// <summary>Processor seconds so far.</summary>
-    public double CpuSeconds => ProcessUse.CpuSecondsOf(process.Id);
+    public double CpuSeconds => ProcessUse.CpuSecondsOf(_process.Id);
 
     /// <summary>The most memory it has held, in bytes; known once it has ended.</summary>
     public long PeakBytes { get; private set; }
@@ -49,8 +49,8 @@ internal sealed class WorkerProcess : IDisposable
     /// <exception cref="OperationCanceledException">It says nothing any more.</exception>
     public async Task<string[]> NextAsync(string word)
     {
-        using var patience = new CancellationTokenSource(Patience, TimeProvider.System);
-        await foreach (var line in lines.Reader.ReadAllAsync(patience.Token))
+        using var patience = new CancellationTokenSource(s_patience, TimeProvider.System);
+        await foreach (var line in _lines.Reader.ReadAllAsync(patience.Token))
         {
             if (line[0] == word)
             {
@@ -65,16 +65,16 @@ internal sealed class WorkerProcess : IDisposable
     public async Task EndAsync()
     {
         PeakBytes = long.Parse((await NextAsync("peak"))[1], CultureInfo.InvariantCulture);
-        await process.WaitForExitAsync();
+        await _process.WaitForExitAsync();
     }
 
     public void Dispose()
     {
-        if (!process.HasExited)
+        if (!_process.HasExited)
         {
-            process.Kill();
+            _process.Kill();
         }
 
-        process.Dispose();
+        _process.Dispose();
     }
 }

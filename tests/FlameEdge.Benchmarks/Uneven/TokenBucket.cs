@@ -5,34 +5,34 @@ namespace FlameEdge.Benchmarks.Uneven;
 /// <summary>So many tokens a second, and so many at once; whoever wants more waits his turn.</summary>
 internal sealed class TokenBucket(double perSecond, int burst)
 {
-    private readonly SemaphoreSlim turn = new(1, 1);
-    private double level = burst;
-    private long filled = Stopwatch.GetTimestamp();
+    private readonly SemaphoreSlim _turn = new(1, 1);
+    private double _level = burst;
+    private long _filled = Stopwatch.GetTimestamp();
 
     /// <summary>Takes tokens, at most the burst, when they are there.</summary>
     public async Task TakeAsync(int count, CancellationToken cancellationToken)
     {
-        await turn.WaitAsync(cancellationToken);
+        await _turn.WaitAsync(cancellationToken);
         try
         {
             Fill();
-            while (level < count)
+            while (_level < count)
             {
-                await Task.Delay(TimeSpan.FromSeconds((count - level) / perSecond), TimeProvider.System, cancellationToken);
+                await Task.Delay(TimeSpan.FromSeconds((count - _level) / perSecond), TimeProvider.System, cancellationToken);
                 Fill();
             }
 
-            level -= count;
+            _level -= count;
         }
         finally
         {
-            turn.Release();
+            _turn.Release();
         }
     }
 
     private void Fill()
     {
-        level = Math.Min(burst, level + (Stopwatch.GetElapsedTime(filled).TotalSeconds * perSecond));
-        filled = Stopwatch.GetTimestamp();
+        _level = Math.Min(burst, _level + (Stopwatch.GetElapsedTime(_filled).TotalSeconds * perSecond));
+        _filled = Stopwatch.GetTimestamp();
     }
 }

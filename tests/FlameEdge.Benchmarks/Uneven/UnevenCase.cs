@@ -8,7 +8,7 @@ namespace FlameEdge.Benchmarks.Uneven;
 /// <param name="UplinkOf">Which line a worker's agent sits behind; null where it is beside the broker.</param>
 internal sealed record UnevenCase(string Group, string Name, string Topology, string Rounds, Func<UnevenWorker, string?> UplinkOf)
 {
-    private static readonly string[] Clients = [.. Enumerable.Range(0, 10).Select(client => $"train-{client}")];
+    private static readonly string[] s_clients = [.. Enumerable.Range(0, 10).Select(client => $"train-{client}")];
     private const string Rounded = "rounds: { count: 60, quorum: 100%, deadline: 2m }";
 
     /// <summary>The case that others of its group are held against is the first one of it.</summary>
@@ -26,9 +26,9 @@ internal sealed record UnevenCase(string Group, string Name, string Topology, st
     ];
 
     // Each site has one line, that of the west a tenth of the other's; an aggregator of the site sits at its end of it.
-    private static UnevenCase Slow(string name, string topology) => new("one site's line at a tenth", name, Topologies.Over(topology, Clients), Rounded, worker => worker.Dataset is { } dataset ? IsWest(dataset) ? "slow" : "fast" : null);
+    private static UnevenCase Slow(string name, string topology) => new("one site's line at a tenth", name, Topologies.Over(topology, s_clients), Rounded, worker => worker.Dataset is { } dataset ? IsWest(dataset) ? "slow" : "fast" : null);
 
-    private static UnevenCase SlowRegion(string name, string topology) => new("one aggregator's line at a tenth", name, Topologies.Over(topology, Clients), Rounded, worker => worker.Role != "region" ? null : worker.Id == "region_0" ? "slow" : "fast");
+    private static UnevenCase SlowRegion(string name, string topology) => new("one aggregator's line at a tenth", name, Topologies.Over(topology, s_clients), Rounded, worker => worker.Role != "region" ? null : worker.Id == "region_0" ? "slow" : "fast");
 
     private static UnevenCase Stragglers(string name, string aggregator, string channel, string rounds) => new("three stragglers at five times the time", name, $$"""
         topology:
@@ -39,5 +39,5 @@ internal sealed record UnevenCase(string Group, string Name, string Topology, st
             - { name: param, pair: [trainer, {{channel}}
         """, rounds, static _ => null);
 
-    private static bool IsWest(string dataset) => Clients.Take(5).Contains(dataset);
+    private static bool IsWest(string dataset) => s_clients.Take(5).Contains(dataset);
 }

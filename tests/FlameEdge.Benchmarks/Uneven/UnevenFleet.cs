@@ -13,7 +13,7 @@ internal static partial class UnevenFleet
     private const double Target = 0.9;
     private const double FastBytes = 8e6;
     private const double SlowBytes = FastBytes / 10;
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(6);
+    private static readonly TimeSpan s_longest = TimeSpan.FromMinutes(6);
 
     public static async Task RunAsync(string data, int repeats, TextWriter writer, string[] names)
     {
@@ -53,7 +53,7 @@ internal static partial class UnevenFleet
         {
             var job = Path.Combine(folder, "job.yaml");
             await File.WriteAllTextAsync(job, $"{await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Uneven", "mnist.yaml"))}\n{one.Topology}\n{one.Rounds}\n");
-            using var reached = new CancellationTokenSource(Longest);
+            using var reached = new CancellationTokenSource(s_longest);
             using var watch = new RoundWatch(reached.CancelAsync);
             var workers = await WorkersAsync(job, data);
             var running = workers.Select(worker => Task.Run(() => WorkAsync(worker))).ToList();
@@ -108,25 +108,25 @@ internal static partial class UnevenFleet
     /// <summary>Reads the aggregator's lines as they come.</summary>
     private sealed class RoundWatch(Func<Task> stop) : StringWriter(CultureInfo.InvariantCulture)
     {
-        private readonly Lock gate = new();
-        private readonly StringBuilder text = new();
-        private double seconds;
+        private readonly Lock _gate = new();
+        private readonly StringBuilder _text = new();
+        private double _seconds;
 
         public (double Seconds, int Rounds)? Reached { get; private set; }
 
-        public string Text => text.ToString();
+        public string Text => _text.ToString();
 
         public override void WriteLine(string? value)
         {
-            lock (gate)
+            lock (_gate)
             {
-                text.AppendLine(value);
+                _text.AppendLine(value);
                 if (Reached is null && RoundLine().Match(value ?? string.Empty) is { Success: true } line)
                 {
-                    seconds += double.Parse(line.Groups["seconds"].Value, CultureInfo.InvariantCulture);
+                    _seconds += double.Parse(line.Groups["seconds"].Value, CultureInfo.InvariantCulture);
                     if (double.Parse(line.Groups["accuracy"].Value, CultureInfo.InvariantCulture) >= Target)
                     {
-                        Reached = (seconds, int.Parse(line.Groups["round"].Value, CultureInfo.InvariantCulture));
+                        Reached = (_seconds, int.Parse(line.Groups["round"].Value, CultureInfo.InvariantCulture));
                         _ = stop();
                     }
                 }
@@ -135,9 +135,9 @@ internal static partial class UnevenFleet
 
         public override void Write(string? value)
         {
-            lock (gate)
+            lock (_gate)
             {
-                text.Append(value);
+                _text.Append(value);
             }
         }
     }

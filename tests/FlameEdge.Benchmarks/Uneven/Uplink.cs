@@ -10,36 +10,36 @@ internal sealed class Uplink : IAsyncDisposable
 
     // What the system may hold beyond the bucket. Much less than a loopback segment and connections stall on late acknowledgements.
     private const int SystemBytes = 256 * 1024;
-    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
-    private readonly CancellationTokenSource ending = new();
-    private readonly int brokerPort;
-    private readonly TokenBucket up;
-    private readonly TokenBucket down;
-    private readonly Task accepting;
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly CancellationTokenSource _ending = new();
+    private readonly int _brokerPort;
+    private readonly TokenBucket _up;
+    private readonly TokenBucket _down;
+    private readonly Task _accepting;
 
     /// <param name="brokerPort">The broker, on this machine.</param>
     /// <param name="bytesPerSecond">Of the line, each way.</param>
     public Uplink(int brokerPort, double bytesPerSecond)
     {
-        this.brokerPort = brokerPort;
+        _brokerPort = brokerPort;
 
         // A timer comes some milliseconds late: what the line could have carried meanwhile must not be lost to it, beside the piece that waits.
         var burst = PieceBytes + (int)(bytesPerSecond / 50);
-        up = new TokenBucket(bytesPerSecond, burst);
-down = new TokenBucket(bytesPerSecond, burst);
-        listener.Start();
-        accepting = AcceptAsync();
+        _up = new TokenBucket(bytesPerSecond, burst);
+_down = new TokenBucket(bytesPerSecond, burst);
+        _listener.Start();
+        _accepting = AcceptAsync();
     }
 
     /// <summary>Where agents of the site find their broker.</summary>
-    public string Address => $"mqtt://127.0.0.1:{((IPEndPoint)listener.LocalEndpoint).Port}";
+    public string Address => $"mqtt://127.0.0.1:{((IPEndPoint)_listener.LocalEndpoint).Port}";
 
     public async ValueTask DisposeAsync()
     {
-        await ending.CancelAsync();
-        listener.Dispose();
-        await accepting;
-        ending.Dispose();
+        await _ending.CancelAsync();
+        _listener.Dispose();
+        await _accepting;
+        _ending.Dispose();
     }
 
     private async Task AcceptAsync()
@@ -49,7 +49,7 @@ down = new TokenBucket(bytesPerSecond, burst);
         {
             while (true)
             {
-                carrying.Add(CarryAsync(await listener.AcceptTcpClientAsync(ending.Token)));
+                carrying.Add(CarryAsync(await _listener.AcceptTcpClientAsync(_ending.Token)));
             }
         }
         catch (Exception error) when (error is OperationCanceledException or SocketException or InvalidOperationException)
@@ -62,15 +62,15 @@ down = new TokenBucket(bytesPerSecond, burst);
     {
         using (client)
         using (var server = new TcpClient { NoDelay = true, ReceiveBufferSize = SystemBytes })
-        using (var closing = CancellationTokenSource.CreateLinkedTokenSource(ending.Token))
+        using (var closing = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token))
         {
             client.NoDelay = true;
 client.ReceiveBufferSize = SystemBytes;
             try
             {
-                await server.ConnectAsync(IPAddress.Loopback, brokerPort, closing.Token);
-                var sending = PumpAsync(client.GetStream(), server.GetStream(), up, closing.Token);
-                var receiving = PumpAsync(server.GetStream(), client.GetStream(), down, closing.Token);
+                await server.ConnectAsync(IPAddress.Loopback, _brokerPort, closing.Token);
+                var sending = PumpAsync(client.GetStream(), server.GetStream(), _up, closing.Token);
+                var receiving = PumpAsync(server.GetStream(), client.GetStream(), _down, closing.Token);
                 await Task.WhenAny(sending, receiving);
                 await closing.CancelAsync();
                 await Task.WhenAll(sending, receiving);

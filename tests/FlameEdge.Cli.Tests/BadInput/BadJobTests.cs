@@ -2,7 +2,7 @@ namespace FlameEdge.Cli.Tests.BadInput;
 
 public class BadJobTests
 {
-    private static readonly BadCase[] Cases =
+    private static readonly BadCase[] s_cases =
     [
         new("no such job", bench => File.Delete(bench["job.yaml"]), [], ExitCode.BadJob, "job.yaml", "this path does not exist", "give a job file"),
         new("a folder without a job", bench => { File.Delete(bench["job.yaml"]); Directory.CreateDirectory(bench["job.yaml"]); }, [], ExitCode.BadJob, "this folder contains no job", "put job.yaml there"),
@@ -43,11 +43,11 @@ public class BadJobTests
 
     private const string Round = """{"round":1,"outcome":"completed","base":"a","model":"b","verdicts":[]}""";
 
-    public static TheoryData<string> Rows => [.. Cases.Select(one => one.What)];
+    public static TheoryData<string> Rows => [.. s_cases.Select(one => one.What)];
 
     [Theory]
     [MemberData(nameof(Rows))]
-    public Task Is_refused_in_one_line(string what) => Cases.Single(one => one.What == what).CheckAsync();
+    public Task Is_refused_in_one_line(string what) => s_cases.Single(one => one.What == what).CheckAsync();
 
     [Theory]
     [InlineData("{\"job\": \"x\", }}")]

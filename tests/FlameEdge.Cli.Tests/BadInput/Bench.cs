@@ -40,20 +40,20 @@ internal sealed class Bench : IDisposable
 
         """;
 
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     public Bench() => Write("job.yaml", SoundJob);
 
-    public string this[string name] => folder[name];
+    public string this[string name] => _folder[name];
 
     /// <summary>The folder a run writes to.</summary>
-    public string Out => folder["out"];
+    public string Out => _folder["out"];
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     public void Write(string name, string text) => Write(name, Encoding.UTF8.GetBytes(text));
 
-    public void Write(string name, byte[] bytes) => File.WriteAllBytes(folder[name], bytes);
+    public void Write(string name, byte[] bytes) => File.WriteAllBytes(_folder[name], bytes);
 
     /// <summary>Makes the job learn from a file.</summary>
     public void UseSource(string source, string model = "{ kind: softmax }") =>

@@ -9,23 +9,23 @@ namespace FlameEdge.Cli.Tests.Documentation;
 internal sealed partial class Checkout : IDisposable
 {
     // What a page's commands change must not be the repository's; the sources are only read.
-    private static readonly string[] Copied = ["samples", "brokers", "firmware-profiles"];
-    private static readonly string[] Linked = ["src", "docs", "README.md", "flame-edge"];
-    private readonly TemporaryFolder home = new();
-    private readonly string plain = FreePort.Find().ToString(CultureInfo.InvariantCulture);
-    private readonly string secured = FreePort.Find().ToString(CultureInfo.InvariantCulture);
+    private static readonly string[] s_copied = ["samples", "brokers", "firmware-profiles"];
+    private static readonly string[] s_linked = ["src", "docs", "README.md", "flame-edge"];
+    private readonly TemporaryFolder _home = new();
+    private readonly string _plain = FreePort.Find().ToString(CultureInfo.InvariantCulture);
+    private readonly string _secured = FreePort.Find().ToString(CultureInfo.InvariantCulture);
 
     /// <param name="seconds">After how long each program ends by itself, whatever becomes of the test.</param>
     public Checkout(int seconds)
     {
         Directory.CreateDirectory(Folder);
         Directory.CreateDirectory(Programs);
-        foreach (var name in Linked)
+        foreach (var name in s_linked)
         {
             Directory.CreateSymbolicLink(Path.Combine(Folder, name), Path.Combine(SharedData.RepositoryRoot, name));
         }
 
-        foreach (var name in Copied)
+        foreach (var name in s_copied)
         {
             Copy(Path.Combine(SharedData.RepositoryRoot, name), Path.Combine(Folder, name));
         }
@@ -35,7 +35,7 @@ internal sealed partial class Checkout : IDisposable
         Offer("mosquitto", $"exec timeout {seconds} '{Mosquitto.Find()}' \"$@\"");
         foreach (var client in new[] { "mosquitto_pub", "mosquitto_sub" })
         {
-            Offer(client, $"PATH=${{PATH#*:}}\nexec timeout {seconds} {client} -p {plain} \"$@\""); // A port that the page names comes later, and so counts.
+            Offer(client, $"PATH=${{PATH#*:}}\nexec timeout {seconds} {client} -p {_plain} \"$@\""); // A port that the page names comes later, and so counts.
         }
 
         // What ./test has built is not built again, and what it has installed is there.
@@ -60,22 +60,22 @@ internal sealed partial class Checkout : IDisposable
     }
 
     /// <summary>The checkout's top folder.</summary>
-    public string Folder => home["flameedge"];
+    public string Folder => _home["flameedge"];
 
     /// <summary>The folder that comes first on the path.</summary>
-    public string Programs => home["bin"];
+    public string Programs => _home["bin"];
 
     /// <summary>A home folder without settings.</summary>
-    public string Home => home.Path;
+    public string Home => _home.Path;
 
     /// <summary>A file beside the checkout.</summary>
-    public string Beside(string name) => home[name];
+    public string Beside(string name) => _home[name];
 
     /// <summary>The same text with ports that are free.</summary>
-    public string WithPorts(string text) => Port().Replace(text, port => port.Value == "1883" ? plain : secured);
+    public string WithPorts(string text) => Port().Replace(text, port => port.Value == "1883" ? _plain : _secured);
 
     /// <inheritdoc/>
-    public void Dispose() => home.Dispose();
+    public void Dispose() => _home.Dispose();
 
     private void Copy(string from, string to)
     {

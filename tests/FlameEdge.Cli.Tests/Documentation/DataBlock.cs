@@ -9,8 +9,8 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <summary>Checks blocks of YAML and JSON: that they can be read at all, and by their mark that a program accepts them.</summary>
 internal static partial class DataBlock
 {
-    private static readonly JsonDocumentOptions Lenient = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
-    private static readonly string Sample = Path.Combine(SharedData.RepositoryRoot, "samples", "federated-vibration", "job.yaml");
+    private static readonly JsonDocumentOptions s_lenient = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+    private static readonly string s_sample = Path.Combine(SharedData.RepositoryRoot, "samples", "federated-vibration", "job.yaml");
 
     /// <summary>What is wrong with a block; null for nothing.</summary>
     public static Task<string?> FaultAsync(CodeBlock block) => block.Mark switch
@@ -37,7 +37,7 @@ internal static partial class DataBlock
                 written.Add("evaluation"); // It names one of the datasets.
             }
 
-            var kept = Section().Matches(await File.ReadAllTextAsync(Sample)).Select(match => match.Value).Where(section => !written.Contains(Key().Match(section).Value));
+            var kept = Section().Matches(await File.ReadAllTextAsync(s_sample)).Select(match => match.Value).Where(section => !written.Contains(Key().Match(section).Value));
             text = $"{text}\n{string.Concat(written.Contains("topology") && written.Contains("datasets") && written.Contains("job") ? [] : kept)}";
         }
 
@@ -68,7 +68,7 @@ internal static partial class DataBlock
     {
         try
         {
-            using var document = JsonDocument.Parse(json, Lenient);
+            using var document = JsonDocument.Parse(json, s_lenient);
             return null;
         }
         catch (JsonException error)

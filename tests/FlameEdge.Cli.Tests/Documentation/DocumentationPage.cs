@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <summary>A page of the documentation, read for its code.</summary>
 internal sealed partial class DocumentationPage
 {
-    private static readonly string[] Folders = ["docs", "samples", "brokers", "firmware-profiles"];
+    private static readonly string[] s_folders = ["docs", "samples", "brokers", "firmware-profiles"];
 
     private DocumentationPage(string name, string[] lines)
     {
@@ -20,7 +20,7 @@ internal sealed partial class DocumentationPage
     public static IReadOnlyList<string> Names { get; } = Environment.GetEnvironmentVariable("FLAMEEDGE_PAGE") is { Length: > 0 } page ? [page] :
     [
         "README.md",
-        .. Folders.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, folder), "*.md", SearchOption.AllDirectories))
+        .. s_folders.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, folder), "*.md", SearchOption.AllDirectories))
             .Select(path => Path.GetRelativePath(SharedData.RepositoryRoot, path).Replace('\\', '/'))
             .Where(path => !path.Contains("/bin/", StringComparison.Ordinal) && !path.Contains("/obj/", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal),

@@ -8,8 +8,8 @@ namespace FlameEdge.Cli.Tests.Documentation;
 [Collection(nameof(DocumentationTests))]
 public sealed partial class DocumentationTests
 {
-    private static readonly TimeSpan Fast = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Slow = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan s_fast = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_slow = TimeSpan.FromMinutes(15);
 
     // A theory must have data, also where the one page that is checked has nothing to run.
     private const string None = "";
@@ -63,12 +63,12 @@ public sealed partial class DocumentationTests
     [Theory]
     [MemberData(nameof(PagesThatRun))]
     [Trait("group", "all")]
-    public Task Commands_do_what_the_page_shows(string name) => RunAsync(name, isSlow: false, Fast);
+    public Task Commands_do_what_the_page_shows(string name) => RunAsync(name, isSlow: false, s_fast);
 
     [Theory(Explicit = true)]
     [Trait("docs", "slow")]
     [MemberData(nameof(PagesThatRunSlowly))]
-    public Task Slow_commands_do_what_the_page_shows(string name) => RunAsync(name, isSlow: true, Slow);
+    public Task Slow_commands_do_what_the_page_shows(string name) => RunAsync(name, isSlow: true, s_slow);
 
     private static async Task RunAsync(string name, bool isSlow, TimeSpan bound)
     {

@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <summary>The commands and options that our programs have, as their own <c>--help</c> lists them.</summary>
 internal static partial class KnownCommands
 {
-    private static readonly ConcurrentDictionary<string, Task<(IReadOnlySet<string> Commands, IReadOnlySet<string> Options)>> Helps = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, Task<(IReadOnlySet<string> Commands, IReadOnlySet<string> Options)>> s_helps = new(StringComparer.Ordinal);
 
     /// <summary>What is wrong with a command line; null where each of its commands and options exists.</summary>
     public static async Task<string?> FaultAsync(string program, IReadOnlyList<string> arguments)
@@ -29,7 +29,7 @@ var index = 0;
         return unknown is null ? null : $"'{path}' has no option {unknown}";
     }
 
-    private static Task<(IReadOnlySet<string> Commands, IReadOnlySet<string> Options)> HelpAsync(string path) => Helps.GetOrAdd(path, ReadAsync);
+    private static Task<(IReadOnlySet<string> Commands, IReadOnlySet<string> Options)> HelpAsync(string path) => s_helps.GetOrAdd(path, ReadAsync);
 
     private static async Task<(IReadOnlySet<string> Commands, IReadOnlySet<string> Options)> ReadAsync(string path)
     {

@@ -8,9 +8,9 @@ public sealed partial class LongTestTableTests
 {
     private const int MostScripts = 14;
 
-    private static readonly string Tests = Path.Combine(SharedData.RepositoryRoot, "tests");
+    private static readonly string s_tests = Path.Combine(SharedData.RepositoryRoot, "tests");
 
-    private static readonly Dictionary<string, string> FilesByRow = File.ReadLines(Path.Combine(Tests, "long", "table.sh"))
+    private static readonly Dictionary<string, string> s_filesByRow = File.ReadLines(Path.Combine(s_tests, "long", "table.sh"))
         .SkipWhile(line => line != "rows='")
         .Skip(1)
         .TakeWhile(line => line != "'")
@@ -20,7 +20,7 @@ public sealed partial class LongTestTableTests
     [Fact]
     public void Tests_have_few_scripts()
     {
-        string[] scripts = [.. SourceFiles(Tests).Where(path => Path.GetExtension(path) is ".sh" or ".py")];
+        string[] scripts = [.. SourceFiles(s_tests).Where(path => Path.GetExtension(path) is ".sh" or ".py")];
 
         Assert.True(scripts.Length <= MostScripts, $"Add a row to tests/long/table.sh, not a script:\n{string.Join('\n', scripts)}");
     }
@@ -28,10 +28,10 @@ public sealed partial class LongTestTableTests
     [Fact]
     public void Each_row_has_a_function_and_its_help()
     {
-        Assert.NotEmpty(FilesByRow);
-        foreach (var (row, file) in FilesByRow)
+        Assert.NotEmpty(s_filesByRow);
+        foreach (var (row, file) in s_filesByRow)
         {
-            var lines = File.ReadAllLines(Path.Combine(Tests, "long", file + ".sh"));
+            var lines = File.ReadAllLines(Path.Combine(s_tests, "long", file + ".sh"));
             Assert.Contains(row.Replace('-', '_') + "() {", lines);
             Assert.Contains(lines, line => line.StartsWith($"# ./test long {row}", StringComparison.Ordinal));
         }
@@ -41,11 +41,11 @@ public sealed partial class LongTestTableTests
     public void Each_long_test_that_a_page_or_a_comment_names_exists()
     {
         var pages = DocumentationPage.Names.Append("CONTRIBUTING.md").Select(name => Path.Combine(SharedData.RepositoryRoot, name));
-        var code = SourceFiles(Tests).Where(path => Path.GetExtension(path) is ".cs" or ".md" or ".sh" or ".py");
+        var code = SourceFiles(s_tests).Where(path => Path.GetExtension(path) is ".cs" or ".md" or ".sh" or ".py");
         var unknown =
             from path in pages.Concat(code)
             from match in LongTest().Matches(File.ReadAllText(path))
-            where !FilesByRow.ContainsKey(match.Groups["name"].Value)
+            where !s_filesByRow.ContainsKey(match.Groups["name"].Value)
             select $"{path}: {match.Value}";
 
         Assert.Empty(unknown);

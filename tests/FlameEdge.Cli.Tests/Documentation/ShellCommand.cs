@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <param name="Words">Its words, without quotes.</param>
 internal sealed partial record ShellCommand(int Line, IReadOnlyList<string> Words)
 {
-    private static readonly string[] Prefixes = ["sudo", "exec", "nohup", "time", "env", "do", "then", "else", "if", "while", "!", "{"];
+    private static readonly string[] s_prefixes = ["sudo", "exec", "nohup", "time", "env", "do", "then", "else", "if", "while", "!", "{"];
 
     /// <summary>The simple commands of a text. Enough of the shell's grammar for what stands in a manual: quotes, comments, operators and here-documents.</summary>
     public static IEnumerable<ShellCommand> In(IReadOnlyList<string> lines)
@@ -39,7 +39,7 @@ var text = lines[index];
     /// <summary>The program of ours that it starts, with its arguments; null for any other command.</summary>
     public (string Program, IReadOnlyList<string> Arguments)? Ours()
     {
-        var words = Words.SkipWhile(word => Prefixes.Contains(word) || Assignment().IsMatch(word)).ToList();
+        var words = Words.SkipWhile(word => s_prefixes.Contains(word) || Assignment().IsMatch(word)).ToList();
         if (words is ["timeout", _, ..])
         {
             words = words[2..];

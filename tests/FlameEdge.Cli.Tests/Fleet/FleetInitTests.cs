@@ -5,9 +5,9 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// <summary>The files of a new fleet, and of one that grows.</summary>
 public sealed class FleetInitTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("mqtts://broker.plant.local", "listener 8883")]
@@ -17,40 +17,40 @@ public sealed class FleetInitTests : IDisposable
     {
         await InitAsync("--broker", broker, "--agents", "press-1");
 
-        Assert.Equal(line, Assert.Single(File.ReadLines(folder["fleet", "broker", "mosquitto.conf"]), found => found.StartsWith("listener", StringComparison.Ordinal)));
+        Assert.Equal(line, Assert.Single(File.ReadLines(_folder["fleet", "broker", "mosquitto.conf"]), found => found.StartsWith("listener", StringComparison.Ordinal)));
     }
 
     [Fact]
     public async Task A_device_more_leaves_the_others_and_their_settings_as_they_are()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1", "--controllers", "boss");
-        File.WriteAllText(folder["fleet", "press-1", "agent.json"], "{}");
-        var key = File.ReadAllText(folder["fleet", "press-1", "press-1.key"]);
+        File.WriteAllText(_folder["fleet", "press-1", "agent.json"], "{}");
+        var key = File.ReadAllText(_folder["fleet", "press-1", "press-1.key"]);
 
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-2");
 
         Assert.Equal(["boss", "operator", "press-1", "press-2"], Users());
-        Assert.Equal(("{}", key), (File.ReadAllText(folder["fleet", "press-1", "agent.json"]), File.ReadAllText(folder["fleet", "press-1", "press-1.key"])));
+        Assert.Equal(("{}", key), (File.ReadAllText(_folder["fleet", "press-1", "agent.json"]), File.ReadAllText(_folder["fleet", "press-1", "press-1.key"])));
     }
 
     [Fact]
     public async Task What_the_owner_wrote_into_a_policy_stays_there()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1,press-2");
-        File.WriteAllText(folder["fleet", "press-1", "policy.json"], """{ "jobs": ["plant-*"], "controllers": ["controller"] }""");
-        File.WriteAllText(folder["fleet", "policy.json"], File.ReadAllText(folder["fleet", "policy.json"]).Replace("{", "{ \"requireSigned\": true,", StringComparison.Ordinal));
+        File.WriteAllText(_folder["fleet", "press-1", "policy.json"], """{ "jobs": ["plant-*"], "controllers": ["controller"] }""");
+        File.WriteAllText(_folder["fleet", "policy.json"], File.ReadAllText(_folder["fleet", "policy.json"]).Replace("{", "{ \"requireSigned\": true,", StringComparison.Ordinal));
 
         await InitAsync("--broker", "mqtts://localhost", "--operators", "desk");
 
-        Assert.Contains("plant-*", File.ReadAllText(folder["fleet", "press-1", "policy.json"]), StringComparison.Ordinal);
-        Assert.All(["press-1", "press-2", "desk"], name => Assert.Matches("(?s)requireSigned.*\"desk\"|\"desk\".*requireSigned", File.ReadAllText(folder["fleet", name, "policy.json"])));
+        Assert.Contains("plant-*", File.ReadAllText(_folder["fleet", "press-1", "policy.json"]), StringComparison.Ordinal);
+        Assert.All(["press-1", "press-2", "desk"], name => Assert.Matches("(?s)requireSigned.*\"desk\"|\"desk\".*requireSigned", File.ReadAllText(_folder["fleet", name, "policy.json"])));
     }
 
     [Fact]
     public async Task A_device_that_was_retired_gets_no_rights_again()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1,press-2");
-        Mqtt.Identity.PrivateAuthority.Open(folder["fleet", "identity"], TimeProvider.System).Retire("press-2");
+        Mqtt.Identity.PrivateAuthority.Open(_folder["fleet", "identity"], TimeProvider.System).Retire("press-2");
 
         await InitAsync("--broker", "mqtts://localhost");
 
@@ -61,7 +61,7 @@ public sealed class FleetInitTests : IDisposable
     public async Task Rights_that_the_owner_changed_stay_as_they_are()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1");
-        var file = folder["fleet", "broker", "acl"];
+        var file = _folder["fleet", "broker", "acl"];
 var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter\ntopic read flameedge/fleet/+/metrics\n";
         File.WriteAllText(file, narrow);
 
@@ -78,8 +78,8 @@ var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter
     public async Task Who_is_taken_off_the_policy_loses_the_rights_of_a_controller()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1", "--controllers", "boss,chief");
-        var policy = File.ReadAllText(folder["fleet", "policy.json"]);
-        File.WriteAllText(folder["fleet", "policy.json"], policy.Replace("\"chief\"", "\"boss\"", StringComparison.Ordinal));
+        var policy = File.ReadAllText(_folder["fleet", "policy.json"]);
+        File.WriteAllText(_folder["fleet", "policy.json"], policy.Replace("\"chief\"", "\"boss\"", StringComparison.Ordinal));
 
         await InitAsync("--broker", "mqtts://localhost");
 
@@ -95,7 +95,7 @@ var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter
         await InitAsync("--broker", "mqtts://localhost:8884", "--agents", "press-1");
         var before = Texts();
 
-        (await Outcome.OfAsync("fleet", "init", "--folder", folder["fleet"], "--broker", broker, "--agents", "press-2")).IsRefusal(ExitCode.BadJob, message);
+        (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", broker, "--agents", "press-2")).IsRefusal(ExitCode.BadJob, message);
 
         Assert.Equal(before, Texts());
     }
@@ -104,14 +104,14 @@ var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter
     public async Task A_retired_device_is_refused_before_a_file_is_written_and_returns_once_it_is_taken_back()
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1,press-2");
-        var authority = Mqtt.Identity.PrivateAuthority.Open(folder["fleet", "identity"], TimeProvider.System);
+        var authority = Mqtt.Identity.PrivateAuthority.Open(_folder["fleet", "identity"], TimeProvider.System);
         authority.Retire("press-2");
         await InitAsync("--broker", "mqtts://localhost");
         var before = Texts();
 
         foreach (var part in (string[])["--agents", "--controllers", "--operators"])
         {
-            (await Outcome.OfAsync("fleet", "init", "--folder", folder["fleet"], "--broker", "mqtts://localhost", part, "press-2")).IsRefusal(ExitCode.BadState, "press-2 was retired");
+            (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", "mqtts://localhost", part, "press-2")).IsRefusal(ExitCode.BadState, "press-2 was retired");
         }
 
         Assert.Equal(before, Texts());
@@ -128,19 +128,19 @@ var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter
     [InlineData("mqtts://localhost", "Press 1", "cannot be a user")]
     public async Task What_cannot_be_a_fleet_is_refused_before_a_file_is_written(string broker, string agents, string message)
     {
-        (await Outcome.OfAsync("fleet", "init", "--folder", folder["fleet"], "--broker", broker, "--agents", agents)).IsRefusal(ExitCode.BadJob, message);
+        (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", broker, "--agents", agents)).IsRefusal(ExitCode.BadJob, message);
 
-        Assert.False(Directory.Exists(folder["fleet"]));
+        Assert.False(Directory.Exists(_folder["fleet"]));
     }
 
     private SortedDictionary<string, string> Texts() =>
-        new(Directory.EnumerateFiles(folder["fleet"], "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllText), StringComparer.Ordinal);
+        new(Directory.EnumerateFiles(_folder["fleet"], "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllText), StringComparer.Ordinal);
 
-    private string[] Users() => [.. File.ReadLines(folder["fleet", "broker", "acl"]).Where(line => line.StartsWith("user ", StringComparison.Ordinal)).Select(line => line["user ".Length..])];
+    private string[] Users() => [.. File.ReadLines(_folder["fleet", "broker", "acl"]).Where(line => line.StartsWith("user ", StringComparison.Ordinal)).Select(line => line["user ".Length..])];
 
     private async Task InitAsync(params string[] arguments)
     {
-        var outcome = await Outcome.OfAsync(["fleet", "init", "--folder", folder["fleet"], .. arguments]);
+        var outcome = await Outcome.OfAsync(["fleet", "init", "--folder", _folder["fleet"], .. arguments]);
         Assert.True(outcome.Code == ExitCode.Ok, outcome.Error);
     }
 }

@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// <summary>Sensors, people and filters in the folder of a fleet.</summary>
 public sealed class FleetMemberTests : IDisposable
 {
-    private static readonly string[] Whole =
+    private static readonly string[] s_whole =
     [
         "--agents", "mill-1", "--people", "shift",
         "--sensors", "plug-1,plug-2", "--sensor-topics", "tele/%u/#", "--telemetry", "tele/+/SENSOR",
@@ -22,7 +22,7 @@ public sealed class FleetMemberTests : IDisposable
     [Fact]
     public async Task A_sensor_has_a_password_and_its_own_topics_and_a_person_has_a_certificate()
     {
-        await InitAsync(Whole);
+        await InitAsync(s_whole);
 
         Assert.Equal(["topic write tele/plug-1/#", "topic read tele/plug-1/#"], RulesOf("plug-1"));
         Assert.True(LogsIn("plug-1", Read("plug-1", "password").TrimEnd()));
@@ -38,7 +38,7 @@ public sealed class FleetMemberTests : IDisposable
     [Fact]
     public async Task Members_stay_when_a_device_is_added_and_the_rights_are_written_again()
     {
-        await InitAsync(Whole);
+        await InitAsync(s_whole);
         var passwords = Read("broker", "passwords");
 var configuration = Read("broker", "mosquitto.conf");
 
@@ -54,7 +54,7 @@ var configuration = Read("broker", "mosquitto.conf");
     [Fact]
     public async Task Rights_for_another_broker_have_the_members_of_the_policys_folder()
     {
-        await InitAsync(Whole);
+        await InitAsync(s_whole);
 
         var outcome = await Outcome.OfAsync(
             "topology", "acl", "--agents", "mill-1", "--policy", _folder["fleet", "policy.json"], "--broker-type", "emqx");
@@ -81,7 +81,7 @@ var configuration = Read("broker", "mosquitto.conf");
     [Fact]
     public async Task A_sensor_that_is_named_again_gets_its_new_topics_and_password()
     {
-        await InitAsync(Whole);
+        await InitAsync(s_whole);
         await File.WriteAllTextAsync(_folder["fleet", "plug-1", "password"], "chosen\n", TestContext.Current.CancellationToken);
 
         await InitAsync("--sensors", "plug-1", "--sensor-topics", "tele/A1/#");
@@ -93,7 +93,7 @@ var configuration = Read("broker", "mosquitto.conf");
     [Fact]
     public async Task Removed_members_lose_rights_and_logins_and_do_not_return()
     {
-        await InitAsync(Whole);
+        await InitAsync(s_whole);
         var password = Read("plug-1", "password").TrimEnd();
 
         await InitAsync("--remove", "plug-1", "--remove", "shift", "--remove", "tele/+/SENSOR");
@@ -121,7 +121,7 @@ var configuration = Read("broker", "mosquitto.conf");
     [InlineData("no such sensor", "--remove", "mill-1")]
     public async Task A_wrong_member_is_refused_before_a_file_is_written(string message, params string[] arguments)
     {
-        await InitAsync(Whole);
+        await InitAsync(s_whole);
         var before = Texts();
 
         (await CallAsync(arguments)).IsRefusal(ExitCode.BadJob, message);
@@ -137,7 +137,7 @@ var configuration = Read("broker", "mosquitto.conf");
     [InlineData("broker/mosquitto.conf", "per_listener_settings true\nlistener 8883\n", "per_listener_settings")]
     public async Task A_file_that_was_edited_wrongly_is_named(string file, string text, string message)
     {
-        await InitAsync(Whole);
+        await InitAsync(s_whole);
         await File.WriteAllTextAsync(_folder["fleet", file], text, TestContext.Current.CancellationToken);
 
         (await CallAsync("--agents", "mill-2")).IsRefusal(ExitCode.BadJob, message);

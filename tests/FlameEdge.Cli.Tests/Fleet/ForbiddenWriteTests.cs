@@ -8,13 +8,13 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// <summary><c>doctor</c> finds out whether rights are in force.</summary>
 public sealed class ForbiddenWriteTests : IDisposable
 {
-    private static readonly AccessList Rights = AccessRules.For(new AccessRequest { Agents = [], Operators = [new("desk")] });
+    private static readonly AccessList s_rights = AccessRules.For(new AccessRequest { Agents = [], Operators = [new("desk")] });
     private readonly TemporaryFolder _folder = new();
 
     public ForbiddenWriteTests()
     {
         File.WriteAllText(_folder["secret"], "secret");
-        File.WriteAllText(_folder["acl"], AccessWriters.All["mosquitto"].Write(Rights));
+        File.WriteAllText(_folder["acl"], AccessWriters.All["mosquitto"].Write(s_rights));
         new PasswordBook(_folder["passwords"]).Set("desk", "secret");
     }
 

@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// <summary>An agent that drops devices is <c>alert</c> until it has places for them.</summary>
 public sealed class FullDatasetTests
 {
-    private static readonly AgentId Edge = new("edge-1");
+    private static readonly AgentId s_edge = new("edge-1");
 
     [Fact]
     public async Task The_alert_names_the_dataset_and_the_key_and_ends_when_the_key_is_raised()
@@ -27,7 +27,7 @@ public sealed class FullDatasetTests
         }
 
         await ConfigureAsync(person, places: 2, bound.Token);
-        await using var agent = new JoinedAgent(Edge.Value, $"{broker.Uri}", folder["state"], folder["data"], TextWriter.Null);
+        await using var agent = new JoinedAgent(s_edge.Value, $"{broker.Uri}", folder["state"], folder["data"], TextWriter.Null);
 
         Assert.Equal(
             "telemetry 'pumps': more than 2 devices send, and the others are not read; raise 'maxDevices', or forget unused devices",
@@ -37,7 +37,7 @@ public sealed class FullDatasetTests
     }
 
     private static Task ConfigureAsync(MqttSession person, int places, CancellationToken cancellationToken) => person.Bulletin.PostAsync(
-        BulletinTopic.OfFleet(Edge, BulletinKind.Config),
+        BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
         Encoding.UTF8.GetBytes($$"""
             { "telemetry": [{ "name": "pumps", "filter": "pump/+", "deviceLevel": 1, "fields": ["bar"], "window": { "samples": 1 },
                               "features": ["mean"], "maxDevices": {{places}} }] }
@@ -45,7 +45,7 @@ public sealed class FullDatasetTests
         cancellationToken);
 
     private static async Task<AgentState> StateAsync(MqttSession person, AgentCondition condition, CancellationToken cancellationToken) =>
-        await person.Bulletin.WatchAsync(BulletinTopic.OfFleet(Edge, BulletinKind.State), cancellationToken)
+        await person.Bulletin.WatchAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.State), cancellationToken)
             .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState))
             .OfType<AgentState>()
             .FirstAsync(state => state.State == condition, cancellationToken);

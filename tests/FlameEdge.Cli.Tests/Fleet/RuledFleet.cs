@@ -10,34 +10,34 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// <summary>A controller <c>boss</c> and an agent <c>press-1</c> with one policy, at a broker that lets anybody write anything: what holds here holds without the broker's help.</summary>
 internal sealed class RuledFleet : IAsyncDisposable
 {
-    private readonly TemporaryFolder folder = new();
-    private readonly CancellationTokenSource stopping = new();
-    private readonly ConcurrentQueue<(string Topic, string Text)> heard = [];
-    private BrokerProcess? broker;
-    private readonly string? profile;
-    private readonly bool isSigned;
-    private readonly TestOutput output = new();
-    private MqttSession? forger;
-    private Task watching = Task.CompletedTask;
-    private Task<int> agent = Task.FromResult(0);
+    private readonly TemporaryFolder _folder = new();
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly ConcurrentQueue<(string Topic, string Text)> _heard = [];
+    private BrokerProcess? _broker;
+    private readonly string? _profile;
+    private readonly bool _isSigned;
+    private readonly TestOutput _output = new();
+    private MqttSession? _forger;
+    private Task _watching = Task.CompletedTask;
+    private Task<int> _agent = Task.FromResult(0);
 
     private RuledFleet(string? profile, bool isSigned) {
-this.profile = profile;
-this.isSigned = isSigned;
+_profile = profile;
+_isSigned = isSigned;
 }
 
     /// <summary>The controller's exit code, once it has ended.</summary>
     public Task<int> Controller { get; private set; } = Task.FromResult(0);
 
     /// <summary>All messages so far, as an observer has them.</summary>
-    public IReadOnlyCollection<(string Topic, string Text)> Heard => heard;
+    public IReadOnlyCollection<(string Topic, string Text)> Heard => _heard;
 
-    private string Url => $"{(isSigned ? "mqtts://localhost" : "mqtt://127.0.0.1")}:{broker!.Port}"; // not null: it is started
+    private string Url => $"{(_isSigned ? "mqtts://localhost" : "mqtt://127.0.0.1")}:{_broker!.Port}"; // not null: it is started
 
     /// <summary>Starts a fleet at a broker without TLS.</summary>
     public static async Task<RuledFleet> StartAsync(BrokerProcess broker, string? profile = null)
     {
-        var fleet = new RuledFleet(profile is null ? null : Path.Combine(SharedData.RepositoryRoot, "brokers", profile, "profile.json"), isSigned: false) { broker = broker };
+        var fleet = new RuledFleet(profile is null ? null : Path.Combine(SharedData.RepositoryRoot, "brokers", profile, "profile.json"), isSigned: false) { _broker = broker };
         await fleet.StartAsync();
         return fleet;
     }
@@ -46,20 +46,20 @@ this.isSigned = isSigned;
     public static async Task<RuledFleet> StartSignedAsync()
     {
         var fleet = new RuledFleet(profile: null, isSigned: true);
-        await Outcome.OfAsync("identity", "init", "--folder", fleet.folder["identity"]);
-        await Outcome.OfAsync("identity", "issue", "broker", "--server", "--san", "localhost", "--folder", fleet.folder["identity"]);
+        await Outcome.OfAsync("identity", "init", "--folder", fleet._folder["identity"]);
+        await Outcome.OfAsync("identity", "issue", "broker", "--server", "--san", "localhost", "--folder", fleet._folder["identity"]);
         foreach (var name in new[] { "boss", "desk", "press-1" })
         {
-            await Outcome.OfAsync("identity", "issue", name, "--folder", fleet.folder["identity"]);
+            await Outcome.OfAsync("identity", "issue", name, "--folder", fleet._folder["identity"]);
         }
 
-        fleet.broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = new(fleet.folder["identity", "ca.pem"], fleet.Identity("broker.pem"), fleet.Identity("broker.key")) });
+        fleet._broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = new(fleet._folder["identity", "ca.pem"], fleet.Identity("broker.pem"), fleet.Identity("broker.key")) });
         await fleet.StartAsync();
         return fleet;
     }
 
     /// <summary>Runs a verb of the tool as the operator <c>desk</c>.</summary>
-    public Task<Outcome> AskAsync(params string[] args) => Outcome.OfAsync([.. args, "--broker", Url, "--name", "desk", "--controller", "boss", "--policy", folder["policy.json"], .. Profile("--broker-profile"), .. Files("desk")]);
+    public Task<Outcome> AskAsync(params string[] args) => Outcome.OfAsync([.. args, "--broker", Url, "--name", "desk", "--controller", "boss", "--policy", _folder["policy.json"], .. Profile("--broker-profile"), .. Files("desk")]);
 
     /// <summary>Signs a message with the tool, as somebody who uses another MQTT client does.</summary>
     public async Task<string> SignAsync(string name, string topic, string text)
@@ -73,14 +73,14 @@ this.isSigned = isSigned;
         using var tool = Process.Start(start)!; // not null: it is no document
         await tool.StandardInput.WriteAsync(text);
         tool.StandardInput.Close();
-        var message = await tool.StandardOutput.ReadToEndAsync(stopping.Token);
-        await tool.WaitForExitAsync(stopping.Token);
+        var message = await tool.StandardOutput.ReadToEndAsync(_stopping.Token);
+        await tool.WaitForExitAsync(_stopping.Token);
         Assert.Equal(0, tool.ExitCode);
         return message;
     }
 
     /// <summary>Sends a message in anybody's name.</summary>
-    public Task ForgeAsync(string topic, string text, bool isRetained) => forger!.PublishAsync($"flameedge/{topic}", Encoding.UTF8.GetBytes(text), isRetained, stopping.Token); // not null: it is started
+    public Task ForgeAsync(string topic, string text, bool isRetained) => _forger!.PublishAsync($"flameedge/{topic}", Encoding.UTF8.GetBytes(text), isRetained, _stopping.Token); // not null: it is started
 
     /// <summary>Waits for a message.</summary>
     public Task<string> HearAsync(string topic, string part) => HearAsync(topic, text => text.Contains(part, StringComparison.Ordinal), part);
@@ -97,30 +97,30 @@ this.isSigned = isSigned;
         }
 
         int Listings() =>
-            heard.Count(message => message.Topic == "fleet/boss/event" && message.Text.Contains("\"agents\"", StringComparison.Ordinal));
+            _heard.Count(message => message.Topic == "fleet/boss/event" && message.Text.Contains("\"agents\"", StringComparison.Ordinal));
     }
 
     /// <summary>The file of a job that needs nothing but this fleet.</summary>
     public string JobFile(string name)
     {
-        File.WriteAllText(folder["rows.csv"], "x,y,label\n" + string.Concat(Enumerable.Range(0, 40).Select(row => $"{row % 7},{row % 5},{row % 2}\n")));
-        File.WriteAllText(folder[$"{name}.json"], $$"""
+        File.WriteAllText(_folder["rows.csv"], "x,y,label\n" + string.Concat(Enumerable.Range(0, 40).Select(row => $"{row % 7},{row % 5},{row % 2}\n")));
+        File.WriteAllText(_folder[$"{name}.json"], $$"""
             { "job": "{{name}}",
               "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ], "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] } ] },
               "datasets": [ { "name": "{{name}}-rows", "path": "rows.csv", "label": "label" } ],
               "model": { "kind": "softmax", "input": [2], "classes": 2 }, "rounds": { "count": 2 } }
             """);
-        return folder[$"{name}.json"];
+        return _folder[$"{name}.json"];
     }
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await Task.WhenAll(Controller, agent, watching);
-        await forger!.DisposeAsync(); // not null: it is started
-        await broker!.DisposeAsync(); // not null: as above
-        stopping.Dispose();
-        folder.Dispose();
+        await _stopping.CancelAsync();
+        await Task.WhenAll(Controller, _agent, _watching);
+        await _forger!.DisposeAsync(); // not null: it is started
+        await _broker!.DisposeAsync(); // not null: as above
+        _stopping.Dispose();
+        _folder.Dispose();
     }
 
     private async Task StartAsync()
@@ -138,34 +138,34 @@ this.isSigned = isSigned;
 
     private async Task JoinAsync()
     {
-        File.WriteAllText(folder["policy.json"], $$"""{ "controllers": ["boss", "boss-2"], "operators": ["desk"], "requireSigned": {{(isSigned ? "true" : "false")}} }""");
-        forger = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(Url), BrokerProfile = profile, Prefix = "outside", CaFile = isSigned ? folder["identity", "ca.pem"] : null }, new("forger"));
-        watching = WatchAsync();
-        Directory.CreateDirectory(folder["data"]);
+        File.WriteAllText(_folder["policy.json"], $$"""{ "controllers": ["boss", "boss-2"], "operators": ["desk"], "requireSigned": {{(_isSigned ? "true" : "false")}} }""");
+        _forger = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(Url), BrokerProfile = _profile, Prefix = "outside", CaFile = _isSigned ? _folder["identity", "ca.pem"] : null }, new("forger"));
+        _watching = WatchAsync();
+        Directory.CreateDirectory(_folder["data"]);
         Controller = FlameEdgeHost.RunAsync(
-            ["controller", "--name", "boss", "--broker", Url, "--state", folder["boss"], "--policy", folder["policy.json"],
-            .. Profile("--broker-profile"), .. Files("boss")], null, null, output, output, stopping.Token);
-        string[] trust = isSigned ? ["--set", $"broker.caFile={folder["identity", "ca.pem"]}"] : [];
-        string[] adapted = profile is null ? [] : ["--set", $"broker.profile={profile}"];
-        agent = AgentHost.RunAsync(
-            ["serve", "--name", "press-1", "--broker", Url, "--state", folder["press-1"], "--data", folder["data"], "--set",
-            $"policy={folder["policy.json"]}", .. adapted, .. trust], null, null, output, output, stopping.Token);
+            ["controller", "--name", "boss", "--broker", Url, "--state", _folder["boss"], "--policy", _folder["policy.json"],
+            .. Profile("--broker-profile"), .. Files("boss")], null, null, _output, _output, _stopping.Token);
+        string[] trust = _isSigned ? ["--set", $"broker.caFile={_folder["identity", "ca.pem"]}"] : [];
+        string[] adapted = _profile is null ? [] : ["--set", $"broker.profile={_profile}"];
+        _agent = AgentHost.RunAsync(
+            ["serve", "--name", "press-1", "--broker", Url, "--state", _folder["press-1"], "--data", _folder["data"], "--set",
+            $"policy={_folder["policy.json"]}", .. adapted, .. trust], null, null, _output, _output, _stopping.Token);
         await HearAsync("fleet/press-1/task", "\"boss\"");
     }
 
-    private string[] Profile(string option) => profile is null ? [] : [option, profile];
+    private string[] Profile(string option) => _profile is null ? [] : [option, _profile];
 
-    private string[] Files(string name) => isSigned ? ["--ca-file", folder["identity", "ca.pem"], "--cert-file", Identity($"{name}.pem"), "--key-file", Identity($"{name}.key")] : [];
+    private string[] Files(string name) => _isSigned ? ["--ca-file", _folder["identity", "ca.pem"], "--cert-file", Identity($"{name}.pem"), "--key-file", Identity($"{name}.key")] : [];
 
-    private string Identity(string file) => folder["identity", "issued", file];
+    private string Identity(string file) => _folder["identity", "issued", file];
 
     private async Task WatchAsync()
     {
         try
         {
-            await foreach (var message in forger!.Feed.WatchAsync(["flameedge/fleet/#", "flameedge/job/#"], stopping.Token)) // not null: it is started
+            await foreach (var message in _forger!.Feed.WatchAsync(["flameedge/fleet/#", "flameedge/job/#"], _stopping.Token)) // not null: it is started
             {
-                heard.Enqueue((message.Topic["flameedge/".Length..], Encoding.UTF8.GetString(message.Payload.Span)));
+                _heard.Enqueue((message.Topic["flameedge/".Length..], Encoding.UTF8.GetString(message.Payload.Span)));
             }
         }
         catch (OperationCanceledException)
@@ -181,8 +181,8 @@ this.isSigned = isSigned;
         return Fitting().Last();
 
         IEnumerable<string> Fitting() =>
-            heard.Where(message => message.Topic == topic && fits(message.Text)).Select(message => message.Text);
+            _heard.Where(message => message.Topic == topic && fits(message.Text)).Select(message => message.Text);
     }
 
-    private string Log() => $"{output}\n{string.Join('\n', heard.TakeLast(40))}";
+    private string Log() => $"{_output}\n{string.Join('\n', _heard.TakeLast(40))}";
 }

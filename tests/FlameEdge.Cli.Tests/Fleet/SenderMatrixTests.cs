@@ -8,7 +8,7 @@ public class SenderMatrixTests
 {
     private const string Hardware = """ "version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{} """;
 
-    private static readonly (string Topic, string Text)[] WithoutEffect =
+    private static readonly (string Topic, string Text)[] s_withoutEffect =
     [
         ("fleet/press-2/birth", """{"controller":"press-2","epoch":5,"session":"a"}"""),
         ("fleet/press-2/birth", """{"controller":"boss","epoch":5,"session":"a"}"""),
@@ -36,7 +36,7 @@ public class SenderMatrixTests
     private static async Task RunAsync(RuledFleet fleet)
     {
         await using var open = fleet;
-        foreach (var (topic, text) in WithoutEffect)
+        foreach (var (topic, text) in s_withoutEffect)
         {
             await fleet.ForgeAsync(topic, text, isRetained: true);
         }

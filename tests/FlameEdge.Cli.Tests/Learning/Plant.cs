@@ -11,7 +11,7 @@ namespace FlameEdge.Cli.Tests.Learning;
 /// <summary>Gateways in this process, configured as by <c>watch</c>. Each has the machines <c>a</c> and <c>b</c>.</summary>
 internal sealed class Plant : IAsyncDisposable
 {
-    private static readonly string[] Machines = ["a", "b"];
+    private static readonly string[] s_machines = ["a", "b"];
     private readonly LiveFleet _fleet = new();
     private readonly Dictionary<string, JoinedAgent> _agents = [];
     private readonly ConcurrentDictionary<string, JsonNode?> _last = new();
@@ -116,7 +116,7 @@ internal sealed class Plant : IAsyncDisposable
 
     private async Task SendAsync()
     {
-        foreach (var machine in _agents.Keys.SelectMany(static gateway => Machines.Select(one => $"{gateway}/{one}")))
+        foreach (var machine in _agents.Keys.SelectMany(static gateway => s_machines.Select(one => $"{gateway}/{one}")))
         {
             var fault = Faults.GetValueOrDefault(machine);
             var reading = new JsonObject

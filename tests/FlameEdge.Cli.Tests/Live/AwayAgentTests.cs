@@ -17,7 +17,7 @@ public sealed class AwayAgentTests : IDisposable
           "monitors": [{ "dataset": "ovens", "silentAfter": "1h", "discovery": "found", "alarm": { "raiseAfter": "1h" } }] }
         """;
 
-    private static readonly LiveTopic Commands = new(new("bakery"), "ovens", "oven-1", LiveKind.Command);
+    private static readonly LiveTopic s_commands = new(new("bakery"), "ovens", "oven-1", LiveKind.Command);
     private readonly TemporaryFolder _folder = new();
     private readonly TestOutput _log = new();
     private string _url = string.Empty;
@@ -39,11 +39,11 @@ public sealed class AwayAgentTests : IDisposable
         {
             await UntilListedAsync("oven-1", () => SendAsync(person, "oven-1"));
             await UntilListedAsync("oven-2", () => SendAsync(person, "oven-2"));
-            await person.Live.PostAsync(Commands with { Kind = LiveKind.Answer }, "burnt"u8.ToArray(), Stop);
+            await person.Live.PostAsync(s_commands with { Kind = LiveKind.Answer }, "burnt"u8.ToArray(), Stop);
             await UntilListedAsync("\"class\":\"burnt\"");
         }
 
-        await person.Live.PostAsync(Commands with { Device = "oven-2" }, "test"u8.ToArray(), Stop);
+        await person.Live.PostAsync(s_commands with { Device = "oven-2" }, "test"u8.ToArray(), Stop);
         await using (Join())
         {
             await UntilListedAsync("oven-2: test alarm");
@@ -53,7 +53,7 @@ public sealed class AwayAgentTests : IDisposable
         await File.WriteAllTextAsync(_folder["state/agent/state.db"], new string('x', 20_000), Stop);
         await using (Join())
         {
-            await person.Live.PostAsync(Commands, "test"u8.ToArray(), Stop);
+            await person.Live.PostAsync(s_commands, "test"u8.ToArray(), Stop);
             await UntilListedAsync("oven-1: test alarm");
             await Eventually.HoldsAsync(async () => await DoctorAsync() is var said
                 && said.Contains("BAD  state of bakery: its database was found damaged", StringComparison.Ordinal)
@@ -104,7 +104,7 @@ public sealed class AwayAgentTests : IDisposable
         await UntilListedAsync("oven-1", () => SendAsync(person, "oven-1"));
 
         var refused = client.WatchAsync(Stop).FirstAsync(static device => device.Refusal is not null, Stop).AsTask();
-        await Eventually.RepeatAsync(() => person.Live.PostAsync(Commands, "pause 999d"u8.ToArray(), Stop), until: refused);
+        await Eventually.RepeatAsync(() => person.Live.PostAsync(s_commands, "pause 999d"u8.ToArray(), Stop), until: refused);
 
         var refusal = (await refused).Refusal;
         Assert.Equal(("command", "pause 999d"), (refusal?.Kind, refusal?.Command));
@@ -132,13 +132,13 @@ public sealed class AwayAgentTests : IDisposable
         await using var person = await VisitAsync(broker);
         _url = $"{_url},{_url}";
         await using var agent = Join();
-        var pong = person.Live.WatchAsync(Commands.Agent, [LiveKind.Pong], Stop).FirstAsync(Stop).AsTask();
+        var pong = person.Live.WatchAsync(s_commands.Agent, [LiveKind.Pong], Stop).FirstAsync(Stop).AsTask();
 
         await UntilListedAsync("\"cluster\":true", () => SendAsync(person, "oven-1"));
-        await Eventually.RepeatAsync(() => person.Live.PostAsync(Commands, "ping a1"u8.ToArray(), Stop), until: pong);
+        await Eventually.RepeatAsync(() => person.Live.PostAsync(s_commands, "ping a1"u8.ToArray(), Stop), until: pong);
 
         var reply = await pong;
-        Assert.Equal((Commands with { Kind = LiveKind.Pong }, "a1"), (reply.Topic, Encoding.UTF8.GetString(reply.Payload.Span)));
+        Assert.Equal((s_commands with { Kind = LiveKind.Pong }, "a1"), (reply.Topic, Encoding.UTF8.GetString(reply.Payload.Span)));
     }
 
     [Fact]
@@ -152,7 +152,7 @@ public sealed class AwayAgentTests : IDisposable
             await UntilListedAsync("oven-1", () => SendAsync(person, "oven-1"), "--agent", "bakery");
         }
 
-        await person.Live.PostAsync(Commands, "test"u8.ToArray(), Stop);
+        await person.Live.PostAsync(s_commands, "test"u8.ToArray(), Stop);
         await using (Join())
         {
             // Without a name and without a controller, the agent is found by its metrics.

@@ -9,30 +9,30 @@ namespace FlameEdge.Cli.Tests.Live;
 /// <summary>What messages and life signs make of a device.</summary>
 public class LivePictureTests
 {
-    private readonly LivePicture picture = new();
+    private readonly LivePicture _picture = new();
 
     [Fact]
     public void A_device_is_unknown_while_its_agent_is_lost()
     {
-        picture.Take(StateOf("press-1", text: "silent for 30 s"));
-        picture.Take(StateOf("press-1", agent: "line-2"));
+        _picture.Take(StateOf("press-1", text: "silent for 30 s"));
+        _picture.Take(StateOf("press-1", agent: "line-2"));
 
-        Assert.Equal(DeviceCondition.Unknown, Assert.Single(picture.Take(new("line-1"), isLost: true)).Condition);
-        Assert.Empty(picture.Take(new("line-1"), isLost: true));
-        Assert.Equal(DeviceCondition.Unknown, picture.Take(StateOf("press-2"))?.Condition);
-        Assert.Equal([DeviceCondition.Alarm, DeviceCondition.Ok], picture.Take(new("line-1"), isLost: false).Select(device => device.Condition));
+        Assert.Equal(DeviceCondition.Unknown, Assert.Single(_picture.Take(new("line-1"), isLost: true)).Condition);
+        Assert.Empty(_picture.Take(new("line-1"), isLost: true));
+        Assert.Equal(DeviceCondition.Unknown, _picture.Take(StateOf("press-2"))?.Condition);
+        Assert.Equal([DeviceCondition.Alarm, DeviceCondition.Ok], _picture.Take(new("line-1"), isLost: false).Select(device => device.Condition));
     }
 
     [Fact]
     public void A_device_is_gone_when_nothing_of_it_stands()
     {
-        Assert.Null(picture.Take(Message("press-1", "line-1", LiveKind.Alarm, "")));
-        picture.Take(StateOf("press-1"));
-        picture.Take(AlarmOf("press-1", "press-1: unusual for 30 s"));
+        Assert.Null(_picture.Take(Message("press-1", "line-1", LiveKind.Alarm, "")));
+        _picture.Take(StateOf("press-1"));
+        _picture.Take(AlarmOf("press-1", "press-1: unusual for 30 s"));
 
-        Assert.Equal(DeviceCondition.Alarm, picture.Take(Message("press-1", "line-1", LiveKind.State, ""))?.Condition);
-        Assert.Equal(DeviceCondition.Gone, picture.Take(Message("press-1", "line-1", LiveKind.Alarm, ""))?.Condition);
-        Assert.Empty(picture.Devices);
+        Assert.Equal(DeviceCondition.Alarm, _picture.Take(Message("press-1", "line-1", LiveKind.State, ""))?.Condition);
+        Assert.Equal(DeviceCondition.Gone, _picture.Take(Message("press-1", "line-1", LiveKind.Alarm, ""))?.Condition);
+        Assert.Empty(_picture.Devices);
     }
 
     [Theory]
@@ -44,10 +44,10 @@ public class LivePictureTests
     [InlineData("""{"device":"press-1","since":"yesterday"}""")]
     public void What_is_no_state_changes_nothing(string json)
     {
-        picture.Take(StateOf("press-1"));
+        _picture.Take(StateOf("press-1"));
 
-        Assert.Null(picture.Take(Message("press-1", "line-1", LiveKind.State, json)));
-        Assert.Equal(DeviceCondition.Ok, Assert.Single(picture.Devices).Condition);
+        Assert.Null(_picture.Take(Message("press-1", "line-1", LiveKind.State, json)));
+        Assert.Equal(DeviceCondition.Ok, Assert.Single(_picture.Devices).Condition);
     }
 
     [Theory]
@@ -58,32 +58,32 @@ public class LivePictureTests
     [InlineData(LiveKind.Question, """{"id":"w81","guess":"bearing","classes":["healthy"],"because":[{}]}""")]
     public void A_message_that_lacks_a_part_changes_nothing(LiveKind kind, string json)
     {
-        picture.Take(StateOf("press-1"));
+        _picture.Take(StateOf("press-1"));
 
-        Assert.Null(picture.Take(Message("press-1", "line-1", kind, json)));
+        Assert.Null(_picture.Take(Message("press-1", "line-1", kind, json)));
     }
 
     [Fact]
     public void A_question_may_come_before_the_state_and_ends_with_an_empty_message()
     {
-        picture.Take(QuestionOf("press-1", "w81", "healthy", "bearing"));
-        picture.Take(StateOf("press-1"));
-        Assert.Equal("w81", Assert.Single(picture.Devices).Question?.Value.Id);
+        _picture.Take(QuestionOf("press-1", "w81", "healthy", "bearing"));
+        _picture.Take(StateOf("press-1"));
+        Assert.Equal("w81", Assert.Single(_picture.Devices).Question?.Value.Id);
 
-        Assert.Null(picture.Take(Message("press-1", "line-1", LiveKind.Question, ""))?.Question);
+        Assert.Null(_picture.Take(Message("press-1", "line-1", LiveKind.Question, ""))?.Question);
     }
 
     [Fact]
     public void Json_has_keys_that_this_version_does_not_know()
     {
-        var device = picture.Take(Message("press-1", "line-1", LiveKind.State, """{"device":"press-1","since":"2026-03-01T12:00:00Z","colour":"ü"}"""));
+        var device = _picture.Take(Message("press-1", "line-1", LiveKind.State, """{"device":"press-1","since":"2026-03-01T12:00:00Z","colour":"ü"}"""));
 
         using var json = JsonDocument.Parse(DeviceJson.Line(device!)); // not null: the message is new
         Assert.Equal("ü", json.RootElement.GetProperty("state").GetProperty("colour").GetString());
         Assert.Equal("ok", json.RootElement.GetProperty("condition").GetString());
         Assert.Equal(JsonValueKind.Null, json.RootElement.GetProperty("question").ValueKind);
 
-        using var asked = JsonDocument.Parse(DeviceJson.Line(picture.Take(QuestionOf("press-1", "w81", "healthy", "bearing"))!)); // not null: the question is new
+        using var asked = JsonDocument.Parse(DeviceJson.Line(_picture.Take(QuestionOf("press-1", "w81", "healthy", "bearing"))!)); // not null: the question is new
         Assert.Equal("w81", asked.RootElement.GetProperty("question").GetProperty("id").GetString());
     }
 }

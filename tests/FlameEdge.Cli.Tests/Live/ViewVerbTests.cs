@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.Tests.Live;
 /// <summary><c>view</c> as people start and end it.</summary>
 public class ViewVerbTests
 {
-    private static readonly string Program = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
+    private static readonly string s_program = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
 
     [Theory]
     [InlineData("TERM", ExitCode.Ok)]
@@ -15,7 +15,7 @@ public class ViewVerbTests
     public async Task The_page_is_there_as_long_as_the_tool_runs(string signal, int code)
     {
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
-        await using var tool = RunningProgram.Start(Program, ["view", "--broker", broker.Uri.OriginalString]);
+        await using var tool = RunningProgram.Start(s_program, ["view", "--broker", broker.Uri.OriginalString]);
         var address = new Uri(await tool.SaidAsync("/?key="));
         using var browser = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false });
 
@@ -30,7 +30,7 @@ public class ViewVerbTests
     [Fact]
     public async Task An_address_that_others_can_reach_is_refused()
     {
-        await using var tool = RunningProgram.Start(Program, ["view", "--broker", "mqtt://127.0.0.1:1", "--address", "0.0.0.0"]);
+        await using var tool = RunningProgram.Start(s_program, ["view", "--broker", "mqtt://127.0.0.1:1", "--address", "0.0.0.0"]);
 
         var (code, output, error) = await tool.EndAsync();
 

@@ -13,18 +13,18 @@ public sealed class MyOwnRoleTests : IDisposable
 
     // A norm of float32 values, summed in double, after as many roundings as there are rounds.
     private const double Rounding = 1e-5;
-    private static readonly string Job = Path.Combine(SharedData.RepositoryRoot, "samples", "my-own-role", "job.yaml");
-    private static readonly string Program = Path.Combine(AppContext.BaseDirectory, "my-own-role.dll");
-    private readonly TemporaryFolder folder = new();
+    private static readonly string s_job = Path.Combine(SharedData.RepositoryRoot, "samples", "my-own-role", "job.yaml");
+    private static readonly string s_program = Path.Combine(AppContext.BaseDirectory, "my-own-role.dll");
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task Its_step_clips_what_training_changed()
     {
-        await using var cautious = RunningProgram.Start(Program, ["run", Job, "--out", folder["cautious"], "--set", "rounds.count=3"]);
+        await using var cautious = RunningProgram.Start(s_program, ["run", s_job, "--out", _folder["cautious"], "--set", "rounds.count=3"]);
         var clipped = await cautious.EndAsync();
-        await using var bold = RunningProgram.Start(Program, ["run", Job, "--out", folder["bold"], "--set", "rounds.count=3", "--set", "topology.roles.trainer.settings.maxNorm=1000"]);
+        await using var bold = RunningProgram.Start(s_program, ["run", s_job, "--out", _folder["bold"], "--set", "rounds.count=3", "--set", "topology.roles.trainer.settings.maxNorm=1000"]);
         var free = await bold.EndAsync();
 
         Assert.Equal((ExitCode.Ok, ExitCode.Ok), (clipped.Code, free.Code));
@@ -37,13 +37,13 @@ public sealed class MyOwnRoleTests : IDisposable
     [Fact]
     public async Task Its_trainers_work_beside_the_plain_tool_over_its_broker()
     {
-        string[] job = ["run", Job, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];
-        await using var alone = RunningProgram.Start(Program, [.. job, "--out", folder["alone"]]);
+        string[] job = ["run", s_job, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];
+        await using var alone = RunningProgram.Start(s_program, [.. job, "--out", _folder["alone"]]);
         Assert.Equal(ExitCode.Ok, (await alone.EndAsync()).Code);
 
-        await using var tool = RealProcess.Start([.. job, "--out", folder["top"], "--worker", "aggregator_0"]);
+        await using var tool = RealProcess.Start([.. job, "--out", _folder["top"], "--worker", "aggregator_0"]);
         var broker = (await tool.SaidAsync("broker mqtt://")).Split(' ')[1];
-        await using var own = RunningProgram.Start(Program, [.. job, "--out", folder["trainers"], "--broker", broker, .. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })]);
+        await using var own = RunningProgram.Start(s_program, [.. job, "--out", _folder["trainers"], "--broker", broker, .. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })]);
         var top = await tool.EndAsync();
 var trainers = await own.EndAsync();
 
@@ -56,11 +56,11 @@ var trainers = await own.EndAsync();
     [Fact]
     public async Task The_plain_tool_refuses_what_it_lacks_and_names_it()
     {
-        (await Outcome.OfAsync("job", "validate", Job)).IsRefusal(ExitCode.BadJob, "role 'trainer'", "this program does not include the program 'cautious-trainer'");
-        (await Outcome.OfAsync("run", Job, "--out", folder["none"], "--format", "json")).IsRefusal(ExitCode.BadJob, "this program does not include the program 'cautious-trainer'");
-        await using var own = RunningProgram.Start(Program, ["job", "validate", Job]);
+        (await Outcome.OfAsync("job", "validate", s_job)).IsRefusal(ExitCode.BadJob, "role 'trainer'", "this program does not include the program 'cautious-trainer'");
+        (await Outcome.OfAsync("run", s_job, "--out", _folder["none"], "--format", "json")).IsRefusal(ExitCode.BadJob, "this program does not include the program 'cautious-trainer'");
+        await using var own = RunningProgram.Start(s_program, ["job", "validate", s_job]);
         Assert.Equal(ExitCode.Ok, (await own.EndAsync()).Code);
     }
 
-    private JobResult Result(string name) => JobResult.Read(folder[name, "result.json"]);
+    private JobResult Result(string name) => JobResult.Read(_folder[name, "result.json"]);
 }

@@ -11,34 +11,34 @@ namespace FlameEdge.Mqtt.Tests.Connecting;
 /// <summary>A session at a real broker whose answers are lost, refused or late.</summary>
 public sealed class BadLineTests : IAsyncLifetime
 {
-    private static readonly AgentId Self = new("press-1");
-    private static readonly BulletinTopic State = BulletinTopic.OfFleet(Self, BulletinKind.State);
-    private static readonly BulletinTopic Birth = BulletinTopic.OfFleet(Self, BulletinKind.Birth);
+    private static readonly AgentId s_self = new("press-1");
+    private static readonly BulletinTopic s_state = BulletinTopic.OfFleet(s_self, BulletinKind.State);
+    private static readonly BulletinTopic s_birth = BulletinTopic.OfFleet(s_self, BulletinKind.Birth);
 
     // Pauses before another attempt are shorter than this, and timeouts are longer.
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
 
-    private readonly TestLog log = new();
-    private readonly TestClock clock = new();
-    private readonly List<MqttSession> sessions = [];
-    private Mosquitto? broker;
-    private LineProxy? line;
+    private readonly TestLog _log = new();
+    private readonly TestClock _clock = new();
+    private readonly List<MqttSession> _sessions = [];
+    private Mosquitto? _broker;
+    private LineProxy? _line;
 
     private static CancellationToken Never => TestContext.Current.CancellationToken;
 
-    private LineProxy Line => line!; // Made before each test.
+    private LineProxy Line => _line!; // Made before each test.
 
     public async ValueTask InitializeAsync()
     {
-        broker = await Mosquitto.StartAsync();
-        line = new LineProxy(() => broker.Port);
+        _broker = await Mosquitto.StartAsync();
+        _line = new LineProxy(() => _broker.Port);
     }
 
     public async ValueTask DisposeAsync()
     {
         // A session that ends waits for a connection to take its leave, so the clock must go on.
-        var ending = Task.WhenAll(sessions.Select(static session => session.DisposeAsync().AsTask()));
-        await clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => ending.IsCompleted);
+        var ending = Task.WhenAll(_sessions.Select(static session => session.DisposeAsync().AsTask()));
+        await _clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => ending.IsCompleted);
         await ending;
         await DisposeBrokerAsync();
     }
@@ -50,14 +50,14 @@ public sealed class BadLineTests : IAsyncLifetime
         var acknowledged = Line.Count(PacketType.PubAck);
         Line.Drop(PacketType.PubAck);
 
-        var posting = session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
+        var posting = session.Bulletin.PostAsync(s_state, "{}"u8.ToArray(), Never);
         await Eventually.HoldsAsync(() => Line.Count(PacketType.PubAck) > acknowledged);
         await Eventually.HoldsAsync(() =>
         {
-            clock.Advance(TimeSpan.FromSeconds(5));
+            _clock.Advance(TimeSpan.FromSeconds(5));
             return session.LastLoss is not null;
         });
-        await clock.SkipPausesAsync(LongestPause, () => posting.IsCompleted);
+        await _clock.SkipPausesAsync(s_longestPause, () => posting.IsCompleted);
         await posting;
 
         Assert.Equal("the broker has not acknowledged a packet for 60 s", session.LastLoss?.Reason);
@@ -69,13 +69,13 @@ public sealed class BadLineTests : IAsyncLifetime
         var session = await ConnectAsync();
         await ConnectAsync("reader");
         Line.Answer(PacketType.PubAck, reason: 0x97);
-        await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
+        await session.Bulletin.PostAsync(s_state, "{}"u8.ToArray(), Never);
         var posted = Line.Count(PacketType.PubAck);
 
-        await clock.SkipPausesAsync(LongestPause, () => Line.Count(PacketType.PubAck) > posted);
+        await _clock.SkipPausesAsync(s_longestPause, () => Line.Count(PacketType.PubAck) > posted);
 
         Assert.Null(session.LastLoss);
-        Assert.Empty(log.Errors);
+        Assert.Empty(_log.Errors);
     }
 
     [Fact]
@@ -83,12 +83,12 @@ public sealed class BadLineTests : IAsyncLifetime
     {
         var session = await ConnectAsync();
         var subscribed = Line.Count(PacketType.SubAck) + 2;
-        var births = session.Bulletin.WatchAsync(Birth, Never).GetAsyncEnumerator(Never);
-        var states = session.Bulletin.WatchAsync(State, Never).GetAsyncEnumerator(Never);
+        var births = session.Bulletin.WatchAsync(s_birth, Never).GetAsyncEnumerator(Never);
+        var states = session.Bulletin.WatchAsync(s_state, Never).GetAsyncEnumerator(Never);
         var birth = births.MoveNextAsync().AsTask();
 var state = states.MoveNextAsync().AsTask();
-        await session.Bulletin.PostAsync(Birth, "1"u8.ToArray(), Never);
-        await session.Bulletin.PostAsync(State, "1"u8.ToArray(), Never);
+        await session.Bulletin.PostAsync(s_birth, "1"u8.ToArray(), Never);
+        await session.Bulletin.PostAsync(s_state, "1"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
         // A notice can overtake it. The next one is that to the new connection.
         await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= subscribed);
@@ -99,14 +99,14 @@ state = states.MoveNextAsync().AsTask();
         Line.End();
 
         // The broker has subscribed us whatever the line says: what counts is that we go on and try again.
-        await clock.SkipPausesAsync(LongestPause, () => log.Lines.Any(text =>
+        await _clock.SkipPausesAsync(s_longestPause, () => _log.Lines.Any(text =>
             text.StartsWith("The broker refuses client press-1 a subscription to flameedge/fleet/press-1/", StringComparison.Ordinal)
             && text.EndsWith("trying again every 5 min.", StringComparison.Ordinal)));
-        await session.Bulletin.PostAsync(Birth, "{}"u8.ToArray(), Never);
-        await session.Bulletin.PostAsync(State, "{}"u8.ToArray(), Never);
+        await session.Bulletin.PostAsync(s_birth, "{}"u8.ToArray(), Never);
+        await session.Bulletin.PostAsync(s_state, "{}"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
         var before = Line.Count(PacketType.SubAck);
-        await clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => Line.Count(PacketType.SubAck) > before);
+        await _clock.SkipPausesAsync(TimeSpan.FromMinutes(5), () => Line.Count(PacketType.SubAck) > before);
     }
 
     [Fact]
@@ -123,17 +123,17 @@ state = states.MoveNextAsync().AsTask();
     public async Task The_brokers_keep_alive_is_kept_where_it_is_shorter_than_ours()
     {
         await DisposeBrokerAsync();
-        broker = await Mosquitto.StartAsync(new MosquittoSetup { More = ["max_keepalive 100"] });
-        line = new LineProxy(() => broker.Port);
+        _broker = await Mosquitto.StartAsync(new MosquittoSetup { More = ["max_keepalive 100"] });
+        _line = new LineProxy(() => _broker.Port);
         var session = await ConnectAsync(configure: static options => options.KeepAlive = TimeSpan.FromHours(1));
 
         for (var answers = 0; answers < 2; answers++)
         {
             // The session gives up after 200 s of silence, so the clock waits for the answer before that.
-            var latest = clock.Elapsed + TimeSpan.FromSeconds(180);
+            var latest = _clock.Elapsed + TimeSpan.FromSeconds(180);
             await Eventually.HoldsAsync(() =>
             {
-                clock.Advance(TimeSpan.FromSeconds(clock.Elapsed < latest ? 1 : 0));
+                _clock.Advance(TimeSpan.FromSeconds(_clock.Elapsed < latest ? 1 : 0));
                 return Line.Count(PacketType.PingResp) > answers;
             });
         }
@@ -159,7 +159,7 @@ state = states.MoveNextAsync().AsTask();
         Assert.Equal(connects, Line.Connects);
         if (protocol == "3.1.1")
         {
-            Assert.Equal(["The message on plant/camera has 21,000,016 bytes and is ignored: at most 20,971,520 are accepted."], log.Warnings);
+            Assert.Equal(["The message on plant/camera has 21,000,016 bytes and is ignored: at most 20,971,520 are accepted."], _log.Warnings);
         }
     }
 
@@ -167,15 +167,15 @@ state = states.MoveNextAsync().AsTask();
     public async Task An_agents_state_says_lost_while_its_connection_is_broken_and_what_the_agent_says_afterwards()
     {
         var session = await ConnectAsync(configure: static options => options.PostsState = true);
-        await session.Bulletin.PostAsync(State, """{"state":"ready"}"""u8.ToArray(), Never);
-        await using var reader = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker!.Port}") }, new AgentId("reader"), cancellationToken: Never);
+        await session.Bulletin.PostAsync(s_state, """{"state":"ready"}"""u8.ToArray(), Never);
+        await using var reader = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{_broker!.Port}") }, new AgentId("reader"), cancellationToken: Never);
         var states = new ConcurrentQueue<string>();
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(Never);
         var reading = ReadAsync(reader, states, stopping.Token);
         await Eventually.HoldsAsync(() => states.Count == 1);
 
         Line.End(withReset: true);
-        await clock.SkipPausesAsync(LongestPause, () => states.Count == 3);
+        await _clock.SkipPausesAsync(s_longestPause, () => states.Count == 3);
 
         Assert.Equal(["ready", "lost", "ready"], states);
         await stopping.CancelAsync();
@@ -186,9 +186,9 @@ state = states.MoveNextAsync().AsTask();
     public async Task A_workers_former_number_is_found_where_retained_messages_come_behind_live_ones()
     {
         var end = new Fleet(1).TrainerEnd(0) with { Incarnation = 7 };
-        await using var former = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker!.Port}") }, end.Agent, cancellationToken: Never);
+        await using var former = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{_broker!.Port}") }, end.Agent, cancellationToken: Never);
         await using var worker = await Seat.TakeAsync(new MqttChannelBackend(former), end);
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}") }, Self, cancellationToken: Never);
+        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}") }, s_self, cancellationToken: Never);
 
         Line.HoldsRetained = true;
 
@@ -204,20 +204,20 @@ state = states.MoveNextAsync().AsTask();
         await Eventually.HoldsAsync(() => session.LastLoss is not null);
 
         Assert.Equal(new ConnectionLoss(session.LastLoss!.Time, "the broker closed it"), session.LastLoss);
-        Assert.InRange(session.LastLoss.Time, clock.Start, clock.GetUtcNow());
+        Assert.InRange(session.LastLoss.Time, _clock.Start, _clock.GetUtcNow());
     }
 
     private async Task DisposeBrokerAsync()
     {
         await Line.DisposeAsync();
-        await broker!.DisposeAsync(); // Made before each test.
+        await _broker!.DisposeAsync(); // Made before each test.
     }
 
     private static async Task ReadAsync(MqttSession reader, ConcurrentQueue<string> states, CancellationToken cancellationToken)
     {
         try
         {
-            await foreach (var state in reader.Bulletin.WatchAsync(State, cancellationToken))
+            await foreach (var state in reader.Bulletin.WatchAsync(s_state, cancellationToken))
             {
                 states.Enqueue(JsonDocument.Parse(state.Json).RootElement.GetProperty("state").GetString()!); // Both have one.
             }
@@ -233,7 +233,7 @@ state = states.MoveNextAsync().AsTask();
         var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"), ConnectTimeout = TimeSpan.FromMinutes(5),
             StartTimeout = TimeSpan.FromMinutes(10), KeepAlive = TimeSpan.FromMinutes(10) };
         configure?.Invoke(options);
-        sessions.Add(await clock.SkipPausesAsync(LongestPause, MqttSession.ConnectAsync(options, new AgentId(name), clock, log, Never)));
-        return sessions[^1];
+        _sessions.Add(await _clock.SkipPausesAsync(s_longestPause, MqttSession.ConnectAsync(options, new AgentId(name), _clock, _log, Never)));
+        return _sessions[^1];
     }
 }

@@ -5,15 +5,15 @@ namespace FlameEdge.Mqtt.Tests.Connecting;
 /// <summary>When a connection is taken for dead.</summary>
 public sealed class ConnectionWatchTests
 {
-    private readonly ConnectionWatch watch = new(static () => { }, TimeProvider.System) { KeepAlive = TimeSpan.FromSeconds(10) };
+    private readonly ConnectionWatch _watch = new(static () => { }, TimeProvider.System) { KeepAlive = TimeSpan.FromSeconds(10) };
 
     [Fact]
     public void A_silent_broker_is_asked_before_the_period_is_over_and_given_up_after_two()
     {
         var looks = Looks(until: fault => fault is not null);
 
-        Assert.InRange(looks.FindIndex(look => look.MustAsk) + 1, 1, 10 / watch.LookEvery.TotalSeconds);
-        Assert.Equal(20, looks.Count * watch.LookEvery.TotalSeconds);
+        Assert.InRange(looks.FindIndex(look => look.MustAsk) + 1, 1, 10 / _watch.LookEvery.TotalSeconds);
+        Assert.Equal(20, looks.Count * _watch.LookEvery.TotalSeconds);
         Assert.Equal("nothing came from the broker for 20 s", looks[^1].Fault);
     }
 
@@ -22,8 +22,8 @@ public sealed class ConnectionWatchTests
     {
         for (var look = 0; look < 1000; look++)
         {
-            watch.Heard();
-            Assert.Null(watch.Look(out _));
+            _watch.Heard();
+            Assert.Null(_watch.Look(out _));
         }
     }
 
@@ -31,14 +31,14 @@ public sealed class ConnectionWatchTests
     public void Who_only_listens_still_gives_signs_of_life()
     {
         var asked = 0;
-        for (var look = 0; look * watch.LookEvery < TimeSpan.FromMinutes(1); look++)
+        for (var look = 0; look * _watch.LookEvery < TimeSpan.FromMinutes(1); look++)
         {
-            watch.Heard();
-            watch.Look(out var mustAsk);
+            _watch.Heard();
+            _watch.Look(out var mustAsk);
             if (mustAsk)
             {
                 asked++;
-                watch.Wrote(0);
+                _watch.Wrote(0);
             }
         }
 
@@ -48,39 +48,39 @@ public sealed class ConnectionWatchTests
     [Fact]
     public void A_packet_without_an_acknowledgement_ends_the_connection_a_minute_after_it_was_written()
     {
-        watch.Writes(7);
+        _watch.Writes(7);
         for (var look = 0; look < 1000; look++)
         {
-            watch.Heard();
-            Assert.Null(watch.Look(out _));
+            _watch.Heard();
+            Assert.Null(_watch.Look(out _));
         }
 
-        watch.Wrote(7);
+        _watch.Wrote(7);
         var looks = 0;
         string? fault;
         do
         {
-            watch.Heard();
-            fault = watch.Look(out _);
+            _watch.Heard();
+            fault = _watch.Look(out _);
             looks++;
         }
         while (fault is null && looks < 1000);
 
         Assert.Equal("the broker has not acknowledged a packet for 60 s", fault);
-        Assert.InRange(looks * watch.LookEvery.TotalSeconds, 60, 62);
+        Assert.InRange(looks * _watch.LookEvery.TotalSeconds, 60, 62);
     }
 
     [Fact]
     public void An_acknowledgement_that_overtakes_the_end_of_the_write_counts()
     {
-        watch.Writes(7);
-        watch.Answered(7);
-        watch.Wrote(7);
+        _watch.Writes(7);
+        _watch.Answered(7);
+        _watch.Wrote(7);
 
         for (var look = 0; look < 1000; look++)
         {
-            watch.Heard();
-            Assert.Null(watch.Look(out _));
+            _watch.Heard();
+            Assert.Null(_watch.Look(out _));
         }
     }
 
@@ -89,7 +89,7 @@ public sealed class ConnectionWatchTests
         List<(string? Fault, bool MustAsk)> looks = [];
         do
         {
-            looks.Add((watch.Look(out var mustAsk), mustAsk));
+            looks.Add((_watch.Look(out var mustAsk), mustAsk));
         }
         while (!until(looks[^1].Fault) && looks.Count < 1000);
 

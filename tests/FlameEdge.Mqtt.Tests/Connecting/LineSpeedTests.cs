@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Tests.Connecting;
 /// <summary>How large a packet may be on a line.</summary>
 public sealed class LineSpeedTests
 {
-    private readonly FakeTimeProvider time = new();
+    private readonly FakeTimeProvider _time = new();
 
     [Theory]
     [InlineData(100, 4096)]
@@ -16,12 +16,12 @@ public sealed class LineSpeedTests
     [InlineData(100_000_000, 256 * 1024 * 1024)]
     public void A_packet_takes_at_most_4_s_of_a_line(int bytesPerSecond, int packetBytes)
     {
-        var speed = new LineSpeed(time);
+        var speed = new LineSpeed(_time);
         for (var packet = 0; packet < 20; packet++)
         {
             var bytes = Math.Min(speed.PacketBytes, 256 * 1024);
             speed.Sends();
-            time.Advance(TimeSpan.FromSeconds((double)bytes / bytesPerSecond));
+            _time.Advance(TimeSpan.FromSeconds((double)bytes / bytesPerSecond));
             speed.Done(bytes);
         }
 
@@ -32,7 +32,7 @@ public sealed class LineSpeedTests
     [Fact]
     public void Packets_that_wait_for_each_other_are_measured_together()
     {
-        var speed = new LineSpeed(time);
+        var speed = new LineSpeed(_time);
         for (var packet = 0; packet < 8; packet++)
         {
             speed.Sends();
@@ -40,7 +40,7 @@ public sealed class LineSpeedTests
 
         for (var packet = 0; packet < 8; packet++)
         {
-            time.Advance(TimeSpan.FromSeconds(1));
+            _time.Advance(TimeSpan.FromSeconds(1));
             speed.Done(12_000);
         }
 
@@ -50,12 +50,12 @@ public sealed class LineSpeedTests
     [Fact]
     public void Small_messages_on_a_line_with_a_long_way_say_nothing_of_its_speed()
     {
-        var speed = new LineSpeed(time);
+        var speed = new LineSpeed(_time);
         var first = speed.PacketBytes;
         for (var packet = 0; packet < 100; packet++)
         {
             speed.Sends();
-            time.Advance(TimeSpan.FromSeconds(0.6));
+            _time.Advance(TimeSpan.FromSeconds(0.6));
             speed.Done(200);
         }
 

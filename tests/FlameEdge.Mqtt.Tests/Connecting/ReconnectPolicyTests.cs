@@ -7,21 +7,21 @@ public sealed class ReconnectPolicyTests
 {
     private const int Seeds = 500;
 
-    private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Short = TimeSpan.FromSeconds(9.9);
+    private static readonly TimeSpan s_long = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_short = TimeSpan.FromSeconds(9.9);
 
     [Fact]
     public void Clients_that_the_broker_threw_out_come_back_evenly_within_7_s() =>
-        AssertWithin(0, 7, policy => policy.AfterLoss(LossKind.Broker, Long));
+        AssertWithin(0, 7, policy => policy.AfterLoss(LossKind.Broker, s_long));
 
     [Fact]
     public void A_client_whose_line_failed_comes_back_at_once() =>
-        AssertWithin(0, 0.5, policy => policy.AfterLoss(LossKind.Line, Long));
+        AssertWithin(0, 0.5, policy => policy.AfterLoss(LossKind.Line, s_long));
 
     [Fact]
     public void Further_attempts_come_every_6_to_12_s_however_long_the_outage_lasts() => AssertWithin(6, 12, policy =>
     {
-        policy.AfterLoss(LossKind.Broker, Long);
+        policy.AfterLoss(LossKind.Broker, s_long);
         for (var attempt = 0; attempt < 100; attempt++)
         {
             policy.AfterFailure();
@@ -40,34 +40,34 @@ public sealed class ReconnectPolicyTests
     {
         for (var loss = 1; loss < losses; loss++)
         {
-            policy.AfterLoss(LossKind.Line, Short);
+            policy.AfterLoss(LossKind.Line, s_short);
         }
 
-        return policy.AfterLoss(LossKind.Line, Short);
+        return policy.AfterLoss(LossKind.Line, s_short);
     });
 
     [Fact]
     public void A_connection_that_lasted_10_s_forgets_earlier_losses() => AssertWithin(0, 7, policy =>
     {
-        policy.AfterLoss(LossKind.Broker, Short);
-        policy.AfterLoss(LossKind.Broker, Short);
+        policy.AfterLoss(LossKind.Broker, s_short);
+        policy.AfterLoss(LossKind.Broker, s_short);
         return policy.AfterLoss(LossKind.Broker, ReconnectPolicy.Proved);
     });
 
     [Fact]
     public void A_client_whose_name_was_taken_waits_30_to_60_s() =>
-        AssertWithin(30, 60, policy => policy.AfterLoss(LossKind.NameTaken, Long));
+        AssertWithin(30, 60, policy => policy.AfterLoss(LossKind.NameTaken, s_long));
 
     [Fact]
     public void Figures_that_the_user_sets_hold_for_every_pause()
     {
         var policy = new ReconnectPolicy(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(5), isSet: true, new Random(1));
 
-        Assert.InRange(policy.AfterLoss(LossKind.Broker, Long).TotalSeconds, 0.5, 1);
+        Assert.InRange(policy.AfterLoss(LossKind.Broker, s_long).TotalSeconds, 0.5, 1);
         Assert.InRange(policy.AfterFailure().TotalSeconds, 1, 2);
         Assert.InRange(policy.AfterFailure().TotalSeconds, 2, 4);
         Assert.InRange(policy.AfterFailure().TotalSeconds, 2.5, 5);
-        Assert.Equal(5, policy.AfterLoss(LossKind.NameTaken, Long).TotalSeconds);
+        Assert.Equal(5, policy.AfterLoss(LossKind.NameTaken, s_long).TotalSeconds);
     }
 
     [Theory]
@@ -83,7 +83,7 @@ public sealed class ReconnectPolicyTests
         for (var client = 0; client < 1000; client++)
         {
             var policy = Default(seeds.Next());
-            var at = policy.AfterLoss(LossKind.Broker, Long).TotalSeconds;
+            var at = policy.AfterLoss(LossKind.Broker, s_long).TotalSeconds;
             attempts.Add(at);
             while (at < outage)
             {
@@ -104,12 +104,12 @@ public sealed class ReconnectPolicyTests
         var policy = new MqttOptions { OtherBrokers = [new("mqtt://b"), new("mqtt://c")] }.NewReconnectPolicy();
         var quick = TimeSpan.FromSeconds(1);
 
-        TimeSpan[] pauses = [policy.AfterLoss(LossKind.Broker, Long), .. Enumerable.Range(0, 6).Select(_ => policy.AfterFailure())];
+        TimeSpan[] pauses = [policy.AfterLoss(LossKind.Broker, s_long), .. Enumerable.Range(0, 6).Select(_ => policy.AfterFailure())];
 
         Assert.Equal([true, true, true, true, true, true, false], pauses.Select(pause => pause <= quick));
-        Assert.True(policy.AfterLoss(LossKind.Broker, Short) > quick);
-        Assert.True(policy.AfterLoss(LossKind.NameTaken, Long) > quick);
-        Assert.True(policy.AfterLoss(LossKind.Broker, Long) <= quick);
+        Assert.True(policy.AfterLoss(LossKind.Broker, s_short) > quick);
+        Assert.True(policy.AfterLoss(LossKind.NameTaken, s_long) > quick);
+        Assert.True(policy.AfterLoss(LossKind.Broker, s_long) <= quick);
     }
 
     private static ReconnectPolicy Default(int seed) => new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(10), isSet: false, new Random(seed));

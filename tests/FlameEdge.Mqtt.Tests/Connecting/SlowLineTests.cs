@@ -12,7 +12,7 @@ public sealed class SlowLineTests
     // A chunk of usual size takes 11 s; the broker waits 3 s for a sign of life.
     private const int BytesPerSecond = 24_000;
     private const int ModelBytes = 200_000;
-    private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_keepAlive = TimeSpan.FromSeconds(2);
 
     [Fact]
     public async Task A_model_is_sent_over_a_slow_line_without_losing_the_connection()
@@ -22,7 +22,7 @@ public sealed class SlowLineTests
         var log = new TestLog();
         var fleet = new Fleet(1);
         await using var hub = await MqttSession.ConnectAsync(new() { Broker = new($"mqtt://127.0.0.1:{broker.Port}") }, fleet.AggregatorAgent);
-        await using var device = await MqttSession.ConnectAsync(new() { Broker = new($"mqtt://127.0.0.1:{line.Port}"), KeepAlive = KeepAlive }, fleet.TrainerAgent(0), loggers: log);
+        await using var device = await MqttSession.ConnectAsync(new() { Broker = new($"mqtt://127.0.0.1:{line.Port}"), KeepAlive = s_keepAlive }, fleet.TrainerAgent(0), loggers: log);
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), fleet.AggregatorEnd());
         await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
         await trainer.MeetsAsync(Fleet.Aggregator);

@@ -9,11 +9,11 @@ namespace FlameEdge.Mqtt.Tests.Metering;
 /// <summary>Bytes written by hand, in pieces of any size, against what the relay says of them.</summary>
 public class BrokerRelayTests
 {
-    private static readonly TimeSpan Bound = Eventually.Limit;
+    private static readonly TimeSpan s_bound = Eventually.Limit;
 
     // CONNECT of MQTT 5, clean start, keep-alive 60 s, no properties, client id "m".
-    private static readonly byte[] Connect = [0x10, 14, 0, 4, .. "MQTT"u8, 5, 2, 0, 60, 0, 0, 1, (byte)'m'];
-    private static readonly byte[] Ping = [0xC0, 0];
+    private static readonly byte[] s_connect = [0x10, 14, 0, 4, .. "MQTT"u8, 5, 2, 0, 60, 0, 0, 1, (byte)'m'];
+    private static readonly byte[] s_ping = [0xC0, 0];
 
     [Theory]
     [InlineData(1)]
@@ -30,7 +30,7 @@ public class BrokerRelayTests
         var told = Publish("flameedge/job/job/a/event", 40);
         var foreign = Publish("somebody/else", 7);
 
-        await SendAsync(client, Connect, pieceBytes);
+        await SendAsync(client, s_connect, pieceBytes);
         var accepted = await ReadAsync(client, until: 0x20);
         foreach (var bytes in new[] { packet, record, told, foreign })
         {
@@ -38,7 +38,7 @@ public class BrokerRelayTests
         }
 
         // The answer to the ping comes behind all that was sent before it.
-        await SendAsync(client, Ping, pieceBytes);
+        await SendAsync(client, s_ping, pieceBytes);
         await ReadAsync(client, until: 0xD0);
 
         Assert.Equal(
@@ -48,7 +48,7 @@ public class BrokerRelayTests
                 [new("here", "metadata")] = record.Length,
                 [new("notice")] = told.Length,
                 [WireKind.Other] = foreign.Length,
-                [WireKind.Session] = Connect.Length + accepted,
+                [WireKind.Session] = s_connect.Length + accepted,
                 [WireKind.KeepAlive] = 4,
             }.OrderBy(pair => pair.Key.ToString(), StringComparer.Ordinal),
             relay.Bytes.OrderBy(pair => pair.Key.ToString(), StringComparer.Ordinal));
@@ -62,11 +62,11 @@ public class BrokerRelayTests
         using var odd = new TcpClient();
         await odd.ConnectAsync("127.0.0.1", relay.Uri.Port, TestContext.Current.CancellationToken);
         await SendAsync(odd, [0x30, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF], 100);
-        Assert.Equal(0, await odd.GetStream().ReadAsync(new byte[10], TestContext.Current.CancellationToken).AsTask().WaitAsync(Bound, TestContext.Current.CancellationToken));
+        Assert.Equal(0, await odd.GetStream().ReadAsync(new byte[10], TestContext.Current.CancellationToken).AsTask().WaitAsync(s_bound, TestContext.Current.CancellationToken));
 
         using var sound = new TcpClient();
         await sound.ConnectAsync("127.0.0.1", relay.Uri.Port, TestContext.Current.CancellationToken);
-        await SendAsync(sound, Connect, 100);
+        await SendAsync(sound, s_connect, 100);
         Assert.True(await ReadAsync(sound, until: 0x20) > 0);
     }
 
@@ -94,9 +94,9 @@ public class BrokerRelayTests
     private static async Task<int> ReadAsync(TcpClient client, byte until)
     {
         var head = new byte[2];
-        await client.GetStream().ReadExactlyAsync(head, TestContext.Current.CancellationToken).AsTask().WaitAsync(Bound, TestContext.Current.CancellationToken);
+        await client.GetStream().ReadExactlyAsync(head, TestContext.Current.CancellationToken).AsTask().WaitAsync(s_bound, TestContext.Current.CancellationToken);
         Assert.Equal(until, head[0]);
-        await client.GetStream().ReadExactlyAsync(new byte[head[1]], TestContext.Current.CancellationToken).AsTask().WaitAsync(Bound, TestContext.Current.CancellationToken);
+        await client.GetStream().ReadExactlyAsync(new byte[head[1]], TestContext.Current.CancellationToken).AsTask().WaitAsync(s_bound, TestContext.Current.CancellationToken);
         return 2 + head[1];
     }
 }

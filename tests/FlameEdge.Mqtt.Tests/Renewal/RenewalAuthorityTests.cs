@@ -12,7 +12,7 @@ namespace FlameEdge.Mqtt.Tests.Renewal;
 public sealed class RenewalAuthorityTests : IDisposable
 {
     private const string Name = "press-1";
-    private static readonly TimeSpan Half = TimeSpan.FromDays(15);
+    private static readonly TimeSpan s_half = TimeSpan.FromDays(15);
 
     private readonly TemporaryFolder _folder = new();
     private readonly TestClock _clock = new();
@@ -25,7 +25,7 @@ public sealed class RenewalAuthorityTests : IDisposable
         _issuer = PrivateAuthority.Create(_folder["ca"], _clock);
         _authority = new(_folder["ca"], _clock);
         _member = NewMember(new(Name) { Hosts = ["press.plant.local"] });
-        _clock.Advance(Half);
+        _clock.Advance(s_half);
     }
 
     [Theory]
@@ -105,7 +105,7 @@ public sealed class RenewalAuthorityTests : IDisposable
     [Fact]
     public void A_key_that_was_rotated_away_gets_none()
     {
-        _issuer.Rotate(Name, Half);
+        _issuer.Rotate(Name, s_half);
 
         IsRefused(_member.Ask(), "was replaced");
     }
@@ -114,7 +114,7 @@ public sealed class RenewalAuthorityTests : IDisposable
     public void A_request_that_has_waited_beyond_its_certificate_gets_none()
     {
         var request = _member.Ask();
-        _clock.Advance(Half + TimeSpan.FromSeconds(1));
+        _clock.Advance(s_half + TimeSpan.FromSeconds(1));
 
         IsRefused(request, "not valid now");
     }
@@ -174,7 +174,7 @@ public sealed class RenewalAuthorityTests : IDisposable
         foreach (var authority in new[] { copy, _authority, copy })
         {
             Assert.Null(_member.Accept(authority.Answer(Name, _member.Ask(), isRetired: false)!.Certificate));
-            _clock.Advance(Half);
+            _clock.Advance(s_half);
         }
     }
 

@@ -12,17 +12,17 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>A client that does what it likes, and remembers what it was sent. What a broker answers is not believed: only what arrives counts.</summary>
 internal sealed class AccessBench : IAsyncDisposable
 {
-    private readonly IMqttClient client = new MqttClientFactory().CreateMqttClient();
-    private readonly ConcurrentQueue<(string Topic, string Text)> received = [];
+    private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
+    private readonly ConcurrentQueue<(string Topic, string Text)> _received = [];
 
-    public IEnumerable<(string Topic, string Text)> Received => received;
+    public IEnumerable<(string Topic, string Text)> Received => _received;
 
     public static async Task<AccessBench> ConnectAsync(MqttOptions options, string user, MqttProtocolVersion version, string? clientId = null, (string Topic, string Text)? will = null)
     {
         var bench = new AccessBench();
-        bench.client.ApplicationMessageReceivedAsync += arrived =>
+        bench._client.ApplicationMessageReceivedAsync += arrived =>
         {
-            bench.received.Enqueue((arrived.ApplicationMessage.Topic, arrived.ApplicationMessage.ConvertPayloadToString() ?? string.Empty));
+            bench._received.Enqueue((arrived.ApplicationMessage.Topic, arrived.ApplicationMessage.ConvertPayloadToString() ?? string.Empty));
             return Task.CompletedTask;
         };
         var plan = new ClientOptionsBuilder(options, new(user), TimeProvider.System).Passing(clientId ?? user, version).Options;
@@ -33,34 +33,34 @@ plan.WillPayload = System.Text.Encoding.UTF8.GetBytes(last.Text);
         }
 
         // With a token, the client ignores the short timeout of its options, which a busy broker may miss.
-        await IgnoringAsync(() => bench.client.ConnectAsync(plan, TestContext.Current.CancellationToken));
+        await IgnoringAsync(() => bench._client.ConnectAsync(plan, TestContext.Current.CancellationToken));
         return bench;
     }
 
-    public bool IsConnected => client.IsConnected;
+    public bool IsConnected => _client.IsConnected;
 
     public async Task SubscribeAsync(string filter) =>
         await IgnoringAsync(
-            () => client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce, TestContext.Current.CancellationToken));
+            () => _client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce, TestContext.Current.CancellationToken));
 
-    public async Task PublishAsync(string topic, string text, bool retain = false) => await IgnoringAsync(() => client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
+    public async Task PublishAsync(string topic, string text, bool retain = false) => await IgnoringAsync(() => _client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
 
     /// <summary>Waits until a text has arrived; where the client may have been thrown out, until that at the latest.</summary>
     public Task UntilAsync(string text, bool mayBeThrownOut = false) =>
-        Eventually.HoldsAsync(() => received.Any(message => message.Text == text) || (mayBeThrownOut && !client.IsConnected), what: text);
+        Eventually.HoldsAsync(() => _received.Any(message => message.Text == text) || (mayBeThrownOut && !_client.IsConnected), what: text);
 
     /// <summary>Ends as a crash would: the broker speaks its will.</summary>
-    public void Die() => client.Dispose();
+    public void Die() => _client.Dispose();
 
     /// <summary>Says good-bye: who is still there when the next of its name comes is thrown out, which NATS punishes with a pause.</summary>
     public async ValueTask DisposeAsync()
     {
         await IgnoringAsync(async () =>
         {
-            await client.DisconnectAsync();
+            await _client.DisconnectAsync();
             return true;
         });
-        client.Dispose();
+        _client.Dispose();
     }
 
     private static async Task IgnoringAsync<T>(Func<Task<T>> attempt)

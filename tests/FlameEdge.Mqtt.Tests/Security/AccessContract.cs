@@ -9,14 +9,14 @@ namespace FlameEdge.Mqtt.Tests.Security;
 public abstract class AccessContract : IAsyncLifetime
 {
     // Everybody in it; the broker's own is issued with the authority.
-    private static readonly string[] Everybody = ["attacker", "victim", "top", "boss", "desk", "observer"];
+    private static readonly string[] s_everybody = ["attacker", "victim", "top", "boss", "desk", "observer"];
 
     // The victim's job is not the attacker's own; the aggregator of both their jobs stays on "top".
-    private static readonly AccessAttacks Attacks = new("attacker", "victim", "boss", "desk", "mine", "theirs");
+    private static readonly AccessAttacks s_attacks = new("attacker", "victim", "boss", "desk", "mine", "theirs");
 
-    private static readonly IReadOnlyList<(string Filter, string Topic)> Reads =
+    private static readonly IReadOnlyList<(string Filter, string Topic)> s_reads =
     [
-        .. Attacks.Reads,
+        .. s_attacks.Reads,
         ("flameedge/data/mine/param/default/+/+/aggregator_0", "flameedge/data/mine/param/default/victim/trainer_1/aggregator_0"),
     ];
 
@@ -32,11 +32,11 @@ public abstract class AccessContract : IAsyncLifetime
 
     private protected AccessList Rules { get; private set; } = new([]);
 
-    private int port;
+    private int _port;
 
     public async ValueTask InitializeAsync()
     {
-        foreach (var name in Everybody.Where(name => !File.Exists(Identities.FilesOf(name).Certificate)))
+        foreach (var name in s_everybody.Where(name => !File.Exists(Identities.FilesOf(name).Certificate)))
         {
             Identities.Issue(name);
         }
@@ -49,7 +49,7 @@ public abstract class AccessContract : IAsyncLifetime
             Jobs = [AccessJobs.Mine],
         });
         Rules = new([.. Rules.Users, new UserAccess("observer", ["#"], ["#"])]);
-        port = await StartAsync();
+        _port = await StartAsync();
     }
 
     public async ValueTask DisposeAsync()
@@ -73,7 +73,7 @@ public abstract class AccessContract : IAsyncLifetime
         await using var observer = await ConnectAsync("observer");
         await observer.SubscribeAsync("#");
 
-        foreach (var topic in Attacks.Writes)
+        foreach (var topic in s_attacks.Writes)
         {
             await AttemptAsync(topic, "forged", retain: false);
             await AttemptAsync(topic, "forged", retain: true);
@@ -83,7 +83,7 @@ public abstract class AccessContract : IAsyncLifetime
 
         Assert.DoesNotContain(observer.Received, message => message.Text == "forged");
         await using var late = await ConnectAsync("observer", "observer_bulk");
-        foreach (var filter in Attacks.Writes.Append("#"))
+        foreach (var filter in s_attacks.Writes.Append("#"))
         {
             await late.SubscribeAsync(filter);
         }
@@ -99,7 +99,7 @@ public abstract class AccessContract : IAsyncLifetime
     /// <summary>With a certificate; or with the password in the file of the user's name.</summary>
     private MqttOptions OptionsOf(string user)
     {
-        var options = Identities.OptionsOf(HasPasswords ? null : user, port);
+        var options = Identities.OptionsOf(HasPasswords ? null : user, _port);
         options.PasswordFile = HasPasswords ? Identities[user] : null;
         return options;
     }
@@ -115,12 +115,12 @@ public abstract class AccessContract : IAsyncLifetime
     public async Task Nothing_an_agent_may_not_read_reaches_it_retained_or_not()
     {
         await using var observer = await ConnectAsync("observer");
-        foreach (var topic in Reads.Select(read => read.Topic).Distinct())
+        foreach (var topic in s_reads.Select(read => read.Topic).Distinct())
         {
             await observer.PublishAsync(topic, "secret", retain: true);
         }
 
-        foreach (var (filter, topic) in Reads)
+        foreach (var (filter, topic) in s_reads)
         {
             // A connection for each: some brokers end one that asked for too much, and a further attempt on it would prove nothing.
             await using var attacker = await ConnectAsync("attacker");

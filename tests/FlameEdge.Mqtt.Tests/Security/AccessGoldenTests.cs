@@ -7,7 +7,7 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>What is written for each product, letter by letter, and how filters relate.</summary>
 public class AccessGoldenTests
 {
-    private static readonly AccessList List = AccessRules.For(new AccessRequest
+    private static readonly AccessList s_list = AccessRules.For(new AccessRequest
     {
         Agents = [new("attacker"), new("top")],
         Controllers = [new("boss")],
@@ -24,7 +24,7 @@ public class AccessGoldenTests
     {
         var golden = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Mqtt.Tests", "Golden", "Access", $"{product}.txt");
 
-        var text = AccessWriters.All[product].Write(List);
+        var text = AccessWriters.All[product].Write(s_list);
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_APPROVE") == "1")
         {
             File.WriteAllText(golden, text);
@@ -42,13 +42,13 @@ public class AccessGoldenTests
     public void A_file_without_a_retired_user_is_the_one_that_is_written_for_the_others(string product)
     {
         var writer = AccessWriters.All[product];
-        foreach (var user in List.Users.Select(entry => entry.User))
+        foreach (var user in s_list.Users.Select(entry => entry.User))
         {
-            var rest = RetiredUser.TakeFrom(writer.Write(List), product, user);
-            Assert.Equal(Lines(writer.Write(new([.. List.Users.Where(entry => entry.User != user)]))), Lines(rest!));
+            var rest = RetiredUser.TakeFrom(writer.Write(s_list), product, user);
+            Assert.Equal(Lines(writer.Write(new([.. s_list.Users.Where(entry => entry.User != user)]))), Lines(rest!));
         }
 
-        Assert.Null(RetiredUser.TakeFrom(writer.Write(List), product, "nobody"));
+        Assert.Null(RetiredUser.TakeFrom(writer.Write(s_list), product, "nobody"));
 
         static IEnumerable<string> Lines(string text) => text.Split('\n').Where(line => line.Trim().Length > 0);
     }

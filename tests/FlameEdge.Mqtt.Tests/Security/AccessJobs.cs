@@ -5,9 +5,9 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>Jobs for which rights are made out.</summary>
 internal static class AccessJobs
 {
-    private static readonly ChannelName Param = new("param");
-    private static readonly RoleName Trainer = new("trainer");
-    private static readonly RoleName Aggregator = new("aggregator");
+    private static readonly ChannelName s_param = new("param");
+    private static readonly RoleName s_trainer = new("trainer");
+    private static readonly RoleName s_aggregator = new("aggregator");
 
     /// <summary>Two trainers with data of their own, and an aggregator that stays on <c>top</c>.</summary>
     public static JobPlan Mine { get; } = Of("mine", aggregatorOn: "top");
@@ -22,12 +22,12 @@ internal static class AccessJobs
             Title = name,
             Graph = new TopologyGraph
             {
-                Roles = [Role(Trainer), Role(Aggregator)],
-                Channels = [new ChannelSpec { Name = Param, Pair = (Trainer, Aggregator), Groups = [GroupName.Default], FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>() }],
+                Roles = [Role(s_trainer), Role(s_aggregator)],
+                Channels = [new ChannelSpec { Name = s_param, Pair = (s_trainer, s_aggregator), Groups = [GroupName.Default], FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>() }],
             },
             Datasets = new Dictionary<DatasetId, DatasetSpec>(),
         },
-        [Worker(Trainer, 0, "attacker"), Worker(Trainer, 1, "victim"), Worker(Aggregator, 0, aggregatorOn)]);
+        [Worker(s_trainer, 0, "attacker"), Worker(s_trainer, 1, "victim"), Worker(s_aggregator, 0, aggregatorOn)]);
 
     private static RoleSpec Role(RoleName name) => new() { Name = name, Program = name.Value, GroupAssociation = [] };
 
@@ -36,6 +36,6 @@ internal static class AccessJobs
         Id = WorkerId.Of(role, index),
         Role = role,
         Agent = agent is null ? null : new AgentId(agent),
-        Groups = new Dictionary<ChannelName, GroupName> { [Param] = GroupName.Default },
+        Groups = new Dictionary<ChannelName, GroupName> { [s_param] = GroupName.Default },
     };
 }

@@ -12,17 +12,17 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>The generated access list at a real mosquitto with mutual TLS.</summary>
 public sealed class MosquittoAccessTests : AccessContract
 {
-    private Mosquitto? broker;
+    private Mosquitto? _broker;
 
     private protected override async Task<int> StartAsync()
     {
         var list = Identities["acl"];
         await File.WriteAllTextAsync(list, AccessWriters.All["mosquitto"].Write(Rules));
-        broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = Identities.Broker, AsksForCertificates = true, AclFile = list });
-        return broker.Port;
+        _broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = Identities.Broker, AsksForCertificates = true, AclFile = list });
+        return _broker.Port;
     }
 
-    private protected override Task StopAsync() => broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    private protected override Task StopAsync() => _broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }
 
 /// <summary>The same rights given to a running mosquitto by its dynamic security plugin.</summary>
@@ -40,12 +40,12 @@ public sealed class DynamicSecurityTests : AccessContract
         }
         """;
 
-    private Mosquitto? broker;
+    private Mosquitto? _broker;
 
     [Fact]
     public async Task Applying_the_same_rights_again_changes_nothing_and_fails_nowhere()
     {
-        var report = await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", broker!.Port), "admin", Rules, CancellationToken.None); // Set before every test.
+        var report = await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", Rules, CancellationToken.None); // Set before every test.
 
         Assert.Empty(report);
     }
@@ -104,7 +104,7 @@ public sealed class DynamicSecurityTests : AccessContract
         Assert.Empty(await store.GiveAsync(Rules.Users, CancellationToken.None));
     }
 
-    private Task<DynamicSecurityStore> ConnectAsync() => DynamicSecurityStore.ConnectAsync(Identities.OptionsOf("admin", broker!.Port), "admin", CancellationToken.None); // Set before every test.
+    private Task<DynamicSecurityStore> ConnectAsync() => DynamicSecurityStore.ConnectAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", CancellationToken.None); // Set before every test.
 
     private protected override async Task<int> StartAsync()
     {
@@ -113,24 +113,24 @@ public sealed class DynamicSecurityTests : AccessContract
         await File.WriteAllTextAsync(file, Administrator);
         const string Plugin = "/usr/lib/x86_64-linux-gnu/mosquitto_dynamic_security.so";
         Assert.SkipUnless(File.Exists(Plugin), "mosquitto has no dynamic security plugin here");
-        broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = Identities.Broker, AsksForCertificates = true, DynamicSecurity = (Plugin, file) });
-        Assert.Empty(await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", broker.Port), "admin", Rules, CancellationToken.None));
-        return broker.Port;
+        _broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = Identities.Broker, AsksForCertificates = true, DynamicSecurity = (Plugin, file) });
+        Assert.Empty(await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", _broker.Port), "admin", Rules, CancellationToken.None));
+        return _broker.Port;
     }
 
-    private protected override Task StopAsync() => broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    private protected override Task StopAsync() => _broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }
 
 /// <summary>The very same rights at the embedded broker.</summary>
 public sealed class EmbeddedAccessTests : AccessContract
 {
-    private EmbeddedBroker? broker;
+    private EmbeddedBroker? _broker;
 
     [Fact]
     public async Task An_agent_logs_once_that_the_broker_refuses_it()
     {
         using var log = new TestLog();
-        var options = Identities.OptionsOf("victim", broker!.Port); // Set before every test.
+        var options = Identities.OptionsOf("victim", _broker!.Port); // Set before every test.
         await using var session = await MqttSession.ConnectAsync(options, new AgentId("victim"), loggers: log);
 
         for (var attempt = 0; attempt < 2; attempt++)
@@ -154,23 +154,23 @@ public sealed class EmbeddedAccessTests : AccessContract
     {
         var list = Identities["access.json"];
         await File.WriteAllTextAsync(list, AccessWriters.All["embedded"].Write(Rules));
-        broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions
+        _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions
         {
             CaFile = Identities.CaFile,
             CertificateFile = Identities.Broker.Certificate,
             KeyFile = Identities.Broker.Key,
             Access = AccessList.Read(list),
         });
-        return broker.Port;
+        return _broker.Port;
     }
 
-    private protected override Task StopAsync() => broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    private protected override Task StopAsync() => _broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }
 
 /// <summary>The same rights at the embedded broker for users with passwords, in the place of certificates.</summary>
 public sealed class EmbeddedPasswordTests : AccessContract
 {
-    private EmbeddedBroker? broker;
+    private EmbeddedBroker? _broker;
 
     private protected override bool HasPasswords => true;
 
@@ -189,8 +189,8 @@ public sealed class EmbeddedPasswordTests : AccessContract
     [Fact]
     public async Task Who_has_a_certificate_needs_no_password_and_who_has_neither_is_nobody()
     {
-        await using var shows = await AccessBench.ConnectAsync(Identities.OptionsOf("victim", broker!.Port), "victim", Version); // Set before every test.
-        await using var shy = await AccessBench.ConnectAsync(Identities.OptionsOf(null, broker.Port), "victim", Version);
+        await using var shows = await AccessBench.ConnectAsync(Identities.OptionsOf("victim", _broker!.Port), "victim", Version); // Set before every test.
+        await using var shy = await AccessBench.ConnectAsync(Identities.OptionsOf(null, _broker.Port), "victim", Version);
 
         Assert.Equal((true, false), (shows.IsConnected, shy.IsConnected));
     }
@@ -235,7 +235,7 @@ public sealed class EmbeddedPasswordTests : AccessContract
             book.Set(user.User, $"{user.User}'s");
         }
 
-        broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions
+        _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions
         {
             CaFile = Identities.CaFile,
             CertificateFile = Identities.Broker.Certificate,
@@ -243,10 +243,10 @@ public sealed class EmbeddedPasswordTests : AccessContract
             PasswordFile = Identities["passwords"],
             Access = Rules,
         });
-        return broker.Port;
+        return _broker.Port;
     }
 
-    private protected override Task StopAsync() => broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    private protected override Task StopAsync() => _broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }
 
 /// <summary>The rights given to a running RabbitMQ by its management plugin, to users that show certificates.</summary>
@@ -324,16 +324,16 @@ public sealed class RabbitMqAccessTests(SharedRabbitMq rabbit) : AccessContract
 [Trait("group", "all")]
 public sealed class NatsAccessTests : AccessContract
 {
-    private NatsServer? broker;
+    private NatsServer? _broker;
 
     private protected override MqttProtocolVersion Version => MqttProtocolVersion.V311;
 
     private protected override async Task<int> StartAsync()
     {
-        broker = await NatsServer.StartAsync(Identities.Broker);
-        await broker.ReloadAsync(AccessWriters.All["nats"].Write(Rules));
-        return broker.Port;
+        _broker = await NatsServer.StartAsync(Identities.Broker);
+        await _broker.ReloadAsync(AccessWriters.All["nats"].Write(Rules));
+        return _broker.Port;
     }
 
-    private protected override Task StopAsync() => broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    private protected override Task StopAsync() => _broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }

@@ -10,14 +10,14 @@ namespace FlameEdge.Mqtt.Tests.Security;
 public sealed class NoticeSignerTests : IDisposable
 {
     private const string Place = "fleet/press-1/task";
-    private static readonly BulletinTopic Topic = BulletinTopic.OfFleet(new("press-1"), BulletinKind.Task);
-    private readonly TestIdentities identities = new();
-    private readonly List<NoticeSigner> signers = [];
+    private static readonly BulletinTopic s_topic = BulletinTopic.OfFleet(new("press-1"), BulletinKind.Task);
+    private readonly TestIdentities _identities = new();
+    private readonly List<NoticeSigner> _signers = [];
 
     [Fact]
     public void A_signed_notice_names_its_signer_and_comes_back_as_it_was()
     {
-        var boss = SignerOf(identities.Issued("boss"));
+        var boss = SignerOf(_identities.Issued("boss"));
         var first = Read(boss.Sign(Place, "{\"epoch\":4}"u8)!);
         var second = Read(boss.Sign(Place, "{\"epoch\":4}"u8)!);
 
@@ -30,7 +30,7 @@ public sealed class NoticeSignerTests : IDisposable
     [Fact]
     public void A_notice_that_was_changed_moved_or_signed_by_a_stranger_has_no_signer()
     {
-        var signed = SignerOf(identities.Issued("boss")).Sign(Place, "{\"epoch\":4}"u8)!;
+        var signed = SignerOf(_identities.Issued("boss")).Sign(Place, "{\"epoch\":4}"u8)!;
         var text = Encoding.UTF8.GetString(signed);
         using var strangers = new TestIdentities();
         strangers.Issue("boss");
@@ -46,8 +46,8 @@ public sealed class NoticeSignerTests : IDisposable
     [Fact]
     public void A_certificate_that_has_expired_or_belongs_to_a_broker_signs_nothing()
     {
-        PrivateAuthority.Open(Path.GetDirectoryName(identities.CaFile)!, TestIdentities.Past).Issue(new IdentityRequest("old"));
-        using var old = new NoticeSigner(new Credentials(identities.OptionsOf("old", 1), TestIdentities.Past), TestIdentities.Past, NullLogger.Instance);
+        PrivateAuthority.Open(Path.GetDirectoryName(_identities.CaFile)!, TestIdentities.Past).Issue(new IdentityRequest("old"));
+        using var old = new NoticeSigner(new Credentials(_identities.OptionsOf("old", 1), TestIdentities.Past), TestIdentities.Past, NullLogger.Instance);
         RequireFault("not valid now", Read(old.Sign(Place, "{}"u8)!));
         RequireFault("not issued by this fleet's authority", Read(SignerOf("broker").Sign(Place, "{}"u8)!));
     }
@@ -55,19 +55,19 @@ public sealed class NoticeSignerTests : IDisposable
     [Fact]
     public void What_is_too_long_with_its_signature_is_sent_without_it_and_other_kinds_are_never_signed()
     {
-        var boss = SignerOf(identities.Issued("boss"));
+        var boss = SignerOf(_identities.Issued("boss"));
         ReadOnlyMemory<byte> fits = Encoding.UTF8.GetBytes($"{{\"a\":\"{new string('x', 3300)}\"}}");
         ReadOnlyMemory<byte> tooLong = Encoding.UTF8.GetBytes($"{{\"a\":\"{new string('x', 3600)}\"}}");
 
-        Assert.InRange(boss.Sign(Topic, Place, fits).Length, fits.Length + 600, BulletinTopic.MaximumRetainedBytes);
-        Assert.Equal(tooLong, boss.Sign(Topic, Place, tooLong));
+        Assert.InRange(boss.Sign(s_topic, Place, fits).Length, fits.Length + 600, BulletinTopic.MaximumRetainedBytes);
+        Assert.Equal(tooLong, boss.Sign(s_topic, Place, tooLong));
         Assert.Equal(fits, boss.Sign(BulletinTopic.OfFleet(new("boss"), BulletinKind.State), "fleet/boss/state", fits));
     }
 
     public void Dispose()
     {
-        signers.ForEach(signer => signer.Dispose());
-        identities.Dispose();
+        _signers.ForEach(signer => signer.Dispose());
+        _identities.Dispose();
     }
 
     private static void RequireFault(string says, Bulletin notice)
@@ -77,12 +77,12 @@ public sealed class NoticeSignerTests : IDisposable
         Assert.DoesNotContain("signed", Encoding.UTF8.GetString(notice.Json.Span), StringComparison.Ordinal);
     }
 
-    private Bulletin Read(byte[] message) => SignerOf(name: null).Read(Topic, Place, message);
+    private Bulletin Read(byte[] message) => SignerOf(name: null).Read(s_topic, Place, message);
 
     private NoticeSigner SignerOf(string? name)
     {
-        var signer = new NoticeSigner(new Credentials(identities.OptionsOf(name, 1), TimeProvider.System), TimeProvider.System, NullLogger.Instance);
-        signers.Add(signer);
+        var signer = new NoticeSigner(new Credentials(_identities.OptionsOf(name, 1), TimeProvider.System), TimeProvider.System, NullLogger.Instance);
+        _signers.Add(signer);
         return signer;
     }
 }

@@ -11,7 +11,7 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>User and password, for small set-ups, against a real broker.</summary>
 public sealed class PasswordTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     [Theory]
     [InlineData("5")]
@@ -65,7 +65,7 @@ public sealed class PasswordTests : IDisposable
     public async Task A_missing_password_file_is_named()
     {
         var options = Options(1, "5", "secret");
-        options.PasswordFile = folder["nowhere"];
+        options.PasswordFile = _folder["nowhere"];
 
         var failure = await Assert.ThrowsAsync<ChannelException>(() => MqttSession.ConnectAsync(options, new AgentId("alpha")).WaitAsync(Seat.Bound));
 
@@ -78,17 +78,17 @@ public sealed class PasswordTests : IDisposable
         Assert.SkipUnless(Mosquitto.Find() is not null, Mosquitto.Absent);
         using var tool = Process.Start("mosquitto_passwd", ["-b", Written("theirs", ""), "alpha", "secret"]);
         await tool.WaitForExitAsync(TestContext.Current.CancellationToken);
-        var book = new PasswordBook(folder["theirs"]);
+        var book = new PasswordBook(_folder["theirs"]);
 
         Assert.Equal((true, false, false), (book.IsRight("alpha", "secret"u8), book.IsRight("alpha", "guess"u8), book.IsRight("beta", "secret"u8)));
     }
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     private string Written(string file, string text)
     {
-        File.WriteAllText(folder[file], text);
-        return folder[file];
+        File.WriteAllText(_folder[file], text);
+        return _folder[file];
     }
 
     private MqttOptions Options(int port, string protocol, string password) => new()
@@ -100,7 +100,7 @@ public sealed class PasswordTests : IDisposable
 
     private async Task<Mosquitto> StartAsync(string? accessList = null)
     {
-        var passwords = folder["passwords"];
+        var passwords = _folder["passwords"];
         new PasswordBook(passwords).Set("alpha", "secret");
         return await Mosquitto.StartAsync(new MosquittoSetup { PasswordFile = passwords, AclFile = accessList });
     }

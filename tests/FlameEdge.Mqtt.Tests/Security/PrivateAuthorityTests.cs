@@ -7,7 +7,7 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>What an authority makes out, and what it refuses.</summary>
 public sealed class PrivateAuthorityTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     [Theory]
     [InlineData(22, false)]
@@ -23,13 +23,13 @@ public sealed class PrivateAuthorityTests : IDisposable
     [Fact]
     public void An_authority_is_never_overwritten()
     {
-        PrivateAuthority.Create(folder["ca"], TimeProvider.System);
-        var key = File.ReadAllText(folder["ca/ca.key"]);
+        PrivateAuthority.Create(_folder["ca"], TimeProvider.System);
+        var key = File.ReadAllText(_folder["ca/ca.key"]);
 
-        var failure = Assert.Throws<StateException>(() => PrivateAuthority.Create(folder["ca"], TimeProvider.System));
+        var failure = Assert.Throws<StateException>(() => PrivateAuthority.Create(_folder["ca"], TimeProvider.System));
 
         Assert.Contains("never overwritten", failure.Message, StringComparison.Ordinal);
-        Assert.Equal(key, File.ReadAllText(folder["ca/ca.key"]));
+        Assert.Equal(key, File.ReadAllText(_folder["ca/ca.key"]));
     }
 
     [Theory]
@@ -42,7 +42,7 @@ public sealed class PrivateAuthorityTests : IDisposable
     [InlineData("")]
     public void A_name_that_is_no_topic_level_gets_no_certificate(string name)
     {
-        var authority = PrivateAuthority.Create(folder["ca"], TimeProvider.System);
+        var authority = PrivateAuthority.Create(_folder["ca"], TimeProvider.System);
 
         Assert.Throws<TopologyException>(() => authority.Issue(new IdentityRequest(name)));
 
@@ -53,7 +53,7 @@ public sealed class PrivateAuthorityTests : IDisposable
     public void A_retired_name_gets_no_certificate_before_the_old_one_has_expired()
     {
         var time = new Microsoft.Extensions.Time.Testing.FakeTimeProvider(TimeProvider.System.GetUtcNow());
-        var authority = PrivateAuthority.Create(folder["ca"], time);
+        var authority = PrivateAuthority.Create(_folder["ca"], time);
         var issued = authority.Issue(new IdentityRequest("press-1") { Lifetime = TimeSpan.FromDays(30) });
 
         Assert.Equal(issued.Expires, authority.Retire("press-1"));
@@ -71,7 +71,7 @@ public sealed class PrivateAuthorityTests : IDisposable
     [Fact]
     public void A_rotation_leaves_the_former_certificate_valid_and_listed_and_its_key_gone()
     {
-        var authority = PrivateAuthority.Create(folder["ca"], TimeProvider.System);
+        var authority = PrivateAuthority.Create(_folder["ca"], TimeProvider.System);
         var first = authority.Issue(new IdentityRequest("press-1"));
         var firstKey = File.ReadAllText(first.KeyFile!); // The present one has a key.
 
@@ -92,14 +92,14 @@ public sealed class PrivateAuthorityTests : IDisposable
             return;
         }
 
-        var authority = PrivateAuthority.Create(folder["ca"], TimeProvider.System);
+        var authority = PrivateAuthority.Create(_folder["ca"], TimeProvider.System);
         var issued = authority.Issue(new IdentityRequest("press-1"));
 
-        foreach (var file in new[] { folder["ca/ca.key"], issued.KeyFile! }) // The present one has a key.
+        foreach (var file in new[] { _folder["ca/ca.key"], issued.KeyFile! }) // The present one has a key.
         {
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
         }
     }
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 }

@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>The form of signed notices, byte by byte, and what is no such form.</summary>
 public class SignedTextTests
 {
-    private static readonly SignedMember Signature = new(SignedText.Protected, new(1766100000000, ["AAAA"]), "c2ln");
+    private static readonly SignedMember s_signature = new(SignedText.Protected, new(1766100000000, ["AAAA"]), "c2ln");
 
     [Theory]
     [InlineData("""{"a":1}""", """{"a":1,"signed":{"protected":"eyJhbGciOiJFUzI1NiJ9","header":{"number":1766100000000,"x5c":["AAAA"]},"signature":"c2ln"}}""")]
@@ -18,7 +18,7 @@ public class SignedTextTests
     {
         var body = SignedText.Body(Encoding.UTF8.GetBytes(text))!;
 
-        Assert.Equal(message, Encoding.UTF8.GetString(SignedText.Join(body, Signature)));
+        Assert.Equal(message, Encoding.UTF8.GetString(SignedText.Join(body, s_signature)));
         Assert.Equal(body, SignedText.Split(Encoding.UTF8.GetBytes(message))!.Value.Body);
     }
 
@@ -58,7 +58,7 @@ public class SignedTextTests
     [Fact]
     public void A_signature_with_null_for_its_certificate_has_another_form() => Assert.Contains(
         "another form",
-        NoticeSigner.Fault("fleet/a/task", [], Signature with { Header = new(1, [null!]) }, [], TimeProvider.System, out _),
+        NoticeSigner.Fault("fleet/a/task", [], s_signature with { Header = new(1, [null!]) }, [], TimeProvider.System, out _),
         StringComparison.Ordinal);
 
     [Fact]
@@ -71,8 +71,8 @@ public class SignedTextTests
             text =>
             {
                 var body = SignedText.Body(Encoding.UTF8.GetBytes(text))!;
-                var (back, signature) = SignedText.Split(SignedText.Join(body, Signature))!.Value;
-                return back.AsSpan().SequenceEqual(body) && signature?.Signature == Signature.Signature;
+                var (back, signature) = SignedText.Split(SignedText.Join(body, s_signature))!.Value;
+                return back.AsSpan().SequenceEqual(body) && signature?.Signature == s_signature.Signature;
             },
             iter: 500, seed: "0000KOIPe036");
     }

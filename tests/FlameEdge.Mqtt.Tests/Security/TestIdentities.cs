@@ -8,12 +8,12 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>An authority with a broker's certificate and whatever else a test asks for, in a folder that goes with it.</summary>
 internal sealed class TestIdentities : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     public TestIdentities()
     {
-        PrivateAuthority.Create(folder["identity"], Past);
-        Authority = PrivateAuthority.Open(folder["identity"], TimeProvider.System);
+        PrivateAuthority.Create(_folder["identity"], Past);
+        Authority = PrivateAuthority.Open(_folder["identity"], TimeProvider.System);
         Authority.Issue(new IdentityRequest("broker") { IsServer = true, Hosts = ["localhost"] });
     }
 
@@ -22,17 +22,17 @@ internal sealed class TestIdentities : IDisposable
 
     public PrivateAuthority Authority { get; }
 
-    public string CaFile => folder["identity/ca.pem"];
+    public string CaFile => _folder["identity/ca.pem"];
 
     public TlsFiles Broker => FilesOf("broker");
 
-    public string this[string file] => folder[file];
+    public string this[string file] => _folder[file];
 
     /// <summary>The same authority with a clock that stands in the past.</summary>
     public PrivateAuthority AuthorityAt(double daysAgo) =>
-        PrivateAuthority.Open(folder["identity"], new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddDays(-daysAgo)));
+        PrivateAuthority.Open(_folder["identity"], new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddDays(-daysAgo)));
 
-    public TlsFiles FilesOf(string name) => new(CaFile, folder[$"identity/issued/{name}.pem"], folder[$"identity/issued/{name}.key"]);
+    public TlsFiles FilesOf(string name) => new(CaFile, _folder[$"identity/issued/{name}.pem"], _folder[$"identity/issued/{name}.key"]);
 
     public TlsFiles Issue(string name)
     {
@@ -62,5 +62,5 @@ internal sealed class TestIdentities : IDisposable
         };
     }
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 }

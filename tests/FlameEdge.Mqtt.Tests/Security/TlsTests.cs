@@ -11,22 +11,22 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>Who connects to whom over TLS, against a real broker that asks for certificates.</summary>
 public sealed class TlsTests : IAsyncLifetime
 {
-    private readonly TestIdentities identities = new();
-    private Mosquitto? broker;
+    private readonly TestIdentities _identities = new();
+    private Mosquitto? _broker;
 
-    private int Port => broker!.Port; // Set before every test.
+    private int Port => _broker!.Port; // Set before every test.
 
     public async ValueTask InitializeAsync() =>
-        broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = identities.Broker, AsksForCertificates = true });
+        _broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = _identities.Broker, AsksForCertificates = true });
 
     public async ValueTask DisposeAsync()
     {
-        if (broker is not null)
+        if (_broker is not null)
         {
-            await broker.DisposeAsync();
+            await _broker.DisposeAsync();
         }
 
-        identities.Dispose();
+        _identities.Dispose();
     }
 
     [Theory]
@@ -34,8 +34,8 @@ public sealed class TlsTests : IAsyncLifetime
     [InlineData("3.1.1")]
     public async Task An_agent_with_a_certificate_of_the_brokers_authority_is_let_in(string protocol)
     {
-        identities.Issue("alpha");
-        var options = identities.OptionsOf("alpha", Port);
+        _identities.Issue("alpha");
+        var options = _identities.OptionsOf("alpha", Port);
         options.Protocol = protocol;
 
         await using var session = await MqttSession.ConnectAsync(options, new AgentId("alpha"));
@@ -47,10 +47,10 @@ public sealed class TlsTests : IAsyncLifetime
     [Fact]
     public Task A_broker_of_another_authority_is_not_trusted()
     {
-        identities.Issue("alpha");
-        PrivateAuthority.Create(identities["other"], TimeProvider.System);
-        var options = identities.OptionsOf("alpha", Port);
-        options.CaFile = identities["other/ca.pem"];
+        _identities.Issue("alpha");
+        PrivateAuthority.Create(_identities["other"], TimeProvider.System);
+        var options = _identities.OptionsOf("alpha", Port);
+        options.CaFile = _identities["other/ca.pem"];
 
         return IsRefused(options, $"the broker at localhost:{Port} is not trusted: its certificate (CN=broker) is not signed by an authority in {options.CaFile}");
     }
@@ -58,8 +58,8 @@ public sealed class TlsTests : IAsyncLifetime
     [Fact]
     public Task Without_an_authority_the_systems_are_asked_and_do_not_know_ours()
     {
-        identities.Issue("alpha");
-        var options = identities.OptionsOf("alpha", Port);
+        _identities.Issue("alpha");
+        var options = _identities.OptionsOf("alpha", Port);
         options.CaFile = null;
 
         return IsRefused(options, "is not signed by an authority this system trusts: name the file of its authority");
@@ -68,9 +68,9 @@ public sealed class TlsTests : IAsyncLifetime
     [Fact]
     public Task A_missing_file_of_authorities_is_named()
     {
-        identities.Issue("alpha");
-        var options = identities.OptionsOf("alpha", Port);
-        options.CaFile = identities["nowhere.pem"];
+        _identities.Issue("alpha");
+        var options = _identities.OptionsOf("alpha", Port);
+        options.CaFile = _identities["nowhere.pem"];
 
         return IsRefused(options, $"the authorities file {options.CaFile} cannot be read");
     }
@@ -78,19 +78,19 @@ public sealed class TlsTests : IAsyncLifetime
     [Fact]
     public Task A_broker_under_a_name_its_certificate_does_not_carry_is_not_trusted()
     {
-        identities.Issue("alpha");
+        _identities.Issue("alpha");
 
         // The certificate names localhost, and not its address.
-        return IsRefused(identities.OptionsOf("alpha", Port, "127.0.0.1"), "its certificate (CN=broker) is not for the host 127.0.0.1");
+        return IsRefused(_identities.OptionsOf("alpha", Port, "127.0.0.1"), "its certificate (CN=broker) is not for the host 127.0.0.1");
     }
 
     [Fact]
     public Task A_key_of_another_certificate_is_named()
     {
-        identities.Issue("alpha");
-        identities.Issue("beta");
-        var options = identities.OptionsOf("alpha", Port);
-        options.KeyFile = identities.FilesOf("beta").Key;
+        _identities.Issue("alpha");
+        _identities.Issue("beta");
+        var options = _identities.OptionsOf("alpha", Port);
+        options.KeyFile = _identities.FilesOf("beta").Key;
 
         return IsRefused(options, $"the key {options.KeyFile} does not belong to the certificate {options.CertificateFile}");
     }
@@ -98,8 +98,8 @@ public sealed class TlsTests : IAsyncLifetime
     [Fact]
     public async Task An_expired_certificate_is_not_even_shown()
     {
-        PrivateAuthority.Open(identities["identity"], TestIdentities.Past).Issue(new IdentityRequest("alpha"));
-        var options = identities.OptionsOf("alpha", Port);
+        PrivateAuthority.Open(_identities["identity"], TestIdentities.Past).Issue(new IdentityRequest("alpha"));
+        var options = _identities.OptionsOf("alpha", Port);
 
         await IsRefused(options, $"the certificate {options.CertificateFile} expired on");
     }
@@ -107,32 +107,32 @@ public sealed class TlsTests : IAsyncLifetime
     [Fact]
     public async Task An_expired_certificate_of_the_broker_is_not_trusted()
     {
-        identities.Issue("alpha");
-        PrivateAuthority.Open(identities["identity"], TestIdentities.Past).Issue(new IdentityRequest("old-broker") { IsServer = true, Hosts = ["localhost"] });
-        await using var old = await Mosquitto.StartAsync(new MosquittoSetup { Tls = identities.FilesOf("old-broker") });
+        _identities.Issue("alpha");
+        PrivateAuthority.Open(_identities["identity"], TestIdentities.Past).Issue(new IdentityRequest("old-broker") { IsServer = true, Hosts = ["localhost"] });
+        await using var old = await Mosquitto.StartAsync(new MosquittoSetup { Tls = _identities.FilesOf("old-broker") });
 
-        await IsRefused(identities.OptionsOf("alpha", old.Port), "which is not now: have a new one issued");
+        await IsRefused(_identities.OptionsOf("alpha", old.Port), "which is not now: have a new one issued");
     }
 
     [Fact]
     public Task A_client_certificate_is_no_servers()
     {
-        identities.Issue("alpha");
-        identities.Authority.Issue(new IdentityRequest("not-a-broker") { Hosts = ["localhost"] });
-        return WithBrokerAsync("not-a-broker", port => IsRefused(identities.OptionsOf("alpha", port), "cannot be used for a server"));
+        _identities.Issue("alpha");
+        _identities.Authority.Issue(new IdentityRequest("not-a-broker") { Hosts = ["localhost"] });
+        return WithBrokerAsync("not-a-broker", port => IsRefused(_identities.OptionsOf("alpha", port), "cannot be used for a server"));
     }
 
     [Fact]
     public Task A_broker_that_wants_a_certificate_says_so() =>
-        IsRefused(identities.OptionsOf(null, Port), $"the broker at localhost:{Port} asks for a certificate");
+        IsRefused(_identities.OptionsOf(null, Port), $"the broker at localhost:{Port} asks for a certificate");
 
     [Fact]
     public Task A_certificate_of_another_authority_is_refused_by_the_broker()
     {
-        PrivateAuthority.Create(identities["other"], TimeProvider.System).Issue(new IdentityRequest("alpha"));
-        var options = identities.OptionsOf(null, Port);
-        options.CertificateFile = identities["other/issued/alpha.pem"];
-        options.KeyFile = identities["other/issued/alpha.key"];
+        PrivateAuthority.Create(_identities["other"], TimeProvider.System).Issue(new IdentityRequest("alpha"));
+        var options = _identities.OptionsOf(null, Port);
+        options.CertificateFile = _identities["other/issued/alpha.pem"];
+        options.KeyFile = _identities["other/issued/alpha.key"];
 
         return IsRefused(options, $"the broker at localhost:{Port} refuses the certificate {options.CertificateFile}");
     }
@@ -141,15 +141,15 @@ public sealed class TlsTests : IAsyncLifetime
     public async Task A_rotated_certificate_is_taken_up_without_losing_the_session()
     {
         using var log = new TestLog();
-        var former = identities.Issue("alpha");
-        var options = identities.OptionsOf("alpha", Port);
+        var former = _identities.Issue("alpha");
+        var options = _identities.OptionsOf("alpha", Port);
         options.CredentialsCheck = TimeSpan.FromMilliseconds(100);
-        await using var observer = await MqttSession.ConnectAsync(identities.OptionsOf(identities.Issued("observer"), Port), new AgentId("observer"));
+        await using var observer = await MqttSession.ConnectAsync(_identities.OptionsOf(_identities.Issued("observer"), Port), new AgentId("observer"));
         await using var session = await MqttSession.ConnectAsync(options, new AgentId("alpha"), loggers: log);
         var signs = observer.Bulletin.WatchAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Alive), TestContext.Current.CancellationToken).GetAsyncEnumerator();
         Assert.Equal((session.SessionId, 1, AliveNote.Online), await NextSignAsync(signs));
 
-        var replaced = identities.Authority.Rotate("alpha", TimeSpan.FromDays(1));
+        var replaced = _identities.Authority.Rotate("alpha", TimeSpan.FromDays(1));
 
         // The same session with another connection, and never lost in between: a good-bye on purpose brings no will.
         Assert.Equal((session.SessionId, 2, AliveNote.Online), await NextSignAsync(signs));
@@ -163,18 +163,18 @@ public sealed class TlsTests : IAsyncLifetime
     public async Task An_agent_warns_of_its_certificate_before_it_ends()
     {
         using var log = new TestLog();
-        identities.AuthorityAt(daysAgo: 25).Issue(new IdentityRequest("alpha"));
-        await using var session = await MqttSession.ConnectAsync(identities.OptionsOf("alpha", Port), new AgentId("alpha"), loggers: log);
+        _identities.AuthorityAt(daysAgo: 25).Issue(new IdentityRequest("alpha"));
+        await using var session = await MqttSession.ConnectAsync(_identities.OptionsOf("alpha", Port), new AgentId("alpha"), loggers: log);
 
-        await log.UntilAsync(line => line.Contains($"The certificate {identities.FilesOf("alpha").Certificate} ends at ", StringComparison.Ordinal));
+        await log.UntilAsync(line => line.Contains($"The certificate {_identities.FilesOf("alpha").Certificate} ends at ", StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task A_rotation_that_went_wrong_keeps_the_connection()
     {
         using var log = new TestLog();
-        var files = identities.Issue("alpha");
-        var options = identities.OptionsOf("alpha", Port);
+        var files = _identities.Issue("alpha");
+        var options = _identities.OptionsOf("alpha", Port);
         options.CredentialsCheck = TimeSpan.FromMilliseconds(50);
         await using var session = await MqttSession.ConnectAsync(options, new AgentId("alpha"), loggers: log);
 
@@ -188,7 +188,7 @@ public sealed class TlsTests : IAsyncLifetime
     [Fact]
     public void Half_of_a_certificate_and_a_certificate_without_tls_are_refused_before_anything_is_sent()
     {
-        var files = identities.Issue("alpha");
+        var files = _identities.Issue("alpha");
         IsRefusedAtOnce(options => options.KeyFile = null, "a certificate and its key go together");
         IsRefusedAtOnce(options => options.Broker = new Uri("mqtt://localhost:1"), $"{files.Certificate} has no effect without TLS");
         IsRefusedAtOnce(options => options.Protocol = "4", "'4' is no version of MQTT: write auto, 5 or 3.1.1");
@@ -203,7 +203,7 @@ public sealed class TlsTests : IAsyncLifetime
 
     private void IsRefusedAtOnce(Action<MqttOptions> spoil, string message)
     {
-        var options = identities.OptionsOf("alpha", 1);
+        var options = _identities.OptionsOf("alpha", 1);
         spoil(options);
         var start = MqttSession.ConnectAsync(options, new AgentId("alpha"));
         Assert.True(start.IsFaulted);
@@ -228,7 +228,7 @@ public sealed class TlsTests : IAsyncLifetime
 
     private async Task WithBrokerAsync(string name, Func<int, Task> test)
     {
-        await using var other = await Mosquitto.StartAsync(new MosquittoSetup { Tls = identities.FilesOf(name) });
+        await using var other = await Mosquitto.StartAsync(new MosquittoSetup { Tls = _identities.FilesOf(name) });
         await test(other.Port);
     }
 }

@@ -8,7 +8,7 @@ namespace FlameEdge.Onnx.Tests.Predicting;
 /// <summary>Models on live windows: a run's predictor by the names of its columns, a user's own by order.</summary>
 public class LiveClassifierTests
 {
-    private static readonly DataDescription Rows = new()
+    private static readonly DataDescription s_rows = new()
     {
         Classes = ["healthy", "worn"],
         Standardize = "pooled",
@@ -18,7 +18,7 @@ public class LiveClassifierTests
     [Fact]
     public void A_predictor_finds_its_columns_by_name()
     {
-        using var model = new LearnedModel(Rows);
+        using var model = new LearnedModel(s_rows);
         using var predictor = model.Open();
         using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x mean", "x max", "x std"], []);
 
@@ -33,7 +33,7 @@ public class LiveClassifierTests
     [InlineData("Ho\u0308he mean", "H\u00F6he mean")]
     public void A_predictor_finds_a_column_in_another_Unicode_form(string ofModel, string ofWindow)
     {
-        using var model = new LearnedModel(Rows with { Features = [new() { Column = ofModel, Mean = [1], Deviation = [2] }] });
+        using var model = new LearnedModel(s_rows with { Features = [new() { Column = ofModel, Mean = [1], Deviation = [2] }] });
         using var predictor = model.Open();
         using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x", ofWindow], []);
 
@@ -45,7 +45,7 @@ public class LiveClassifierTests
     [Fact]
     public void A_model_of_devices_with_scales_of_their_own_takes_it_from_the_windows()
     {
-        using var model = new LearnedModel(Rows with { Standardize = "local", Features = [new() { Column = "x mean" }] });
+        using var model = new LearnedModel(s_rows with { Standardize = "local", Features = [new() { Column = "x mean" }] });
         using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x mean"], []);
         Assert.True(live.NeedsScale);
 
@@ -68,7 +68,7 @@ public class LiveClassifierTests
     [Fact]
     public void What_does_not_fit_is_refused_with_what_would()
     {
-        using var model = new LearnedModel(Rows);
+        using var model = new LearnedModel(s_rows);
         var predictor = File.ReadAllBytes(model.PathOf("predictor.onnx"));
         var own = ModelBytes.Classifier().ToByteArray();
 

@@ -15,7 +15,7 @@ namespace FlameEdge.Onnx.Tests.Predicting;
 /// <summary>What other programs find in the files, and which files are refused.</summary>
 public class PredictorFileTests
 {
-    private static readonly DataDescription Description = new()
+    private static readonly DataDescription s_description = new()
     {
         Label = "state",
         Classes = ["healthy", "≤ 35 \"worn\""],
@@ -27,7 +27,7 @@ public class PredictorFileTests
     [Fact]
     public void Any_runtime_shows_names_and_origin()
     {
-        using var model = new LearnedModel(Description);
+        using var model = new LearnedModel(s_description);
 
         var predictor = MetadataOf(model.PathOf("predictor.onnx"));
         var network = MetadataOf(model.PathOf("model.onnx"));
@@ -46,7 +46,7 @@ public class PredictorFileTests
     [Fact]
     public void A_predictor_that_opens_but_cannot_run_is_reported_as_damaged()
     {
-        using var model = new LearnedModel(Description);
+        using var model = new LearnedModel(s_description);
         var file = ModelProto.Parser.ParseFrom(File.ReadAllBytes(model.PathOf("predictor.onnx")));
         file.Graph.Output.Remove(file.Graph.Output.Single(static output => output.Name == "probabilities"));
         using var predictor = Predictor.Open(file.ToByteArray(), "odd.onnx");
@@ -59,7 +59,7 @@ public class PredictorFileTests
     [Fact]
     public void A_predictor_with_a_huge_axis_is_refused_before_the_runtime_allocates_for_it()
     {
-        using var model = new LearnedModel(Description);
+        using var model = new LearnedModel(s_description);
         var file = ModelProto.Parser.ParseFrom(File.ReadAllBytes(model.PathOf("predictor.onnx")));
         file.Graph.Input[0].Type.TensorType.Shape.Dim[1].DimValue = int.MaxValue;
         var bytes = file.ToByteArray();
@@ -72,8 +72,8 @@ public class PredictorFileTests
     [Fact]
     public void A_file_of_numbers_needs_no_second_set_of_operators()
     {
-        using var numbers = new LearnedModel(Description);
-        using var texts = new LearnedModel(Description with { Features = [new() { Column = "product", Kind = "category", Values = ["brass"] }] });
+        using var numbers = new LearnedModel(s_description);
+        using var texts = new LearnedModel(s_description with { Features = [new() { Column = "product", Kind = "category", Values = ["brass"] }] });
 
         Assert.Equal([""], DomainsOf(numbers));
         Assert.Equal(["", "ai.onnx.ml"], DomainsOf(texts));
@@ -117,19 +117,19 @@ public class PredictorFileTests
     [Fact]
     public void Classes_beyond_the_named_ones_are_called_by_their_number()
     {
-        using var model = new LearnedModel(Description with { Classes = ["a", "b", "c", "d"] });
-        File.WriteAllBytes(model.PathOf("predictor.onnx"), PredictorModel.Of(model.Network, Description with { ClassCount = 4 }, LossKind.CrossEntropy, LearnedModel.Origin));
+        using var model = new LearnedModel(s_description with { Classes = ["a", "b", "c", "d"] });
+        File.WriteAllBytes(model.PathOf("predictor.onnx"), PredictorModel.Of(model.Network, s_description with { ClassCount = 4 }, LossKind.CrossEntropy, LearnedModel.Origin));
         using var predictor = model.Open();
 
-        Assert.Equal([.. Description.Classes, "2", "3"], predictor.Classes);
+        Assert.Equal([.. s_description.Classes, "2", "3"], predictor.Classes);
     }
 
     [Fact]
     public void Rows_of_another_width_than_the_network_takes_are_refused()
     {
-        using var model = new LearnedModel(Description);
+        using var model = new LearnedModel(s_description);
 
-        var error = Assert.Throws<ModelMismatchException>(() => PredictorModel.Of(model.Network, Description with { Features = [Description.Features[0]] }, LossKind.CrossEntropy, LearnedModel.Origin));
+        var error = Assert.Throws<ModelMismatchException>(() => PredictorModel.Of(model.Network, s_description with { Features = [s_description.Features[0]] }, LossKind.CrossEntropy, LearnedModel.Origin));
 
         Assert.Contains("[3]", error.Message, StringComparison.Ordinal);
         Assert.Contains("1 features", error.Message, StringComparison.Ordinal);
@@ -138,7 +138,7 @@ public class PredictorFileTests
     [Fact]
     public void Files_that_are_no_predictor_are_refused_by_name()
     {
-        using var model = new LearnedModel(Description);
+        using var model = new LearnedModel(s_description);
         File.WriteAllBytes(model.PathOf("bare.onnx"), model.Network);
         File.WriteAllText(model.PathOf("rows.csv"), "a,b\n1,2\n");
 
@@ -157,7 +157,7 @@ public class PredictorFileTests
     [Fact]
     public void A_damaged_file_is_refused_or_still_a_predictor()
     {
-        using var model = new LearnedModel(Description);
+        using var model = new LearnedModel(s_description);
         var sound = File.ReadAllBytes(model.PathOf("predictor.onnx"));
         var generator = new PortableRandom(14);
         for (var trial = 0; trial < 300; trial++)
@@ -183,7 +183,7 @@ public class PredictorFileTests
     [Fact]
     public void A_tensor_in_another_file_is_not_opened()
     {
-        using var model = new LearnedModel(Description);
+        using var model = new LearnedModel(s_description);
         var predictor = ModelProto.Parser.ParseFrom(File.ReadAllBytes(model.PathOf("predictor.onnx")));
         predictor.Graph.Initializer[0].ExternalData.Add(new StringStringEntryProto { Key = "location", Value = "/etc/hostname" });
         File.WriteAllBytes(model.PathOf("outside.onnx"), predictor.ToByteArray());
@@ -196,8 +196,8 @@ public class PredictorFileTests
     {
         DescribedFeature pascal = new() { Column = "pascal", Mean = [101325], Deviation = [1.5] };
 
-        Assert.Empty(InputPrecision.Warnings(Description));
-        Assert.Contains("'pascal'", Assert.Single(InputPrecision.Warnings(Description with { Features = [.. Description.Features, pascal] })), StringComparison.Ordinal);
+        Assert.Empty(InputPrecision.Warnings(s_description));
+        Assert.Contains("'pascal'", Assert.Single(InputPrecision.Warnings(s_description with { Features = [.. s_description.Features, pascal] })), StringComparison.Ordinal);
     }
 
     private static IReadOnlyDictionary<string, string> MetadataOf(string path)

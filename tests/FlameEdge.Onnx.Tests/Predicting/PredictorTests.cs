@@ -12,28 +12,28 @@ public class PredictorTests
 {
     private const float Missing = float.NaN;
 
-    private static readonly DescribedFeature Temperature = new() { Column = "temperature", Mean = [60], Deviation = [5] };
-    private static readonly DescribedFeature Pressure = new() { Column = "pressure", Mean = [1000], Deviation = [40] };
+    private static readonly DescribedFeature s_temperature = new() { Column = "temperature", Mean = [60], Deviation = [5] };
+    private static readonly DescribedFeature s_pressure = new() { Column = "pressure", Mean = [1000], Deviation = [40] };
 
     // A cycle between two plain values, and texts: the row's order is not that of the inputs.
-    private static readonly DataDescription AllKinds = new()
+    private static readonly DataDescription s_allKinds = new()
     {
         Classes = ["healthy", "worn"],
         Standardize = "pooled",
         Features =
         [
             new() { Column = "wind", Kind = "compass", Mean = [0, 0], Deviation = [1, 1] },
-            Temperature,
+            s_temperature,
             new() { Column = "hour", Kind = "cycle", Period = 24, Offset = 2, Mean = [0, 0], Deviation = [1, 1] },
             new() { Column = "product", Kind = "category", Values = ["brass", "steel", "zinc"] },
-            Pressure,
+            s_pressure,
         ],
     };
 
     [Fact]
     public void Measured_rows_are_standardized_inside()
     {
-        var description = new DataDescription { Classes = ["healthy", "worn"], Standardize = "pooled", Features = [Temperature, Pressure] };
+        var description = new DataDescription { Classes = ["healthy", "worn"], Standardize = "pooled", Features = [s_temperature, s_pressure] };
         using var model = new LearnedModel(description);
 
         var logits = model.Run("predictor.onnx", "logits", Numbers(2, 65, 1000, 57.5f, 1100));
@@ -44,7 +44,7 @@ public class PredictorTests
     [Fact]
     public void Every_kind_of_feature_becomes_what_the_model_learned_from()
     {
-        using var model = new LearnedModel(AllKinds);
+        using var model = new LearnedModel(s_allKinds);
         var inputs = Numbers(3, 65, 8, 1000, 60, 2, 1040, 50, 20, 960);
         inputs["wind"] = Texts("E", "S", "NNE");
         inputs["product"] = Texts("steel", "brass", "zinc");
@@ -66,7 +66,7 @@ public class PredictorTests
     [Fact]
     public void What_is_missing_or_unknown_is_the_mean()
     {
-        using var model = new LearnedModel(AllKinds);
+        using var model = new LearnedModel(s_allKinds);
         var inputs = Numbers(2, 65, Missing, Missing, Missing, Missing, Missing);
         inputs["wind"] = Texts("windward", "");
         inputs["product"] = Texts("", "wood");
@@ -79,7 +79,7 @@ public class PredictorTests
     [Fact]
     public void The_scale_comes_before_the_standardization_and_spares_categories()
     {
-        var description = AllKinds with { Scale = 0.5, Features = [AllKinds.Features[3], AllKinds.Features[2], Temperature with { Mean = [30], Deviation = [2.5] }] };
+        var description = s_allKinds with { Scale = 0.5, Features = [s_allKinds.Features[3], s_allKinds.Features[2], s_temperature with { Mean = [30], Deviation = [2.5] }] };
         using var model = new LearnedModel(description);
         var inputs = Numbers(1, 8, 65);
         inputs["product"] = Texts("steel");
@@ -106,7 +106,7 @@ public class PredictorTests
     [Fact]
     public void Devices_that_standardize_for_themselves_bring_their_figures()
     {
-        var description = AllKinds with { Standardize = "local", Features = [new() { Column = "temperature" }, AllKinds.Features[3], new() { Column = "constant" }] };
+        var description = s_allKinds with { Standardize = "local", Features = [new() { Column = "temperature" }, s_allKinds.Features[3], new() { Column = "constant" }] };
         using var model = new LearnedModel(description);
         using var predictor = model.Open();
         MeasuredRows known = new(4, [10, 7, 20, 7, 30, 7, Missing, 7], [["zinc", "zinc", "brass", "steel"]]);
@@ -133,7 +133,7 @@ public class PredictorTests
     [InlineData(LossKind.MeanSquared)]
     public void Probabilities_follow_from_the_loss(LossKind loss)
     {
-        var description = new DataDescription { Classes = ["a", "b", "c"], Standardize = "pooled", Features = [Temperature, Pressure] };
+        var description = new DataDescription { Classes = ["a", "b", "c"], Standardize = "pooled", Features = [s_temperature, s_pressure] };
         using var model = new LearnedModel(description, training: new() { Loss = loss });
 
         var probabilities = model.Run("predictor.onnx", "probabilities", Numbers(1, 75, 900));

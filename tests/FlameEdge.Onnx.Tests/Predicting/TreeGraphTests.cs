@@ -22,9 +22,9 @@ namespace FlameEdge.Onnx.Tests.Predicting;
 public sealed class TreeGraphTests
 {
     // Two finished trees and an unfinished one. Limit 70 is 0.167 and limit 40 is -0.576. No row reaches a leaf of 99.
-    private static readonly TreeShape ByHand = new(3, 2, 2, 2);
+    private static readonly TreeShape s_byHand = new(3, 2, 2, 2);
 
-    private static readonly float[] HandMade =
+    private static readonly float[] s_handMade =
     [
         0, 70, 1, 40, 0, 128, /**/ 0, 128, 1, 126, 1, 3, /**/ 1, 5, 1, 6, 0, 0,
         1, -1, 2, -2, 3, -3, 99, 99, /**/ 0.25f, 0, 0.5f, 0, 99, 99, 99, 99, /**/ 0, 0, 0, 0, 0, 0, 0, 0,
@@ -32,7 +32,7 @@ public sealed class TreeGraphTests
         4,
     ];
 
-    private static readonly DataDescription Presses = new()
+    private static readonly DataDescription s_presses = new()
     {
         Classes = ["healthy", "worn"],
         Standardize = "pooled",
@@ -60,8 +60,8 @@ public sealed class TreeGraphTests
     [MemberData(nameof(Rows))]
     public void Trees_made_by_hand_give_the_same_outputs_everywhere(float x, float y, float first, float second)
     {
-        Assert.Equal([first, second], Logits(Forward(ByHand, HandMade), [x, y], 1, 2));
-        Assert.Equal([first, second], TrainersOutputs(ByHand, HandMade, [x, y]));
+        Assert.Equal([first, second], Logits(Forward(s_byHand, s_handMade), [x, y], 1, 2));
+        Assert.Equal([first, second], TrainersOutputs(s_byHand, s_handMade, [x, y]));
     }
 
     [Theory]
@@ -93,24 +93,24 @@ var mean = new float[shape.Sums.Length];
 
     [Fact]
     public void The_file_has_only_nodes_that_rows_can_reach() =>
-        Assert.Equal(5 + 3, ModelProto.Parser.ParseFrom(Forward(ByHand, HandMade)).Graph.Node.Single().Ints("nodes_nodeids")!.Length);
+        Assert.Equal(5 + 3, ModelProto.Parser.ParseFrom(Forward(s_byHand, s_handMade)).Graph.Node.Single().Ints("nodes_nodeids")!.Length);
 
     [Fact]
-    public void A_model_without_trees_gives_zeros() => Assert.Equal([0, 0], Logits(Forward(ByHand, null), [1, 2], 1, 2));
+    public void A_model_without_trees_gives_zeros() => Assert.Equal([0, 0], Logits(Forward(s_byHand, null), [1, 2], 1, 2));
 
     [Fact]
     public void A_damaged_model_gives_no_file()
     {
-        float[] damaged = [.. HandMade];
+        float[] damaged = [.. s_handMade];
         damaged[1] = 500;
 
-        Assert.Throws<PayloadException>(() => Forward(ByHand, damaged));
+        Assert.Throws<PayloadException>(() => Forward(s_byHand, damaged));
     }
 
     [Fact]
     public void A_predictor_takes_measured_values_and_texts()
     {
-        var description = Presses with { Features = [Presses.Features[0], new() { Column = "oil", Kind = "category", Values = ["old"] }] };
+        var description = s_presses with { Features = [s_presses.Features[0], new() { Column = "oil", Kind = "category", Values = ["old"] }] };
         using var predictor = Predictor.Open(PredictorOf(description), "predictor.onnx");
 
         predictor.Predict(new(2, [60.5f, 61], [["old", "new"]]), out var probabilities);
@@ -123,13 +123,13 @@ var mean = new float[shape.Sums.Length];
     [Fact]
     public void Monitors_get_classes_and_numbers_from_trees()
     {
-        var numbers = Presses with
+        var numbers = s_presses with
         {
             Classes = [],
             Labels = LabelKind.Measured,
             Measured = [new() { Column = "power", Mean = 10, Deviation = 2 }, new() { Column = "flow", Mean = 0, Deviation = 1 }],
         };
-        using var classifier = LiveClassifier.Open(PredictorOf(Presses), "predictor.onnx", ["pressure", "temperature"], []);
+        using var classifier = LiveClassifier.Open(PredictorOf(s_presses), "predictor.onnx", ["pressure", "temperature"], []);
         using var model = LiveClassifier.Open(PredictorOf(numbers), "predictor.onnx", ["pressure", "temperature"], []);
 
         Assert.Equal(1 / (1 + Math.Exp(-2.25)), classifier.Classify([960, 60])!.Value.Confidence, 1e-6);
@@ -139,7 +139,7 @@ var mean = new float[shape.Sums.Length];
     [Fact]
     public void Whatever_number_of_the_trees_is_changed_a_predictor_is_refused_or_runs()
     {
-        var intact = ModelProto.Parser.ParseFrom(PredictorOf(Presses));
+        var intact = ModelProto.Parser.ParseFrom(PredictorOf(s_presses));
         var places = TreesOf(intact).Attribute.SelectMany(list => Enumerable.Range(-1, list.Ints.Count + 1).Select(at => (list.Name, at)));
         foreach (var ((name, at), value) in places.SelectMany(place => new[] { -1, 0, 2, 1L << 31 }.Select(value => (place, value))))
         {
@@ -185,7 +185,7 @@ var mean = new float[shape.Sums.Length];
         try
         {
             var path = Path.Combine(folder.FullName, "model.onnx");
-            File.WriteAllBytes(path, isPredictor ? PredictorOf(Presses) : Forward(ByHand, HandMade));
+            File.WriteAllBytes(path, isPredictor ? PredictorOf(s_presses) : Forward(s_byHand, s_handMade));
 
             var report = ModelInspection.Of(path);
 
@@ -205,7 +205,7 @@ var mean = new float[shape.Sums.Length];
     }
 
     private static byte[] PredictorOf(DataDescription description) =>
-        PredictorModel.Of(Forward(ByHand, HandMade), description, LossKind.CrossEntropy, LearnedModel.Origin);
+        PredictorModel.Of(Forward(s_byHand, s_handMade), description, LossKind.CrossEntropy, LearnedModel.Origin);
 
     private static byte[] Forward(TreeShape shape, float[]? model, int[]? sampleShape = null)
     {

@@ -6,16 +6,16 @@ namespace FlameEdge.Reference.Tests.Released;
 /// <summary>Programs that were compiled against a release keep running. Each folder here lists the assemblies of one release.</summary>
 public sealed class ReleasedSurfaceTests
 {
-    private static readonly string Folder = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Reference.Tests", "Released");
+    private static readonly string s_folder = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Reference.Tests", "Released");
 
-    private static readonly BuiltCheckout Current = new(
+    private static readonly BuiltCheckout s_current = new(
         SharedData.RepositoryRoot,
         typeof(ReleasedSurfaceTests).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration ?? "Release");
 
     public static TheoryData<string> Lists =>
     [
-        .. Directory.EnumerateFiles(Folder, "*.txt", SearchOption.AllDirectories)
-            .Select(path => Path.GetRelativePath(Folder, path))
+        .. Directory.EnumerateFiles(s_folder, "*.txt", SearchOption.AllDirectories)
+            .Select(path => Path.GetRelativePath(s_folder, path))
             .Order(StringComparer.Ordinal),
     ];
 
@@ -23,10 +23,10 @@ public sealed class ReleasedSurfaceTests
     [MemberData(nameof(Lists))]
     public void An_assembly_has_everything_that_it_had_in_a_release(string list)
     {
-        var current = Current.PublicTypes(Path.GetFileNameWithoutExtension(list))
+        var current = s_current.PublicTypes(Path.GetFileNameWithoutExtension(list))
             .ToDictionary(type => $"{type.FullName}", StringComparer.Ordinal);
         List<string> breaks = [];
-        foreach (var (name, released) in SurfaceList.Read(Path.Combine(Folder, list)))
+        foreach (var (name, released) in SurfaceList.Read(Path.Combine(s_folder, list)))
         {
             var found = current.TryGetValue(name, out var type)
                 ? BinarySurface.Breaks(released, BinarySurface.Of(type))
@@ -47,7 +47,7 @@ public sealed class ReleasedSurfaceTests
         Assert.SkipWhen(checkout is null || release is null, "./test long released-surface names the release.");
 
         var built = new BuiltCheckout(checkout, "Release");
-        var folder = Directory.CreateDirectory(Path.Combine(Folder, release));
+        var folder = Directory.CreateDirectory(Path.Combine(s_folder, release));
         foreach (var name in built.Names.Where(name => built.PublicTypes(name).Any()))
         {
             SurfaceList.Write(Path.Combine(folder.FullName, name + ".txt"), built.PublicTypes(name));

@@ -15,9 +15,9 @@ public class CanoeCycles
 {
     private const int RandomRuns = 8;
     private static readonly string[] s_victims = [CanoeProcesses.Target, "site_1", CanoeProcesses.Directory, CanoeKill.Broker];
-    private readonly Dictionary<string, int> killed = new(StringComparer.Ordinal);
-    private readonly List<string> lines = ["| killed | at | outcome |", "|---|---|---|"];
-    private int failures;
+    private readonly Dictionary<string, int> _killed = new(StringComparer.Ordinal);
+    private readonly List<string> _lines = ["| killed | at | outcome |", "|---|---|---|"];
+    private int _failures;
 
     [Fact(Explicit = true)]
     public async Task Every_point_pairs_of_roles_and_random_moments()
@@ -39,13 +39,13 @@ public class CanoeCycles
         }
 
         Say($"");
-        Say($"{lines.Count - 3} runs, {failures} not whole. Kills: {string.Join(", ", killed.Select(pair => $"{pair.Key} {pair.Value}"))}.");
+        Say($"{_lines.Count - 3} runs, {_failures} not whole. Kills: {string.Join(", ", _killed.Select(pair => $"{pair.Key} {pair.Value}"))}.");
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_KILL_REPORT") is { Length: > 0 } path)
         {
-            await File.WriteAllLinesAsync(path, lines, TestContext.Current.CancellationToken);
+            await File.WriteAllLinesAsync(path, _lines, TestContext.Current.CancellationToken);
         }
 
-        Assert.Equal(0, failures);
+        Assert.Equal(0, _failures);
     }
 
     private async Task PlayAsync(KillJob job, CanoeKill[] kills)
@@ -58,14 +58,14 @@ public class CanoeCycles
             await CanoeKill.PlayAsync(fleet, broker, kills);
             foreach (var kill in kills)
             {
-                killed[kill.Victim] = killed.GetValueOrDefault(kill.Victim) + 1;
+                _killed[kill.Victim] = _killed.GetValueOrDefault(kill.Victim) + 1;
             }
 
             CanoeProcesses.RequireWhole(fleet);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            failures++;
+            _failures++;
             outcome = error.Message.ReplaceLineEndings(" ");
             Console.WriteLine($"{outcome}\n{fleet.History}\n{string.Join('\n', CanoeProcesses.Told(fleet, CanoeProcesses.Target).Where(happened => happened.Event != "score"))}");
         }
@@ -75,7 +75,7 @@ public class CanoeCycles
 
     private void Say(FormattableString line)
     {
-        lines.Add(line.ToString(CultureInfo.InvariantCulture));
-        Console.WriteLine(lines[^1]);
+        _lines.Add(line.ToString(CultureInfo.InvariantCulture));
+        Console.WriteLine(_lines[^1]);
     }
 }

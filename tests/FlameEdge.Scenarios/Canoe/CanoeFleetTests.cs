@@ -14,30 +14,30 @@ namespace FlameEdge.Scenarios.Canoe;
 public class CanoeFleetTests
 {
     private const string Name = "canoe-beside";
-    private static readonly string[] Agents = ["gw-0", "gw-1", "gw-2"];
+    private static readonly string[] s_agents = ["gw-0", "gw-1", "gw-2"];
 
     private static string Job => CanoeJobs.OfCorners(
-        Name, "mqtt", string.Join(", ", Agents.Select((agent, site) => $$"""{ "name": "rows-{{site}}", "path": "rows-{{site}}.csv", "label": "label", "agents": "{{agent}}" }""")), """ "batchesPerSecond": 20, """);
+        Name, "mqtt", string.Join(", ", s_agents.Select((agent, site) => $$"""{ "name": "rows-{{site}}", "path": "rows-{{site}}.csv", "label": "label", "agents": "{{agent}}" }""")), """ "batchesPerSecond": 20, """);
 
     [Fact]
     public async Task A_canoe_job_runs_beside_a_federated_one_on_the_same_agents_and_broker()
     {
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = await FleetBench.StartAsync(broker);
-        foreach (var (site, agent) in Agents.Index())
+        foreach (var (site, agent) in s_agents.Index())
         {
             System.IO.Directory.CreateDirectory(fleet.PathOf(agent, "data"));
             await File.WriteAllTextAsync(fleet.PathOf(agent, "data", $"rows-{site}.csv"), Corners.Csv($"rows-{site}", site == 0 ? [0, 1] : [0, 1, 2], after: 100), TestContext.Current.CancellationToken);
         }
 
         fleet.StartController();
-        foreach (var agent in Agents)
+        foreach (var agent in s_agents)
         {
             fleet.StartAgent(agent);
         }
 
-        await fleet.ReadyAsync(Agents);
-        var federated = KillJob.OnFleet(Agents.Length, rounds: 3, lease: TimeSpan.FromSeconds(60), "federated-beside");
+        await fleet.ReadyAsync(s_agents);
+        var federated = KillJob.OnFleet(s_agents.Length, rounds: 3, lease: TimeSpan.FromSeconds(60), "federated-beside");
         await fleet.SubmitAsync(Job);
         await fleet.SubmitAsync(federated.Text);
         await fleet.UntilAsync(federated.Name, JobPhase.Completed);
@@ -55,7 +55,7 @@ public class CanoeFleetTests
     {
         var found = new SpecProblems();
         var plan = Expansion.Expand(JobReader.Read(JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(Job), "job.json", found)!, "/jobs", [], null, found)!); // It has been run above.
-        var access = AccessRules.For(new AccessRequest { Agents = [.. Agents.Select(agent => new AgentId(agent)), new AgentId("server")], Jobs = [plan] });
+        var access = AccessRules.For(new AccessRequest { Agents = [.. s_agents.Select(agent => new AgentId(agent)), new AgentId("server")], Jobs = [plan] });
         var target = access.Users.Single(user => user.User == "gw-0");
 var other = access.Users.Single(user => user.User == "gw-1");
 

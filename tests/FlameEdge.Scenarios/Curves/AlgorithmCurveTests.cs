@@ -12,7 +12,7 @@ public class AlgorithmCurveTests
     private const double Tolerance = 1e-4;
     private const double Rows = 2;
 
-    private static readonly Dictionary<string, string> Names = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_names = new(StringComparer.Ordinal)
     {
         ["eta"] = "rate", ["eta_g"] = "rate", ["beta"] = "momentum", ["beta1"] = "beta1", ["beta2"] = "beta2", ["tau"] = "tau", ["initial_v"] = "initialV", ["mu"] = "mu", ["alpha"] = "alpha",
     };
@@ -77,8 +77,8 @@ public class AlgorithmCurveTests
     private static string Settings(string algorithm)
     {
         using var file = Open();
-        var words = Run(file, algorithm).GetProperty("parameters").EnumerateObject().Where(parameter => Names.ContainsKey(parameter.Name))
-            .Select(parameter => string.Create(CultureInfo.InvariantCulture, $"{Names[parameter.Name]}: {parameter.Value.GetDouble()}"));
+        var words = Run(file, algorithm).GetProperty("parameters").EnumerateObject().Where(parameter => s_names.ContainsKey(parameter.Name))
+            .Select(parameter => string.Create(CultureInfo.InvariantCulture, $"{s_names[parameter.Name]}: {parameter.Value.GetDouble()}"));
         return $"{{ {string.Join(", ", words.Prepend($"kind: {algorithm}"))} }}";
     }
 

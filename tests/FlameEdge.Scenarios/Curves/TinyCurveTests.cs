@@ -8,7 +8,7 @@ namespace FlameEdge.Scenarios.Curves;
 public class TinyCurveTests
 {
     // Printed by tiny_oracle.py, which knows the formula and the protocol and nothing of FlameEdge.
-    private static readonly ReferenceCurve Expected = new(20,
+    private static readonly ReferenceCurve s_expected = new(20,
     [
         new(0.55, 0.929770151, 0.666428839),
         new(0.55, 0.855637218, 1.104220159),
@@ -25,7 +25,7 @@ public class TinyCurveTests
 
         Assert.Equal(3 + 1, result.Workers);
         Assert.All(result.Rounds, round => Assert.Equal(60, round.Samples));
-        Expected.AssertFollowedBy(result);
+        s_expected.AssertFollowedBy(result);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public class TinyCurveTests
         var result = await RunAsync(tree.ToString());
 
         Assert.Equal(3 + 2 + 1, result.Workers);
-        Expected.AssertFollowedBy(result);
+        s_expected.AssertFollowedBy(result);
     }
 
     private static async Task<JobResult> RunAsync(string job)

@@ -19,35 +19,35 @@ internal sealed class FleetBench : IAsyncDisposable
     /// <summary>A bound for whatever must happen at all; a loaded machine is slow, a broken fleet waits for ever.</summary>
     public static readonly TimeSpan Bound = TimeSpan.FromMinutes(3);
 
-    private static readonly string Agent = Path.Combine(AppContext.BaseDirectory, "watched-agent.dll");
-    private static readonly string Tool = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
+    private static readonly string s_agent = Path.Combine(AppContext.BaseDirectory, "watched-agent.dll");
+    private static readonly string s_tool = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
 
-    private readonly TemporaryFolder folder = new();
-    private readonly ConcurrentDictionary<string, RunningProgram> running = new();
-    private readonly ConcurrentDictionary<string, JobStatus> jobs = new();
-    private readonly ConcurrentDictionary<string, AgentState> agents = new();
-    private readonly ConcurrentDictionary<string, int> rounds = new();
-    private readonly StringBuilder history = new();
-    private readonly Lock gate = new();
-    private readonly CancellationTokenSource stopping = new();
-    private readonly FleetIdentities? identities;
-    private readonly string? profile;
-    private readonly MqttSession observer;
-    private readonly Task watching;
-    private readonly Changes changes = new() { Limit = Bound };
+    private readonly TemporaryFolder _folder = new();
+    private readonly ConcurrentDictionary<string, RunningProgram> _running = new();
+    private readonly ConcurrentDictionary<string, JobStatus> _jobs = new();
+    private readonly ConcurrentDictionary<string, AgentState> _agents = new();
+    private readonly ConcurrentDictionary<string, int> _rounds = new();
+    private readonly StringBuilder _history = new();
+    private readonly Lock _gate = new();
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly FleetIdentities? _identities;
+    private readonly string? _profile;
+    private readonly MqttSession _observer;
+    private readonly Task _watching;
+    private readonly Changes _changes = new() { Limit = Bound };
 
     private FleetBench(
         BrokerProcess broker, FleetIdentities? identities, string? profile, MqttSession observer, BrokerCluster? cluster = null)
     {
         Broker = broker;
         Cluster = cluster;
-        this.identities = identities;
-        this.profile = profile;
-        this.observer = observer;
-        Directory.CreateDirectory(folder["locks"]);
-        watching = Task.WhenAll(
-            WatchAsync(BulletinTopic.AnyJob(BulletinKind.State), (notice, json) => Keep(jobs, notice.Job!.Value.Value, FleetJson.Read(json, FleetJson.Default.JobStatus))),
-            WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.State), (notice, json) => Keep(agents, notice.Agent!.Value.Value, FleetJson.Read(json, FleetJson.Default.AgentState))),
+        _identities = identities;
+        _profile = profile;
+        _observer = observer;
+        Directory.CreateDirectory(_folder["locks"]);
+        _watching = Task.WhenAll(
+            WatchAsync(BulletinTopic.AnyJob(BulletinKind.State), (notice, json) => Keep(_jobs, notice.Job!.Value.Value, FleetJson.Read(json, FleetJson.Default.JobStatus))),
+            WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.State), (notice, json) => Keep(_agents, notice.Agent!.Value.Value, FleetJson.Read(json, FleetJson.Default.AgentState))),
             WatchAsync(BulletinTopic.AnyJob(BulletinKind.Event), KeepRound),
             WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Task), (_, _) => { }),
             WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Alive), (_, _) => { }));
@@ -56,25 +56,25 @@ internal sealed class FleetBench : IAsyncDisposable
     public BrokerProcess Broker { get; }
 
     /// <summary>The broker's address.</summary>
-    public string Url => Cluster is null ? UrlOf(Broker, identities) : string.Join(',', AddressesOf(Cluster, identities));
+    public string Url => Cluster is null ? UrlOf(Broker, _identities) : string.Join(',', AddressesOf(Cluster, _identities));
 
     /// <summary>The cluster whose first node <see cref="Broker"/> is; null for a single broker.</summary>
     public BrokerCluster? Cluster { get; }
 
     /// <summary>How long anything is waited for; <see cref="Bound"/> by default.</summary>
-    public TimeSpan Patience { get => changes.Limit; set => changes.Limit = value; }
+    public TimeSpan Patience { get => _changes.Limit; set => _changes.Limit = value; }
 
     /// <summary>Work that was found running twice at once; empty, or the controller broke its promise.</summary>
-    public string[] Twice => File.Exists(folder["locks", "twice"]) ? File.ReadAllLines(folder["locks", "twice"]) : [];
+    public string[] Twice => File.Exists(_folder["locks", "twice"]) ? File.ReadAllLines(_folder["locks", "twice"]) : [];
 
     /// <summary>All that was said by processes and on the broker, in order, for who must find out why.</summary>
     public string History
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return history.ToString();
+                return _history.ToString();
             }
         }
     }
@@ -116,63 +116,63 @@ internal sealed class FleetBench : IAsyncDisposable
     }
 
     /// <summary>A file or folder of one process.</summary>
-    public string PathOf(params string[] parts) => folder[parts];
+    public string PathOf(params string[] parts) => _folder[parts];
 
     /// <summary>Starts an agent, or starts it again with what it has on disk.</summary>
     public void StartAgent(string name) => StartAgent(name, Url);
 
     /// <summary>The same for an agent that reaches the broker at an address of its own.</summary>
-    public void StartAgent(string name, string url, params string[] more) => StartProgram(name, Agent, url, more);
+    public void StartAgent(string name, string url, params string[] more) => StartProgram(name, s_agent, url, more);
 
     /// <summary>The same for another version of the agent.</summary>
     public void StartProgram(string name, string program, string url, params string[] more)
     {
-        Directory.CreateDirectory(folder[name, "data"]);
-        string[] adapted = profile is null ? [] : ["--set", $"broker.profile={profile}"];
-        string[] serve = ["serve", "--name", name, "--broker", url, "--state", folder[name, "state"], "--data", folder[name, "data"]];
-        Start(name, program, [.. serve, .. adapted, .. identities?.AgentArguments(name) ?? [], .. more]);
+        Directory.CreateDirectory(_folder[name, "data"]);
+        string[] adapted = _profile is null ? [] : ["--set", $"broker.profile={_profile}"];
+        string[] serve = ["serve", "--name", name, "--broker", url, "--state", _folder[name, "state"], "--data", _folder[name, "data"]];
+        Start(name, program, [.. serve, .. adapted, .. _identities?.AgentArguments(name) ?? [], .. more]);
     }
 
     /// <summary>Starts an agent with a configuration; <paramref name="program"/> is another version of the agent.</summary>
     public void StartAgentWith(string name, string configuration, string? program = null)
     {
-        Directory.CreateDirectory(folder[name]);
-        File.WriteAllText(folder[name, "agent.json"], configuration);
-        string[] places = ["--state", folder[name, "state"], "--config", folder[name, "agent.json"]];
-        Start(name, program ?? Agent, ["serve", "--name", name, "--broker", Url, .. places]);
+        Directory.CreateDirectory(_folder[name]);
+        File.WriteAllText(_folder[name, "agent.json"], configuration);
+        string[] places = ["--state", _folder[name, "state"], "--config", _folder[name, "agent.json"]];
+        Start(name, program ?? s_agent, ["serve", "--name", name, "--broker", Url, .. places]);
     }
 
     /// <summary>Starts a controller, or starts it again.</summary>
     public void StartController(string name = "controller", params string[] more)
     {
-        string[] command = ["controller", "--name", name, "--broker", Url, "--state", folder[name, "state"]];
-        Start(name, Tool, [.. command, .. Adapted, .. identities?.ToolArguments(name) ?? [], .. more]);
+        string[] command = ["controller", "--name", name, "--broker", Url, "--state", _folder[name, "state"]];
+        Start(name, s_tool, [.. command, .. Adapted, .. _identities?.ToolArguments(name) ?? [], .. more]);
     }
 
     /// <summary>True while a process runs.</summary>
-    public bool IsRunning(string name) => running.TryGetValue(name, out var process) && !process.HasEnded;
+    public bool IsRunning(string name) => _running.TryGetValue(name, out var process) && !process.HasEnded;
 
     /// <summary>Waits for a process to end by itself; its exit code.</summary>
     public async Task<int> ExitAsync(string name)
     {
-        await UntilAsync(() => running[name].HasEnded, $"{name} to end");
-        return running[name].ExitCode;
+        await UntilAsync(() => _running[name].HasEnded, $"{name} to end");
+        return _running[name].ExitCode;
     }
 
     /// <summary>Kills a process as a power cut would.</summary>
     public async Task KillAsync(string name)
     {
         Note(name, "-- killed");
-        await running[name].KillAsync();
+        await _running[name].KillAsync();
     }
 
     /// <summary>Throws away all that a dead process had on disk.</summary>
-    public void Wipe(string name) => Directory.Delete(folder[name], recursive: true);
+    public void Wipe(string name) => Directory.Delete(_folder[name], recursive: true);
 
     /// <summary>Any command of the tool against this broker; its exit code and what it wrote.</summary>
     public async Task<(int Code, string Output, string Error)> CallAsync(params string[] arguments)
     {
-        var (code, output, error) = await Command.CallAsync([.. arguments, "--broker", Url, .. Adapted, .. identities is null ? [] : new[] { "--name", "operator" }, .. identities?.ToolArguments("operator") ?? []]);
+        var (code, output, error) = await Command.CallAsync([.. arguments, "--broker", Url, .. Adapted, .. _identities is null ? [] : new[] { "--name", "operator" }, .. _identities?.ToolArguments("operator") ?? []]);
         Note("operator", $"{string.Join(' ', arguments)} -> {code} {error.Trim()}");
         return (code, output, error);
     }
@@ -180,9 +180,9 @@ internal sealed class FleetBench : IAsyncDisposable
     /// <summary>Submits a job with the tool and demands that it was taken.</summary>
     public async Task SubmitAsync(string text)
     {
-        var file = folder[$"job-{Guid.NewGuid():n}.json"];
+        var file = _folder[$"job-{Guid.NewGuid():n}.json"];
         await File.WriteAllTextAsync(file, text);
-        rounds.Clear();
+        _rounds.Clear();
         var (code, _, error) = await CallAsync("job", "submit", file, "--timeout", $"{Math.Min(60, Patience.TotalSeconds)}");
         Assert.True(code == ExitCode.Ok, $"submit ended with {code}: {error}\n{History}");
     }
@@ -191,20 +191,20 @@ internal sealed class FleetBench : IAsyncDisposable
     public async Task<JobStatus> UntilAsync(string job, params JobPhase[] wanted)
     {
         await UntilAsync(
-            () => jobs.TryGetValue(job, out var status) && (wanted.Contains(status.State) || status.State is JobPhase.Failed or JobPhase.Refused or JobPhase.Completed or JobPhase.Stopped),
+            () => _jobs.TryGetValue(job, out var status) && (wanted.Contains(status.State) || status.State is JobPhase.Failed or JobPhase.Refused or JobPhase.Completed or JobPhase.Stopped),
             $"{job} to be {string.Join(" or ", wanted)}");
-        var found = jobs[job];
+        var found = _jobs[job];
         Assert.True(wanted.Contains(found.State), $"{job} is {found.State} ({found.Reason}), not {string.Join(" or ", wanted)}\n{History}");
         return found;
     }
 
     /// <summary>Waits until a controller says that the job has committed a round.</summary>
     public Task RoundAsync(string job, int round) =>
-        UntilAsync(() => jobs.TryGetValue(job, out var status) && (status.Round >= round || IsOver(status)), $"round {round} of {job}");
+        UntilAsync(() => _jobs.TryGetValue(job, out var status) && (status.Round >= round || IsOver(status)), $"round {round} of {job}");
 
     /// <summary>Waits until agents have said that they are ready or at work.</summary>
     public Task ReadyAsync(params string[] names) => UntilAsync(
-        () => names.All(name => agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy),
+        () => names.All(name => _agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy),
             $"{string.Join(", ", names)} to be ready");
 
     /// <summary>Waits until a program has written a text, after the first characters of <see cref="History"/>.</summary>
@@ -213,42 +213,42 @@ internal sealed class FleetBench : IAsyncDisposable
 
     /// <summary>Waits for whatever can be read off the last states.</summary>
     public Task UntilAsync(Func<IReadOnlyDictionary<string, JobStatus>, IReadOnlyDictionary<string, AgentState>, bool> isMet, string what) =>
-        UntilAsync(() => isMet(jobs, agents), what);
+        UntilAsync(() => isMet(_jobs, _agents), what);
 
     /// <summary>What a controller last reported of a job; null for nothing.</summary>
-    public JobStatus? StatusOf(string job) => jobs.GetValueOrDefault(job);
+    public JobStatus? StatusOf(string job) => _jobs.GetValueOrDefault(job);
 
     /// <summary>The last round that a job's aggregator has reported since the job was submitted; 0 for none.</summary>
-    public int RoundOf(string job) => rounds.GetValueOrDefault(job);
+    public int RoundOf(string job) => _rounds.GetValueOrDefault(job);
 
     /// <summary>True where the job is over.</summary>
-    public bool IsOver(string job) => jobs.TryGetValue(job, out var status) && IsOver(status);
+    public bool IsOver(string job) => _jobs.TryGetValue(job, out var status) && IsOver(status);
 
     /// <summary>The record of the run, as the agent with the top aggregator wrote it; the newest where the aggregator moved at the end.</summary>
     public JobResult ResultOf(string job)
     {
-        var files = Directory.EnumerateFiles(folder["."], "result.json", SearchOption.AllDirectories).Where(path => path.Contains(job, StringComparison.Ordinal)).OrderBy(File.GetLastWriteTimeUtc).ToList();
+        var files = Directory.EnumerateFiles(_folder["."], "result.json", SearchOption.AllDirectories).Where(path => path.Contains(job, StringComparison.Ordinal)).OrderBy(File.GetLastWriteTimeUtc).ToList();
         Assert.True(files.Count > 0, $"nobody has written a result of {job}\n{History}");
         return JobResult.Read(files[^1]);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await watching.ContinueWith(static _ => { }, TaskScheduler.Default);
-        foreach (var process in running.Values)
+        await _stopping.CancelAsync();
+        await _watching.ContinueWith(static _ => { }, TaskScheduler.Default);
+        foreach (var process in _running.Values)
         {
             await process.DisposeAsync();
         }
 
-        await observer.DisposeAsync();
-        folder.Dispose();
-        stopping.Dispose();
+        await _observer.DisposeAsync();
+        _folder.Dispose();
+        _stopping.Dispose();
     }
 
     private string[] Adapted =>
     [
-        .. profile is null ? [] : new[] { "--broker-profile", profile },
+        .. _profile is null ? [] : new[] { "--broker-profile", _profile },
         .. Cluster is { Ports.Count: 1 } ? ["--cluster"] : Array.Empty<string>(),
     ];
 
@@ -263,10 +263,10 @@ internal sealed class FleetBench : IAsyncDisposable
     private void Start(string name, string program, IEnumerable<string> arguments)
     {
         Note(name, "-- starts");
-        running[name] = RunningProgram.Start(program, arguments, environment =>
+        _running[name] = RunningProgram.Start(program, arguments, environment =>
         {
             RunningProgram.CompileQuickly(environment);
-            environment["WATCHED_LOCKS"] = folder["locks"];
+            environment["WATCHED_LOCKS"] = _folder["locks"];
         }, line => Note(name, line));
     }
 
@@ -283,28 +283,28 @@ internal sealed class FleetBench : IAsyncDisposable
     {
         if (FleetJson.Read(json, FleetJson.Default.JsonObject) is { } news && $"{news["event"]}" == "verdicts")
         {
-            rounds[$"{topic.Job}"] = (int?)news["round"] ?? 0;
+            _rounds[$"{topic.Job}"] = (int?)news["round"] ?? 0;
         }
     }
 
     private async Task WatchAsync(BulletinTopic topic, Action<BulletinTopic, byte[]> take)
     {
-        await foreach (var notice in observer.Bulletin.WatchAsync(topic, stopping.Token))
+        await foreach (var notice in _observer.Bulletin.WatchAsync(topic, _stopping.Token))
         {
             var json = notice.Json.ToArray();
             take(notice.Topic, json);
             Note($"{notice.Topic.Job?.Value}/{notice.Topic.Agent?.Value}/{notice.Topic.Kind}", Encoding.UTF8.GetString(json));
-            changes.Report();
+            _changes.Report();
         }
     }
 
-    private Task UntilAsync(Func<bool> isMet, string what) => changes.UntilAsync(isMet, () => History, what);
+    private Task UntilAsync(Func<bool> isMet, string what) => _changes.UntilAsync(isMet, () => History, what);
 
     private void Note(string who, string line)
     {
-        lock (gate)
+        lock (_gate)
         {
-            history.Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff")).Append(' ').Append(who).Append(": ").AppendLine(line);
+            _history.Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff")).Append(' ').Append(who).Append(": ").AppendLine(line);
         }
     }
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.Scenarios.Fleet;
 /// <summary>An authority and everybody's certificates, made with the commands a user has.</summary>
 internal sealed class FleetIdentities : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     /// <summary>An authority with a certificate for the broker and for each of these names.</summary>
     public static async Task<FleetIdentities> MakeAsync(params IEnumerable<string> names)
@@ -22,7 +22,7 @@ internal sealed class FleetIdentities : IDisposable
         return identities;
     }
 
-    public TlsFiles FilesOf(string name) => new(folder["identity", "ca.pem"], folder["identity", "issued", $"{name}.pem"], folder["identity", "issued", $"{name}.key"]);
+    public TlsFiles FilesOf(string name) => new(_folder["identity", "ca.pem"], _folder["identity", "issued", $"{name}.pem"], _folder["identity", "issued", $"{name}.key"]);
 
     /// <summary>What makes an agent show its certificate.</summary>
     public string[] AgentArguments(string name) =>
@@ -32,11 +32,11 @@ internal sealed class FleetIdentities : IDisposable
     public string[] ToolArguments(string name) =>
         ["--ca-file", FilesOf(name).Authority, "--cert-file", FilesOf(name).Certificate, "--key-file", FilesOf(name).Key];
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     private async Task CallAsync(params string[] arguments)
     {
-        var (code, _, error) = await Command.CallAsync(["identity", .. arguments, "--folder", folder["identity"]]);
+        var (code, _, error) = await Command.CallAsync(["identity", .. arguments, "--folder", _folder["identity"]]);
         Assert.True(code == ExitCode.Ok, $"identity {string.Join(' ', arguments)} ended with {code}: {error}");
     }
 }

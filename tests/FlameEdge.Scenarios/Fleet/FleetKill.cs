@@ -14,7 +14,7 @@ internal static class FleetKill
     public static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
 
     private const int Trainers = 3;
-    private static readonly string[] Agents = ["gw-0", "gw-1", "gw-2", "gw-spare"];
+    private static readonly string[] s_agents = ["gw-0", "gw-1", "gw-2", "gw-spare"];
 
     /// <summary>Runs the job while <paramref name="kill"/> does its worst, and demands the undisturbed bits, every update counted once and no work ever twice at once.</summary>
     public static async Task RunAsync(int rounds, Func<FleetBench, string, Task> kill)
@@ -24,12 +24,12 @@ internal static class FleetKill
         await using var broker = await Mosquitto.StartAsync(isPersistent: true);
         await using var fleet = await FleetBench.StartAsync(broker);
         fleet.StartController();
-        foreach (var agent in Agents)
+        foreach (var agent in s_agents)
         {
             fleet.StartAgent(agent);
         }
 
-        await fleet.ReadyAsync(Agents);
+        await fleet.ReadyAsync(s_agents);
         await fleet.SubmitAsync(job.Text);
         await fleet.UntilAsync(job.Name, JobPhase.Running);
 
@@ -47,7 +47,7 @@ internal static class FleetKill
         while (done < kills && !fleet.IsOver(job))
         {
             await Moment(random, 1500);
-            var victims = Agents.OrderBy(_ => random.Next()).Take(random.Next(1, 3)).ToList();
+            var victims = s_agents.OrderBy(_ => random.Next()).Take(random.Next(1, 3)).ToList();
             foreach (var victim in victims)
             {
                 await fleet.KillAsync(victim);
@@ -98,7 +98,7 @@ internal static class FleetKill
         for (; done < kills && !fleet.IsOver(job); done++)
         {
             await Moment(random, 2500);
-            var victim = Agents[random.Next(Agents.Length)];
+            var victim = s_agents[random.Next(s_agents.Length)];
             await Task.WhenAll(fleet.KillAsync(victim), fleet.Broker.KillAsync());
             await Moment(random, 2000);
             await fleet.Broker.StartAgainAsync(keepsData: done % 2 == 1);

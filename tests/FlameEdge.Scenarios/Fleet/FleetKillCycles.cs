@@ -12,8 +12,8 @@ public class FleetKillCycles
 {
     private const int KillsPerRun = 4;
     private const int Rounds = 30;
-    private readonly KillTable table = new();
-    private readonly List<TimeSpan> moves = [];
+    private readonly KillTable _table = new();
+    private readonly List<TimeSpan> _moves = [];
 
     [Fact(Explicit = true)]
     public async Task Every_job_ends_with_the_undisturbed_bits_whoever_dies()
@@ -27,13 +27,13 @@ public class FleetKillCycles
         await AtLeastAsync(wanted, "agent and broker, every other time empty", () => RunAsync("agent and broker, every other time empty", seed++, FleetKill.AgentAndBrokerAsync));
         await AtLeastAsync(wanted, "aggregator's agent, its folder deleted", () => RunAsync("aggregator's agent, its folder deleted", seed++, async (fleet, job, random, _) =>
         {
-            moves.Add(await FleetKill.MoveAsync(fleet, job, random));
+            _moves.Add(await FleetKill.MoveAsync(fleet, job, random));
             return 1;
         }));
 
         // A job that kept to the lease and lost more than ten seconds over it is a failure too.
-        var slowest = moves.Count == 0 ? TimeSpan.Zero : moves.Max();
-        var report = string.Create(CultureInfo.InvariantCulture, $"{table}\n\nAn aggregator whose agent was gone ran elsewhere after {Seconds(moves.DefaultIfEmpty().Min())} to {Seconds(slowest)} s (lease {Seconds(FleetKill.Lease)} s; at most the lease and 10 s are allowed). ")
+        var slowest = _moves.Count == 0 ? TimeSpan.Zero : _moves.Max();
+        var report = string.Create(CultureInfo.InvariantCulture, $"{_table}\n\nAn aggregator whose agent was gone ran elsewhere after {Seconds(_moves.DefaultIfEmpty().Min())} to {Seconds(slowest)} s (lease {Seconds(FleetKill.Lease)} s; at most the lease and 10 s are allowed). ")
             + string.Create(CultureInfo.InvariantCulture, $"{Stopwatch.GetElapsedTime(start).TotalMinutes:0} minutes on {Environment.ProcessorCount} cores.");
         Console.WriteLine(report);
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_KILL_REPORT") is { Length: > 0 } path)
@@ -41,7 +41,7 @@ public class FleetKillCycles
             await File.WriteAllTextAsync(path, report + "\n");
         }
 
-        Assert.Equal(0, table.Failures);
+        Assert.Equal(0, _table.Failures);
         Assert.True(slowest <= FleetKill.Lease + TimeSpan.FromSeconds(10), report);
     }
 
@@ -71,8 +71,8 @@ public class FleetKillCycles
         }
 
         // A run that failed before its first kill has failed all the same.
-        table.Add($"{what}, seed {seed}", [.. Enumerable.Repeat((what, "random"), Math.Max(done, failure is null ? 0 : 1))], failure is null);
-        Console.WriteLine($"{what}, seed {seed}: {done} kills, {(failure is null ? "bit-identical, nothing ran twice at once" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {table.Cycles} kills, {table.Failures} failures");
+        _table.Add($"{what}, seed {seed}", [.. Enumerable.Repeat((what, "random"), Math.Max(done, failure is null ? 0 : 1))], failure is null);
+        Console.WriteLine($"{what}, seed {seed}: {done} kills, {(failure is null ? "bit-identical, nothing ran twice at once" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} kills, {_table.Failures} failures");
         return Math.Max(done, failure is null ? 0 : 1);
     }
 

@@ -12,28 +12,28 @@ public class OfflineAgentTests
 {
     private const string Offline = "gw-1";
     private const int ExpirySeconds = 2;
-    private static readonly string[] Agents = ["gw-0", Offline, "gw-2"];
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(40);
+    private static readonly string[] s_agents = ["gw-0", Offline, "gw-2"];
+    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(40);
 
     [Fact]
     public async Task An_agent_that_comes_back_after_its_session_has_expired_delivers_what_it_owes()
     {
         // The lease outlasts the absence: its worker goes on and has an update to deliver when the line is back.
-        var job = KillJob.OnFleet(Agents.Length, rounds: 8, lease: TimeSpan.FromSeconds(60), "fleet-offline");
+        var job = KillJob.OnFleet(s_agents.Length, rounds: 8, lease: TimeSpan.FromSeconds(60), "fleet-offline");
         var expected = await Undisturbed.Of(job);
         using var folder = new TemporaryFolder();
         await using var broker = await Mosquitto.StartAsync(new MosquittoSetup { More = [$"log_dest file {folder["broker.log"]}", "log_type notice"] });
         await using var line = new TcpProxy(() => broker.Port);
         await using var fleet = await FleetBench.StartAsync(broker);
-        fleet.Patience = Bound;
+        fleet.Patience = s_bound;
         fleet.StartController();
-        foreach (var agent in Agents.Except([Offline]))
+        foreach (var agent in s_agents.Except([Offline]))
         {
             fleet.StartAgent(agent);
         }
 
         fleet.StartAgent(Offline, $"mqtt://127.0.0.1:{line.Port}", "--set", "broker.keepAliveSeconds=1", "--set", string.Create(CultureInfo.InvariantCulture, $"broker.sessionExpirySeconds={ExpirySeconds}"));
-        await fleet.ReadyAsync(Agents);
+        await fleet.ReadyAsync(s_agents);
         await fleet.SubmitAsync(job.Text);
         await fleet.RoundAsync(job.Name, 1);
 

@@ -9,8 +9,8 @@ namespace FlameEdge.Scenarios.Fleet;
 [Trait("group", "all")]
 public sealed class OtherBrokerTests : IDisposable
 {
-    private static readonly string[] Agents = ["gw-0", "gw-1", "gw-2"];
-    private readonly TemporaryFolder folder = new();
+    private static readonly string[] s_agents = ["gw-0", "gw-1", "gw-2"];
+    private readonly TemporaryFolder _folder = new();
 
     [Fact]
     public async Task NATS_carries_a_fleet()
@@ -18,8 +18,8 @@ public sealed class OtherBrokerTests : IDisposable
         using var identities = await IdentitiesAsync();
         await using var broker = await NatsServer.StartAsync(identities.FilesOf("broker"));
         var job = await JobAsync("nats");
-        await CallAsync("nats", "--out", folder["acl.conf"]);
-        await broker.ReloadAsync(await File.ReadAllTextAsync(folder["acl.conf"]));
+        await CallAsync("nats", "--out", _folder["acl.conf"]);
+        await broker.ReloadAsync(await File.ReadAllTextAsync(_folder["acl.conf"]));
         await RunAsync(broker, "nats", identities, job);
     }
 
@@ -29,26 +29,26 @@ public sealed class OtherBrokerTests : IDisposable
         using var identities = await IdentitiesAsync();
         await using var broker = await RabbitMq.StartAsync(identities.FilesOf("broker"));
         var job = await JobAsync("rabbitmq");
-        await File.WriteAllTextAsync(folder["password"], "guest\n");
-        await CallAsync("rabbitmq", "--apply", "guest", "--management", $"http://127.0.0.1:{broker.ManagementPort}", "--password-file", folder["password"]);
+        await File.WriteAllTextAsync(_folder["password"], "guest\n");
+        await CallAsync("rabbitmq", "--apply", "guest", "--management", $"http://127.0.0.1:{broker.ManagementPort}", "--password-file", _folder["password"]);
         await RunAsync(broker, "rabbitmq", identities, job);
     }
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
-    private static Task<FleetIdentities> IdentitiesAsync() => FleetIdentities.MakeAsync([.. Agents, "controller", "operator", "observer"]);
+    private static Task<FleetIdentities> IdentitiesAsync() => FleetIdentities.MakeAsync([.. s_agents, "controller", "operator", "observer"]);
 
     private async Task<KillJob> JobAsync(string kind)
     {
-        var job = KillJob.OnFleet(Agents.Length, rounds: 4, FleetKill.Lease, $"fleet-{kind}");
-        await File.WriteAllTextAsync(folder["job.json"], job.Text);
+        var job = KillJob.OnFleet(s_agents.Length, rounds: 4, FleetKill.Lease, $"fleet-{kind}");
+        await File.WriteAllTextAsync(_folder["job.json"], job.Text);
         return job;
     }
 
     private async Task CallAsync(string product, params string[] more)
     {
         var (code, _, error) = await Command.CallAsync(
-            ["topology", "acl", folder["job.json"], "--agents", string.Join(',', Agents), "--controllers", "controller", "--operators", "operator,observer", "--broker-type", product, .. more]);
+            ["topology", "acl", _folder["job.json"], "--agents", string.Join(',', s_agents), "--controllers", "controller", "--operators", "operator,observer", "--broker-type", product, .. more]);
         Assert.True(code == ExitCode.Ok, error);
     }
 
@@ -58,19 +58,19 @@ public sealed class OtherBrokerTests : IDisposable
         var expected = await Undisturbed.Of(job);
         await using var fleet = await FleetBench.StartAsync(broker, identities, profile: Path.Combine(SharedData.RepositoryRoot, "brokers", kind, "profile.json"));
         fleet.Patience = TimeSpan.FromSeconds(40);
-        foreach (var agent in Agents)
+        foreach (var agent in s_agents)
         {
             fleet.StartAgent(agent);
         }
 
-        await fleet.ReadyAsync(Agents);
+        await fleet.ReadyAsync(s_agents);
         fleet.StartController();
         await fleet.SubmitAsync(job.Text);
         await fleet.RoundAsync(job.Name, 1);
         await fleet.KillAsync("controller");
         fleet.StartController();
 
-        await RequireSeenAsync(fleet, "fleet", Agents);
+        await RequireSeenAsync(fleet, "fleet", s_agents);
         await RequireSeenAsync(fleet, "job", job.Name);
         await fleet.UntilAsync(job.Name, JobPhase.Completed);
         Undisturbed.RequireSame(expected, fleet.ResultOf(job.Name), fleet.History);

@@ -15,20 +15,20 @@ internal sealed record HeardMessage(TimeSpan At, string Topic, string Text, bool
 /// <summary>A plain MQTT client that knows nothing of FlameEdge: it looks on, posts, or attacks. What a broker answers it is not believed, only what arrives.</summary>
 internal sealed class PlainClient : IAsyncDisposable
 {
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(20);
-    private readonly IMqttClient client = new MqttClientFactory().CreateMqttClient();
-    private readonly ConcurrentQueue<HeardMessage> heard = [];
-    private readonly long start = TimeProvider.System.GetTimestamp();
+    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(20);
+    private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
+    private readonly ConcurrentQueue<HeardMessage> _heard = [];
+    private readonly long _start = TimeProvider.System.GetTimestamp();
 
-    private PlainClient() => client.ApplicationMessageReceivedAsync += arrived =>
+    private PlainClient() => _client.ApplicationMessageReceivedAsync += arrived =>
     {
         var message = arrived.ApplicationMessage;
-        heard.Enqueue(new(TimeProvider.System.GetElapsedTime(start), message.Topic, message.ConvertPayloadToString() ?? string.Empty, message.Retain));
+        _heard.Enqueue(new(TimeProvider.System.GetElapsedTime(_start), message.Topic, message.ConvertPayloadToString() ?? string.Empty, message.Retain));
         return Task.CompletedTask;
     };
 
     /// <summary>What it was sent, in order.</summary>
-    public IReadOnlyCollection<HeardMessage> Heard => heard;
+    public IReadOnlyCollection<HeardMessage> Heard => _heard;
 
     /// <summary>Connects, where the broker lets it.</summary>
     /// <param name="port">The broker's.</param>
@@ -52,24 +52,24 @@ internal sealed class PlainClient : IAsyncDisposable
             options.WithTlsOptions(tls => tls.UseTls().WithCertificateValidationHandler(static _ => true).WithClientCertificates(certificate is null ? [] : [certificate]));
         }
 
-        await TryAsync(() => plain.client.ConnectAsync(options.Build()));
+        await TryAsync(() => plain._client.ConnectAsync(options.Build()));
         return plain;
     }
 
-    public Task SubscribeAsync(string filter) => TryAsync(() => client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce));
+    public Task SubscribeAsync(string filter) => TryAsync(() => _client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce));
 
-    public Task PublishAsync(string topic, string text, bool retain = false) => TryAsync(() => client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
+    public Task PublishAsync(string topic, string text, bool retain = false) => TryAsync(() => _client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
 
     /// <summary>Waits for a message; fails where it does not come.</summary>
     public async Task<HeardMessage> UntilAsync(Func<HeardMessage, bool> isIt, string what)
     {
-        await Eventually.HoldsAsync(() => heard.Any(isIt), () => string.Join('\n', heard.TakeLast(20)), what);
-        return heard.First(isIt);
+        await Eventually.HoldsAsync(() => _heard.Any(isIt), () => string.Join('\n', _heard.TakeLast(20)), what);
+        return _heard.First(isIt);
     }
 
     public ValueTask DisposeAsync()
     {
-        client.Dispose();
+        _client.Dispose();
         return ValueTask.CompletedTask;
     }
 
@@ -78,7 +78,7 @@ internal sealed class PlainClient : IAsyncDisposable
     {
         try
         {
-            await attempt().WaitAsync(Bound);
+            await attempt().WaitAsync(s_bound);
         }
         catch (Exception exception) when (exception is MqttCommunicationException or MqttClientDisconnectedException or MqttClientNotConnectedException or IOException or AuthenticationException or OperationCanceledException or TimeoutException)
         {

@@ -38,24 +38,24 @@ public sealed class SecuredFleet : IAsyncLifetime
 
     private const string FreshConfig = """{"datasets":[{"name":"line-4","format":"vibration","generator":{"sites":5,"site":4,"windows":60},"standardize":"local"}]}""";
 
-    private static readonly string[] Agents = ["gw-0", "gw-1", "gw-2", "gw-3", Fresh];
-    private FleetIdentities? identities;
-    private TemporaryFolder? folder;
-    private Mosquitto? broker;
-    private FleetBench? bench;
-    private PlainClient? observer;
+    private static readonly string[] s_agents = ["gw-0", "gw-1", "gw-2", "gw-3", Fresh];
+    private FleetIdentities? _identities;
+    private TemporaryFolder? _folder;
+    private Mosquitto? _broker;
+    private FleetBench? _bench;
+    private PlainClient? _observer;
 
     /// <summary>What <c>job watch</c> wrote, and its exit code.</summary>
     internal (int Code, string Output) Watched { get; private set; }
 
-    internal FleetIdentities Identities => identities!; // Set before any test.
+    internal FleetIdentities Identities => _identities!; // Set before any test.
 
-    internal FleetBench Bench => bench!; // As above.
+    internal FleetBench Bench => _bench!; // As above.
 
-    internal Mosquitto Broker => broker!; // As above.
+    internal Mosquitto Broker => _broker!; // As above.
 
     /// <summary>A plain client that may read and write everything, and has heard everything from the broker's start on.</summary>
-    internal PlainClient Observer => observer!; // As above.
+    internal PlainClient Observer => _observer!; // As above.
 
     public async ValueTask InitializeAsync()
     {
@@ -65,38 +65,38 @@ public sealed class SecuredFleet : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        await (observer?.DisposeAsync() ?? ValueTask.CompletedTask);
-        await (bench?.DisposeAsync() ?? ValueTask.CompletedTask);
-        await (broker?.DisposeAsync() ?? ValueTask.CompletedTask);
-        identities?.Dispose();
-        folder?.Dispose();
+        await (_observer?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (_bench?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (_broker?.DisposeAsync() ?? ValueTask.CompletedTask);
+        _identities?.Dispose();
+        _folder?.Dispose();
     }
 
     private async Task BringUpAsync()
     {
-        identities = await FleetIdentities.MakeAsync([.. Agents, "gw-9", "controller", "operator", "observer"]);
-        folder = new TemporaryFolder();
-        var job = folder["plant.json"];
+        _identities = await FleetIdentities.MakeAsync([.. s_agents, "gw-9", "controller", "operator", "observer"]);
+        _folder = new TemporaryFolder();
+        var job = _folder["plant.json"];
         await File.WriteAllTextAsync(job, Text);
         var (code, _, error) = await Command.CallAsync(
-            "topology", "acl", job, "--agents", string.Join(',', [.. Agents, "gw-9"]), "--controllers", "controller", "--operators", "operator", "--broker-type", "mosquitto", "--out", folder["acl"]);
+            "topology", "acl", job, "--agents", string.Join(',', [.. s_agents, "gw-9"]), "--controllers", "controller", "--operators", "operator", "--broker-type", "mosquitto", "--out", _folder["acl"]);
         Assert.True(code == ExitCode.Ok, error);
-        await File.AppendAllTextAsync(folder["acl"], "\nuser observer\ntopic readwrite #\ntopic read $SYS/#\n");
-        broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = identities.FilesOf("broker"), AsksForCertificates = true, AclFile = folder["acl"] });
-        observer = await PlainClient.ConnectAsync(broker.Port, "plain-observer", identities.FilesOf("observer"));
-        await observer.SubscribeAsync("#");
-        bench = await FleetBench.StartAsync(broker, identities);
+        await File.AppendAllTextAsync(_folder["acl"], "\nuser observer\ntopic readwrite #\ntopic read $SYS/#\n");
+        _broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = _identities.FilesOf("broker"), AsksForCertificates = true, AclFile = _folder["acl"] });
+        _observer = await PlainClient.ConnectAsync(_broker.Port, "plain-observer", _identities.FilesOf("observer"));
+        await _observer.SubscribeAsync("#");
+        _bench = await FleetBench.StartAsync(_broker, _identities);
     }
 
     private async Task RunJobAsync()
     {
         Bench.StartController();
-        foreach (var agent in Agents)
+        foreach (var agent in s_agents)
         {
             Bench.StartAgent(agent);
         }
 
-        await Bench.ReadyAsync(Agents);
+        await Bench.ReadyAsync(s_agents);
 
         // Nothing but MQTT: as mosquitto_pub -r would.
         await Observer.PublishAsync($"flameedge/fleet/{Fresh}/config", FreshConfig, retain: true);

@@ -9,7 +9,7 @@ namespace FlameEdge.Scenarios.Fleet;
 [Trait("group", "all")]
 public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
 {
-    private int clients;
+    private int _clients;
 
     [Fact]
     public void Five_agents_one_of_them_configured_from_afar_finish_a_job()
@@ -167,7 +167,7 @@ var stranger = foreign.FilesOf("gw-0");
     }
 
     // A connection for each: mosquitto ends one that was refused, and a further attempt on it would prove nothing. Beside the agent's own, whose name stays free.
-    private async Task<PlainClient> ConnectAsync(string agent) => await PlainClient.ConnectAsync(fleet.Broker.Port, $"{agent}-thief-{++clients}", fleet.Identities.FilesOf(agent));
+    private async Task<PlainClient> ConnectAsync(string agent) => await PlainClient.ConnectAsync(fleet.Broker.Port, $"{agent}-thief-{++_clients}", fleet.Identities.FilesOf(agent));
 
     private async Task AttemptAsync(string agent, string topic, bool retain)
     {

@@ -8,7 +8,7 @@ namespace FlameEdge.Scenarios.Kill;
 [Trait("group", "all")]
 public sealed class AgreementKillTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     public static TheoryData<string, string[]> Kills => new()
     {
@@ -17,7 +17,7 @@ public sealed class AgreementKillTests : IDisposable
         { "hybrid", ["trainer_1 data-asked data-answered", "trainer_0 data-asked data-answered data-kept", "aggregator_0 data-gathered data-kept"] },
     };
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [MemberData(nameof(Kills))]
@@ -28,7 +28,7 @@ public sealed class AgreementKillTests : IDisposable
             "tree" => KillJob.Tree(rounds: 2),
             "ring" => KillJob.Ring("kill-agreeing-ring", rounds: 2),
             _ => KillJob.Hybrid("kill-agreeing-hybrid", rounds: 2),
-        }).FromFiles(folder.Path);
+        }).FromFiles(_folder.Path);
         var expected = await Undisturbed.Of(job);
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(job, broker.Port);

@@ -11,33 +11,33 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     /// <summary>A bound for whatever must happen at all; a loaded machine is slow, a broken fleet waits for ever.</summary>
     public static readonly TimeSpan Bound = TimeSpan.FromMinutes(5);
 
-    private readonly TemporaryFolder folder = new();
-    private readonly ConcurrentDictionary<string, RunningProgram> running = new();
-    private readonly StringBuilder history = new();
-    private readonly Lock gate = new();
-    private readonly string broker;
-    private readonly Changes changes = new() { Limit = Bound };
-    private int round;
+    private readonly TemporaryFolder _folder = new();
+    private readonly ConcurrentDictionary<string, RunningProgram> _running = new();
+    private readonly StringBuilder _history = new();
+    private readonly Lock _gate = new();
+    private readonly string _broker;
+    private readonly Changes _changes = new() { Limit = Bound };
+    private int _round;
 
     public FleetOfProcesses(KillJob job, int brokerPort)
     {
         Job = job;
-        broker = $"mqtt://127.0.0.1:{brokerPort}";
+        _broker = $"mqtt://127.0.0.1:{brokerPort}";
         File.WriteAllText(JobFile, job.Text);
     }
 
     public KillJob Job { get; }
 
-    public string JobFile => folder["job.json"];
+    public string JobFile => _folder["job.json"];
 
     /// <summary>The last round the aggregator said to be over.</summary>
     public int Round
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return round;
+                return _round;
             }
         }
     }
@@ -53,15 +53,15 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return history.ToString();
+                return _history.ToString();
             }
         }
     }
 
     /// <summary>A file below a worker's folder.</summary>
-    public string PathOf(string worker, params string[] parts) => folder[["out", worker, .. parts]];
+    public string PathOf(string worker, params string[] parts) => _folder[["out", worker, .. parts]];
 
     /// <summary>Starts every worker.</summary>
     public void StartAll()
@@ -76,22 +76,22 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     public void Start(string worker, string? crashAt = null, bool isResume = true)
     {
         Note(worker, crashAt is null ? "-- starts" : $"-- starts, to die at {crashAt}");
-        running[worker] = WorkerProcess.Start(
+        _running[worker] = WorkerProcess.Start(
             WorkerProcess.Agent,
-            ["run", JobFile, "--broker", broker, "--worker", worker, "--out", PathOf(worker), .. isResume ? ["--resume"] : Array.Empty<string>()],
+            ["run", JobFile, "--broker", _broker, "--worker", worker, "--out", PathOf(worker), .. isResume ? ["--resume"] : Array.Empty<string>()],
             crashAt,
             line => Heard(worker, line));
     }
 
     /// <summary>True where a worker's process is dead and has not been started again.</summary>
-    public bool WasKilled(string worker) => running.TryGetValue(worker, out var process) && process.HasEnded && process.ExitCode == RunningProgram.Killed;
+    public bool WasKilled(string worker) => _running.TryGetValue(worker, out var process) && process.HasEnded && process.ExitCode == RunningProgram.Killed;
 
-    public bool IsRunning(string worker) => running.TryGetValue(worker, out var process) && !process.HasEnded;
+    public bool IsRunning(string worker) => _running.TryGetValue(worker, out var process) && !process.HasEnded;
 
     /// <summary>Kills a worker; false where it had already ended by itself.</summary>
     public async Task<bool> KillAsync(string worker)
     {
-        var wasKilled = await running[worker].KillAsync();
+        var wasKilled = await _running[worker].KillAsync();
         Note(worker, wasKilled ? "-- killed" : "-- had ended");
         return wasKilled;
     }
@@ -107,7 +107,7 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     /// <summary>Waits until a worker's process has ended; its exit code.</summary>
     public async Task<int> ExitAsync(string worker)
     {
-        var process = running[worker];
+        var process = _running[worker];
         await UntilAsync(() => process.HasEnded, $"{worker} to end");
         return process.ExitCode;
     }
@@ -118,7 +118,7 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     /// <summary>Waits until everybody has ended, but for one who stays dead, and demands that they ended well.</summary>
     public async Task EndAsync(string? except = null)
     {
-        foreach (var worker in running.Keys.Where(worker => worker != except))
+        foreach (var worker in _running.Keys.Where(worker => worker != except))
         {
             var code = await ExitAsync(worker);
             Assert.True(code == 0, $"{worker} ended with {code}\n{History}");
@@ -126,7 +126,7 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     }
 
     /// <summary>Waits for a condition. A process that fails by itself ends the wait, because the others would only wait for it.</summary>
-    public Task UntilAsync(Func<bool> isMet, string what) => changes.UntilAsync(
+    public Task UntilAsync(Func<bool> isMet, string what) => _changes.UntilAsync(
         () =>
         {
             if (isMet())
@@ -135,7 +135,7 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
             }
 
             var (name, failed) =
-                running.FirstOrDefault(pair => pair.Value.HasEnded && pair.Value.ExitCode is not (0 or RunningProgram.Killed));
+                _running.FirstOrDefault(pair => pair.Value.HasEnded && pair.Value.ExitCode is not (0 or RunningProgram.Killed));
             if (failed is not null)
             {
                 Assert.Fail($"{name} ended with {failed.ExitCode} while this waited for {what}\n{History}");
@@ -148,12 +148,12 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in running.Values)
+        foreach (var process in _running.Values)
         {
             await process.DisposeAsync();
         }
 
-        folder.Dispose();
+        _folder.Dispose();
     }
 
     private void Heard(string worker, string line)
@@ -164,19 +164,19 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
             return;
         }
 
-        lock (gate)
+        lock (_gate)
         {
-            round = Math.Max(round, number);
+            _round = Math.Max(_round, number);
         }
 
-        changes.Report();
+        _changes.Report();
     }
 
     private void Note(string worker, string line)
     {
-        lock (gate)
+        lock (_gate)
         {
-            history.Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff")).Append(' ').Append(worker).Append(": ").AppendLine(line);
+            _history.Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff")).Append(' ').Append(worker).Append(": ").AppendLine(line);
         }
     }
 }

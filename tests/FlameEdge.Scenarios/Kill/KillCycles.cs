@@ -11,7 +11,7 @@ namespace FlameEdge.Scenarios.Kill;
 public class KillCycles
 {
     private const int KillsPerRun = 8;
-    private readonly KillTable table = new();
+    private readonly KillTable _table = new();
 
     [Fact(Explicit = true)]
     public async Task Every_cycle_resumes_to_the_undisturbed_bits()
@@ -28,19 +28,19 @@ public class KillCycles
             }
         }
 
-        for (var (seed, before) = (firstSeed, table.Cycles); table.Cycles - before < cycles && Stopwatch.GetElapsedTime(start) < stopAfter; seed++)
+        for (var (seed, before) = (firstSeed, _table.Cycles); _table.Cycles - before < cycles && Stopwatch.GetElapsedTime(start) < stopAfter; seed++)
         {
             await (seed % 4 == 3 ? BrokerAsync(seed) : AtRandomAsync(seed));
         }
 
-        var report = $"{table}\n\n{Stopwatch.GetElapsedTime(start).TotalMinutes:0} minutes on {Environment.ProcessorCount} cores, first seed {firstSeed}.";
+        var report = $"{_table}\n\n{Stopwatch.GetElapsedTime(start).TotalMinutes:0} minutes on {Environment.ProcessorCount} cores, first seed {firstSeed}.";
         Say(report);
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_KILL_REPORT") is { Length: > 0 } path)
         {
             await File.WriteAllTextAsync(path, report + "\n");
         }
 
-        Assert.Equal(0, table.Failures);
+        Assert.Equal(0, _table.Failures);
     }
 
     // One point of each role per run: all of them in as few runs as the role with the most points needs.
@@ -88,8 +88,8 @@ public class KillCycles
             Say($"{name}: {error.Message}\n{fleet.History}");
         }
 
-        table.Add(name, kills, failure is null);
-        Say($"{name}: {kills.Count} kills, {(failure is null ? "bit-identical" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {table.Cycles} cycles, {table.Failures} failures");
+        _table.Add(name, kills, failure is null);
+        Say($"{name}: {kills.Count} kills, {(failure is null ? "bit-identical" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} cycles, {_table.Failures} failures");
     }
 
     private static string Role(string worker) => worker[..worker.IndexOf('_', StringComparison.Ordinal)];

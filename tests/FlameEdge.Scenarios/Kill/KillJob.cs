@@ -15,7 +15,7 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
     /// <summary>Those who may tell of rounds and hold the result: the aggregator, or every member of a group without one.</summary>
     public IReadOnlyList<string> Tellers { get; init; } = [Aggregator];
 
-    private static readonly TimeSpan Long = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan s_long = TimeSpan.FromMinutes(4);
 
     /// <summary>One aggregator over two middle aggregators over four trainers; everybody must be counted.</summary>
     /// <param name="rounds">Rounds to run.</param>
@@ -30,35 +30,35 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
             epochs: hasFiles ? 2 : 6,
             rounds,
             "all",
-            Long),
+            s_long),
         [Aggregator, "middle_0", "middle_1", "trainer_0", "trainer_1", "trainer_2", "trainer_3"],
         rounds);
 
     /// <summary>One aggregator over trainers.</summary>
     public static KillJob Flat(int trainers, int rounds, string quorum = "all", TimeSpan? deadline = null, int epochs = 6) => new(
         "kill-flat",
-        Job("kill-flat", FlatTopology, Machines(trainers, windows: 150, "region"), "\"hidden\": [12]", epochs, rounds, quorum, deadline ?? Long),
+        Job("kill-flat", FlatTopology, Machines(trainers, windows: 150, "region"), "\"hidden\": [12]", epochs, rounds, quorum, deadline ?? s_long),
         [Aggregator, .. Enumerable.Range(0, trainers).Select(Trainer)],
         rounds);
 
     /// <summary>Trainers with updates of 1.2 MB, that is five chunks each way: a broker that dies is sure to hold parts of some.</summary>
     public static KillJob Large(int rounds = 4, string name = "kill-large", string more = "") => new(
         name,
-        Job(name, FlatTopology, Machines(3, windows: 32, "region"), "\"hidden\": [512, 512]", epochs: 1, rounds, "all", Long, more),
+        Job(name, FlatTopology, Machines(3, windows: 32, "region"), "\"hidden\": [512, 512]", epochs: 1, rounds, "all", s_long, more),
         [Aggregator, Trainer(0), Trainer(1), Trainer(2)],
         rounds);
 
     /// <summary>Two trainers that send a tenth of their change and keep the rest for the next round.</summary>
     public static KillJob Sparse(int rounds = 4) => new(
         "kill-sparse",
-        Job("kill-sparse", SparseTopology, Machines(2, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", Long),
+        Job("kill-sparse", SparseTopology, Machines(2, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
         [Aggregator, Trainer(0), Trainer(1)],
         rounds);
 
     /// <summary>One aggregator, which may run anywhere, over trainers whose data lie on the devices <c>gw-0</c>, <c>gw-1</c>, …, as a controller runs it.</summary>
     public static KillJob OnFleet(int trainers, int rounds, TimeSpan lease, string name = "kill-fleet") => new(
         name,
-        Job(name, FlatTopology, Machines(trainers, windows: 150, "region", isOnDevices: true), "\"hidden\": [12]", epochs: 6, rounds, "all", Long, $$""", "fleet": { "lease": "{{lease.TotalSeconds.ToString(CultureInfo.InvariantCulture)}}s", "retries": 100 }"""),
+        Job(name, FlatTopology, Machines(trainers, windows: 150, "region", isOnDevices: true), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long, $$""", "fleet": { "lease": "{{lease.TotalSeconds.ToString(CultureInfo.InvariantCulture)}}s", "retries": 100 }"""),
         [Aggregator, .. Enumerable.Range(0, trainers).Select(Trainer)],
         rounds);
 
@@ -80,7 +80,7 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
             epochs: 6,
             rounds,
             quorum,
-            deadline ?? Long,
+            deadline ?? s_long,
             more),
         [Aggregator, .. Enumerable.Range(0, 4).Select(Trainer)],
         rounds);
@@ -96,13 +96,13 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
     public static KillJob Ring(string name, int rounds = 6)
     {
         string[] members = [.. Enumerable.Range(0, 4).Select(Trainer)];
-        return new(name, Job(name, RingTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", Long), members, rounds) { Tellers = members };
+        return new(name, Job(name, RingTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long), members, rounds) { Tellers = members };
     }
 
     /// <summary>Two groups of two trainers, each summing among itself, below one aggregator.</summary>
     public static KillJob Hybrid(string name, int rounds = 6) => new(
         name,
-        Job(name, HybridTopology, Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"), "\"hidden\": [12]", epochs: 6, rounds, "all", Long),
+        Job(name, HybridTopology, Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
         [Aggregator, .. Enumerable.Range(0, 4).Select(Trainer)],
         rounds);
 
@@ -120,7 +120,7 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
             epochs: 6,
             rounds,
             "all",
-            Long),
+            s_long),
         [Aggregator, "coordinator_0", "middle_0", "middle_1", .. Enumerable.Range(0, 4).Select(Trainer)],
         rounds);
 
@@ -129,7 +129,7 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
     /// <param name="rounds">Rounds to run.</param>
     public static KillJob Replicated(string name, int rounds = 8) => new(
         name,
-        Job(name, ReplicatedTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", Long),
+        Job(name, ReplicatedTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
         [Aggregator, "middle_0", "middle_1", .. Enumerable.Range(0, 4).Select(Trainer)],
         rounds);
 

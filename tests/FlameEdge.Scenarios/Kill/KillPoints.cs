@@ -3,14 +3,14 @@ namespace FlameEdge.Scenarios.Kill;
 /// <summary>Every labelled point and who reaches it.</summary>
 internal static class KillPoints
 {
-    private static readonly string[] OfEverybody = ["file-before-rename", "state-before-commit", "state-after-commit"];
-    private static readonly string[] OfUpperSides = ["update-blob-stored", "update-stored"];
+    private static readonly string[] s_ofEverybody = ["file-before-rename", "state-before-commit", "state-after-commit"];
+    private static readonly string[] s_ofUpperSides = ["update-blob-stored", "update-stored"];
 
     private static IReadOnlyList<(string Worker, string Label)> All { get; } =
     [
-        .. Of("trainer_1", ["trained", "update-kept", "update-sent", .. OfEverybody]),
-        .. Of("middle_0", ["middle-ended", .. OfUpperSides, "middle-aggregated", "middle-kept", "middle-sent", .. OfEverybody]),
-        .. Of(KillJob.Aggregator, [.. OfUpperSides, "round-aggregated", "model-stored", "round-committed", "job-ended", .. OfEverybody]),
+        .. Of("trainer_1", ["trained", "update-kept", "update-sent", .. s_ofEverybody]),
+        .. Of("middle_0", ["middle-ended", .. s_ofUpperSides, "middle-aggregated", "middle-kept", "middle-sent", .. s_ofEverybody]),
+        .. Of(KillJob.Aggregator, [.. s_ofUpperSides, "round-aggregated", "model-stored", "round-committed", "job-ended", .. s_ofEverybody]),
     ];
 
     /// <summary>The points of a job. With updates in rows only the top aggregator writes files.</summary>

@@ -12,35 +12,35 @@ internal sealed record ModeKill(string Name, KillJob Job, IReadOnlyList<(string 
     /// <summary>Rounds of <see cref="Longer"/>; 0 where everybody is waited for.</summary>
     public int Rounds { get; init; }
 
-    private static readonly (string Victim, string[] Lives) Trainer = ("trainer_1", ["trained:2", "update-kept:1", "update-sent:1", "state-before-commit:3"]);
-    private static readonly (string Victim, string[] Lives) Aggregator = (KillJob.Aggregator, ["update-stored:3", "round-aggregated:1", "model-stored:2", "round-committed:1"]);
-    private static readonly TimeSpan Short = TimeSpan.FromSeconds(30);
+    private static readonly (string Victim, string[] Lives) s_trainer = ("trainer_1", ["trained:2", "update-kept:1", "update-sent:1", "state-before-commit:3"]);
+    private static readonly (string Victim, string[] Lives) s_aggregator = (KillJob.Aggregator, ["update-stored:3", "round-aggregated:1", "model-stored:2", "round-committed:1"]);
+    private static readonly TimeSpan s_short = TimeSpan.FromSeconds(30);
 
     /// <summary>All of them.</summary>
     public static IReadOnlyList<ModeKill> All { get; } =
     [
-        new("scaffold", KillJob.Mode("kill-scaffold", ", \"optimizer\": \"scaffold\""), [Trainer, Aggregator], IsExact: true),
-        new("feddyn", KillJob.Mode("kill-feddyn", ", \"optimizer\": \"feddyn\""), [Trainer, Aggregator], IsExact: true),
-        new("fedadam", KillJob.Mode("kill-fedadam", ", \"optimizer\": { \"kind\": \"fedadam\", \"rate\": 0.02 }"), [Trainer, Aggregator], IsExact: true),
-        new("fedgft", KillJob.Mode("kill-fedgft", ", \"optimizer\": { \"kind\": \"fedgft\", \"fair\": \"sp\", \"feature\": \"speed\", \"above\": 0, \"gamma\": 1 }"), [Trainer, Aggregator], IsExact: true),
-        new("trimmed mean", KillJob.Mode("kill-trimmed", ", \"robust\": { \"kind\": \"trimmed-mean\", \"trim\": 1 }"), [Trainer, Aggregator], IsExact: true),
-        new("eager", KillJob.Eager("kill-eager"), [Trainer, (KillJob.Aggregator, ["update-stored:2", "round-aggregated:1", "model-stored:1", "round-committed:1"])], IsExact: false) { Rounds = 400 },
+        new("scaffold", KillJob.Mode("kill-scaffold", ", \"optimizer\": \"scaffold\""), [s_trainer, s_aggregator], IsExact: true),
+        new("feddyn", KillJob.Mode("kill-feddyn", ", \"optimizer\": \"feddyn\""), [s_trainer, s_aggregator], IsExact: true),
+        new("fedadam", KillJob.Mode("kill-fedadam", ", \"optimizer\": { \"kind\": \"fedadam\", \"rate\": 0.02 }"), [s_trainer, s_aggregator], IsExact: true),
+        new("fedgft", KillJob.Mode("kill-fedgft", ", \"optimizer\": { \"kind\": \"fedgft\", \"fair\": \"sp\", \"feature\": \"speed\", \"above\": 0, \"gamma\": 1 }"), [s_trainer, s_aggregator], IsExact: true),
+        new("trimmed mean", KillJob.Mode("kill-trimmed", ", \"robust\": { \"kind\": \"trimmed-mean\", \"trim\": 1 }"), [s_trainer, s_aggregator], IsExact: true),
+        new("eager", KillJob.Eager("kill-eager"), [s_trainer, (KillJob.Aggregator, ["update-stored:2", "round-aggregated:1", "model-stored:1", "round-committed:1"])], IsExact: false) { Rounds = 400 },
         new(
             "asynchronous",
             KillJob.Mode("kill-fedbuff", aggregator: ", \"program\": \"asynchronous-aggregator\", \"settings\": { \"buffer\": 2, \"maxStaleness\": 5 }", rounds: 10),
-            [Trainer, (KillJob.Aggregator, ["update-blob-stored:2", "update-stored:3", "round-aggregated:1", "round-committed:1"])],
+            [s_trainer, (KillJob.Aggregator, ["update-blob-stored:2", "update-stored:3", "round-aggregated:1", "round-committed:1"])],
             IsExact: false) { Rounds = 600 },
         new(
             "oort selection",
             KillJob.Mode("kill-oort", channel: ", \"selector\": { \"kind\": \"oort\", \"count\": 3 }", rounds: 12),
-            [Trainer, (KillJob.Aggregator, ["selection-kept:2", "update-stored:2", "round-aggregated:1", "round-committed:1"])],
+            [s_trainer, (KillJob.Aggregator, ["selection-kept:2", "update-stored:2", "round-aggregated:1", "round-committed:1"])],
             IsExact: false) { Rounds = 60 },
         new(
             "fedbalancer",
             KillJob.Mode("kill-fedbalancer", ", \"sampler\": { \"kind\": \"fedbalancer\", \"window\": 1, \"lossStep\": 0.2 }", quorum: "3", rounds: 10),
-            [Trainer, (KillJob.Aggregator, ["update-stored:2", "round-aggregated:2", "round-committed:1"])],
+            [s_trainer, (KillJob.Aggregator, ["update-stored:2", "round-aggregated:2", "round-committed:1"])],
             IsExact: false) { Rounds = 60 },
-        new("ditto", KillJob.Mode("kill-ditto", ", \"personal\": { \"kind\": \"ditto\", \"lambda\": 0.1, \"holdOut\": 0.2 }"), [Trainer, Aggregator], IsExact: true),
+        new("ditto", KillJob.Mode("kill-ditto", ", \"personal\": { \"kind\": \"ditto\", \"lambda\": 0.1, \"holdOut\": 0.2 }"), [s_trainer, s_aggregator], IsExact: true),
         new(
             "ring",
             KillJob.Ring("kill-ring"),
@@ -54,33 +54,33 @@ internal sealed record ModeKill(string Name, KillJob Job, IReadOnlyList<(string 
         new(
             "trees",
             KillJob.Tree(rounds: 16).WithTrees("kill-trees"),
-            [Trainer, Aggregator, ("middle_1", ["update-stored:2", "middle-aggregated:1", "middle-kept:1", "middle-sent:1"])],
+            [s_trainer, s_aggregator, ("middle_1", ["update-stored:2", "middle-aggregated:1", "middle-kept:1", "middle-sent:1"])],
             IsExact: true),
-        new("tcp", KillJob.Large(rounds: 6, "kill-tcp", ", \"backend\": \"tcp\""), [Trainer, Aggregator], IsExact: true),
+        new("tcp", KillJob.Large(rounds: 6, "kill-tcp", ", \"backend\": \"tcp\""), [s_trainer, s_aggregator], IsExact: true),
         new(
             "coordinated",
             KillJob.Coordinated("kill-coordinated", rounds: 8),
-            [Trainer, Aggregator, ("middle_1", ["middle-aggregated:1", "update-stored:1"]), ("coordinator_0", ["plan-kept:2", "plan-answered:1", "plan-kept:1"])],
+            [s_trainer, s_aggregator, ("middle_1", ["middle-aggregated:1", "update-stored:1"]), ("coordinator_0", ["plan-kept:2", "plan-answered:1", "plan-kept:1"])],
             IsExact: false) { Rounds = 40 },
         new(
             "coordinated asynchronous",
             KillJob.Coordinated("kill-coordinated-fedbuff", ", \"program\": \"asynchronous-aggregator\", \"settings\": { \"buffer\": 2, \"maxStaleness\": 10 }", rounds: 10),
-            [Trainer, (KillJob.Aggregator, ["update-stored:2", "round-aggregated:1", "round-committed:1"]), ("middle_1", ["update-stored:1", "middle-aggregated:1", "middle-kept:1"]), ("coordinator_0", ["plan-kept:2", "plan-answered:1"])],
+            [s_trainer, (KillJob.Aggregator, ["update-stored:2", "round-aggregated:1", "round-committed:1"]), ("middle_1", ["update-stored:1", "middle-aggregated:1", "middle-kept:1"]), ("coordinator_0", ["plan-kept:2", "plan-answered:1"])],
             IsExact: false) { Rounds = 400 },
         new(
             "replicated",
             KillJob.Replicated("kill-replicated"),
-            [Trainer, Aggregator, ("middle_0", ["update-stored:2", "middle-kept:1", "middle-sent:1"]), ("middle_1", ["middle-aggregated:1", "update-stored:1", "middle-sent:2"])],
+            [s_trainer, s_aggregator, ("middle_0", ["update-stored:2", "middle-kept:1", "middle-sent:1"]), ("middle_1", ["middle-aggregated:1", "update-stored:1", "middle-sent:2"])],
             IsExact: false) { Rounds = 40 },
-        new("private, noise of the server", KillJob.Mode("kill-private", ", \"privacy\": { \"kind\": \"server\", \"clip\": 1.0, \"noise\": 0.5, \"epsilon\": 100 }"), [Trainer, Aggregator], IsExact: false),
+        new("private, noise of the server", KillJob.Mode("kill-private", ", \"privacy\": { \"kind\": \"server\", \"clip\": 1.0, \"noise\": 0.5, \"epsilon\": 100 }"), [s_trainer, s_aggregator], IsExact: false),
         new(
             "private, noise of the clients",
             KillJob.Mode("kill-local", ", \"privacy\": { \"kind\": \"client\", \"clip\": 1.0, \"noise\": 0.5, \"epsilon\": 100 }"),
-            [("trainer_1", ["privacy-spent:2", "update-kept:1", "update-sent:1", "trained:1"]), Aggregator],
+            [("trainer_1", ["privacy-spent:2", "update-kept:1", "update-sent:1", "trained:1"]), s_aggregator],
             IsExact: false),
         new(
             "secure aggregation",
-            KillJob.Mode("kill-secure", ", \"secureAggregation\": {}", quorum: "3", deadline: Short),
+            KillJob.Mode("kill-secure", ", \"secureAggregation\": {}", quorum: "3", deadline: s_short),
             [("trainer_1", ["secure-keys-sent:2", "secure-shares-sent:1", "secure-masked:1", "secure-reveal-sent:1"]), (KillJob.Aggregator, ["secure-roster:2", "secure-partners:1", "secure-summed:1", "round-committed:1"])],
             IsExact: false) { Rounds = 80 },
     ];

@@ -7,9 +7,9 @@ namespace FlameEdge.Scenarios.Kill;
 /// <summary>What a job gives when nobody dies: in the test's process, over the embedded broker, run once per job text.</summary>
 internal static class Undisturbed
 {
-    private static readonly ConcurrentDictionary<string, Lazy<Task<JobResult>>> Known = new();
+    private static readonly ConcurrentDictionary<string, Lazy<Task<JobResult>>> s_known = new();
 
-    public static Task<JobResult> Of(KillJob job) => Known.GetOrAdd(job.Text, _ => new(() => RunAsync(job))).Value;
+    public static Task<JobResult> Of(KillJob job) => s_known.GetOrAdd(job.Text, _ => new(() => RunAsync(job))).Value;
 
     /// <summary>Runs all workers in one process.</summary>
     /// <param name="job">The job.</param>

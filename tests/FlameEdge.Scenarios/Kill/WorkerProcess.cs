@@ -5,10 +5,10 @@ namespace FlameEdge.Scenarios.Kill;
 /// <summary>One process of a test that runs workers of a job.</summary>
 internal static class WorkerProcess
 {
-    private static readonly string BuiltTool = Path.Combine(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "flame-edge.exe" : "flame-edge");
+    private static readonly string s_builtTool = Path.Combine(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "flame-edge.exe" : "flame-edge");
 
     /// <summary>The operator's tool.</summary>
-    public static string Tool { get; } = File.Exists(BuiltTool) ? BuiltTool : Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
+    public static string Tool { get; } = File.Exists(s_builtTool) ? s_builtTool : Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
 
     /// <summary>
     /// What runs single workers: the device's program where <c>./test all</c> has published it as native code, else the tool, which takes

@@ -18,8 +18,8 @@ public class AttackTests(ITestOutputHelper output)
 
     // Of ten updates three may be hostile.
     private const string Mean = "";
-    private static readonly Lazy<Task<JobResult>> Undisturbed = new(() => RunAsync(Mean, "none", 0, Trainers));
-    private static readonly (string Name, string Rule)[] Rules =
+    private static readonly Lazy<Task<JobResult>> s_undisturbed = new(() => RunAsync(Mean, "none", 0, Trainers));
+    private static readonly (string Name, string Rule)[] s_rules =
     [
         ("mean", Mean),
         ("median", "robust: median"),
@@ -35,11 +35,11 @@ public class AttackTests(ITestOutputHelper output)
     public async Task Three_of_ten_attackers_are_withstood_by_the_median_and_by_krum(string attack)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
-        var clean = await Undisturbed.Value;
+        var clean = await s_undisturbed.Value;
 
         foreach (var rule in new[] { "median", "krum" })
         {
-            var result = await RunAsync(Rules.First(entry => entry.Name == rule).Rule, attack, Attackers, Trainers);
+            var result = await RunAsync(s_rules.First(entry => entry.Name == rule).Rule, attack, Attackers, Trainers);
             Assert.True(Final(result) >= Final(clean) - 0.03, $"{rule} under {attack}: {Final(result):0.000}, undisturbed {Final(clean):0.000}");
         }
     }
@@ -58,7 +58,7 @@ public class AttackTests(ITestOutputHelper output)
     public async Task Every_rule_under_every_attack()
     {
         var table = new StringBuilder($"| rule | trainers, hostile | undisturbed | {string.Join(" | ", HostileTrainer.Attacks)} |\n|---|---|---:|{string.Concat(HostileTrainer.Attacks.Select(_ => "---:|"))}\n");
-        foreach (var (name, rule) in Rules)
+        foreach (var (name, rule) in s_rules)
         {
             await RowAsync(name, rule, Trainers, Attackers);
         }

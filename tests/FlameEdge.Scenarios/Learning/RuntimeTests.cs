@@ -12,7 +12,7 @@ namespace FlameEdge.Scenarios.Learning;
 public class RuntimeTests(ITestOutputHelper output)
 {
     private const double Agreement = 1e-4;
-    private static readonly TimeSpan Bound = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_bound = TimeSpan.FromMinutes(10);
 
     [Fact]
     public async Task Half_the_trainers_on_torch_give_the_curve_of_none()
@@ -103,7 +103,7 @@ public class RuntimeTests(ITestOutputHelper output)
     {
         using var folder = new TemporaryFolder();
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(Bound);
+        bound.CancelAfter(s_bound);
         await using var mosquitto = await Mosquitto.StartAsync();
         var (code, json, error) = await Command.CallAsync(["job", "json", job, .. Command.Set(settings)]);
         Assert.True(code == ExitCode.Ok, error);

@@ -10,10 +10,10 @@ namespace FlameEdge.Scenarios.Live;
 public sealed class BorrowedFaultTests
 {
     private const int MessagesASecond = 2;
-    private static readonly string[] Gateways = ["gw-1", "gw-2", "gw-3"];
+    private static readonly string[] s_gateways = ["gw-1", "gw-2", "gw-3"];
 
     // The last one is a second machine at the third gateway, and stays healthy.
-    private static readonly (string Gateway, string Name, double Level)[] Machines =
+    private static readonly (string Gateway, string Name, double Level)[] s_machines =
         [("gw-1", "cnc-1", 1), ("gw-2", "cnc-2", 1.7), ("gw-3", "cnc-3", 0.6), ("gw-3", "cnc-4", 2.5)];
 
     private readonly PortableRandom _random = new(30);
@@ -24,13 +24,13 @@ public sealed class BorrowedFaultTests
     {
         Assert.SkipWhen(Mosquitto.Find() is null, Mosquitto.Absent);
         await using var plant = await LivePlant.StartAsync();
-        Array.ForEach(Gateways, gateway => plant.Fleet.StartAgentWith(gateway, ConfigurationOf(gateway)));
-        await plant.Fleet.ReadyAsync(Gateways);
+        Array.ForEach(s_gateways, gateway => plant.Fleet.StartAgentWith(gateway, ConfigurationOf(gateway)));
+        await plant.Fleet.ReadyAsync(s_gateways);
         Task Second() => PlayAsync(plant, 1);
 
         // The job starts before any dataset has a label.
         await plant.SubmitAsync();
-        await MarkMinuteAsync(plant, "ok", Machines[..3]);
+        await MarkMinuteAsync(plant, "ok", s_machines[..3]);
 
         // The site has reported other needs before it got the labels.
         const string Need = "gw-2 needs labels of bearing and coolant";
@@ -40,11 +40,11 @@ public sealed class BorrowedFaultTests
             static shown => shown.Contains(Need, StringComparison.Ordinal));
 
         _worn.Add("cnc-1");
-        await MarkMinuteAsync(plant, "bearing", Machines[..1]);
+        await MarkMinuteAsync(plant, "bearing", s_machines[..1]);
         var verdict = await plant.UntilUsedAsync("gw-2", "bearing", Second);
         await plant.UntilUsedAsync("gw-3", "bearing", Second);
         Assert.Equal("true gw-2 gw-1", $"{verdict["relative"]} {verdict["agent"]} {verdict["peerAgent"]}");
-        Assert.All(Machines[1..], machine => Assert.Null(plant.Find($"{machine.Name}/alarm")));
+        Assert.All(s_machines[1..], machine => Assert.Null(plant.Find($"{machine.Name}/alarm")));
 
         _worn.UnionWith(["cnc-2", "cnc-3"]);
         await PlayAsync(plant, 10);
@@ -91,7 +91,7 @@ public sealed class BorrowedFaultTests
     {
         for (var message = 0; message < seconds * MessagesASecond; message++)
         {
-            foreach (var (gateway, name, level) in Machines)
+            foreach (var (gateway, name, level) in s_machines)
             {
                 double Value(double mean, double deviation) => level * (mean + (deviation * _random.Normal()));
                 var reading = new JsonObject

@@ -9,9 +9,9 @@ namespace FlameEdge.Scenarios.Samples;
 [Trait("group", "all")]
 public class ModeSampleTests
 {
-    private static readonly string Folder = Command.Repository("samples", "federated-mnist", "modes");
+    private static readonly string s_folder = Command.Repository("samples", "federated-mnist", "modes");
 
-    public static TheoryData<string> Modes => [.. Directory.EnumerateFiles(Folder, "*.yaml").Select(path => Path.GetFileNameWithoutExtension(path)).Order(StringComparer.Ordinal)];
+    public static TheoryData<string> Modes => [.. Directory.EnumerateFiles(s_folder, "*.yaml").Select(path => Path.GetFileNameWithoutExtension(path)).Order(StringComparer.Ordinal)];
 
     [Theory]
     [MemberData(nameof(Modes))]
@@ -32,7 +32,7 @@ var other = Read(mode);
         using var folder = new TemporaryFolder();
 
         var (code, output, error) = await Command.CallAsync(
-            ["run", Path.Combine(Folder, mode + ".yaml"), "--out", folder["out"], "--format", "json", .. Command.Set(GoldenJob.Data("mnist"), "datasets.train.rows.count=6000", "datasets.test.rows.every=5", "rounds.count=2")]);
+            ["run", Path.Combine(s_folder, mode + ".yaml"), "--out", folder["out"], "--format", "json", .. Command.Set(GoldenJob.Data("mnist"), "datasets.train.rows.count=6000", "datasets.test.rows.every=5", "rounds.count=2")]);
 
         Assert.True(code == ExitCode.Ok, error);
         var results = output.TrimStart().StartsWith('[') ? JsonSerializer.Deserialize(output, RoundsJson.Default.IReadOnlyListJobResult)! : [JsonSerializer.Deserialize(output, RoundsJson.Default.JobResult)!]; // Written, or the code would not be 0.
@@ -49,7 +49,7 @@ var other = Read(mode);
         using var folder = new TemporaryFolder();
 
         var (code, _, error) = await Command.CallAsync(
-            ["run", Path.Combine(Folder, "parallel.yaml"), "--out", folder["out"], .. Command.Set(GoldenJob.Data("mnist"), "datasets.train.rows.count=1000", "datasets.test.rows.every=50", "rounds.count=1")]);
+            ["run", Path.Combine(s_folder, "parallel.yaml"), "--out", folder["out"], .. Command.Set(GoldenJob.Data("mnist"), "datasets.train.rows.count=1000", "datasets.test.rows.every=50", "rounds.count=1")]);
 
         Assert.True(code == ExitCode.Ok, error);
         var results = new[] { "aggregator_0", "aggregator_1" }.Select(server => JobResult.Read(Path.Combine(folder["out"], server, "result.json"))).ToList();
@@ -62,7 +62,7 @@ var other = Read(mode);
     [Fact]
     public async Task The_table_counts_the_changed_lines()
     {
-        var rows = (await File.ReadAllLinesAsync(Path.Combine(Folder, "README.md"), TestContext.Current.CancellationToken)).Where(line => line.StartsWith("| ", StringComparison.Ordinal) && line.Contains(" → ", StringComparison.Ordinal)).ToList();
+        var rows = (await File.ReadAllLinesAsync(Path.Combine(s_folder, "README.md"), TestContext.Current.CancellationToken)).Where(line => line.StartsWith("| ", StringComparison.Ordinal) && line.Contains(" → ", StringComparison.Ordinal)).ToList();
 
         Assert.NotEmpty(rows);
         Assert.All(rows, row =>
@@ -75,7 +75,7 @@ var other = Read(mode);
         Assert.Empty(Modes.Select(mode => mode.Data).Except([.. steps, "classical"]));
     }
 
-    private static JobText Read(string mode) => JobText.Of(File.ReadAllText(Path.Combine(Folder, mode + ".yaml")));
+    private static JobText Read(string mode) => JobText.Of(File.ReadAllText(Path.Combine(s_folder, mode + ".yaml")));
 
     // It says in a comment which mode it is.
     private static string WithoutFirstLine(string text) => text[(text.IndexOf('\n', StringComparison.Ordinal) + 1)..];

@@ -14,7 +14,7 @@ namespace FlameEdge.Sdk.Tests.Hosting;
 /// <summary>A host as a program has it, with settings instead of <c>appsettings.json</c>, and its state in a folder of the test.</summary>
 internal sealed class FleetHost : IAsyncDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     public FleetHost(Action<FlameEdgeBuilder> add, params (string Key, string Value)[] settings)
     {
@@ -36,13 +36,13 @@ internal sealed class FleetHost : IAsyncDisposable
         Log.ToString,
         text);
 
-    public string Folder(string name) => Path.Combine(folder.Path, name);
+    public string Folder(string name) => Path.Combine(_folder.Path, name);
 
     public async ValueTask DisposeAsync()
     {
         await Program.StopAsync();
         Program.Dispose();
-        folder.Dispose();
+        _folder.Dispose();
     }
 
     /// <summary>What an agent has posted about itself.</summary>

@@ -9,10 +9,10 @@ namespace FlameEdge.Sdk.Tests.Hosting;
 [Trait("group", "all")]
 public sealed class PressHostTests : IDisposable
 {
-    private static readonly string Program = Path.Combine(AppContext.BaseDirectory, "press-host.dll");
-    private readonly TemporaryFolder folder = new();
+    private static readonly string s_program = Path.Combine(AppContext.BaseDirectory, "press-host.dll");
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task It_stops_within_five_seconds_and_finds_its_job_again()
@@ -65,5 +65,5 @@ public sealed class PressHostTests : IDisposable
     }
 
     private RunningProgram Start(int port, params string[] more) =>
-        RunningProgram.Start(Program, [$"--FlameEdge:Broker:Port={port}", $"--FlameEdge:Agent:state={folder["agent"]}", $"--FlameEdge:Controller:State={folder["controller"]}", .. more]);
+        RunningProgram.Start(s_program, [$"--FlameEdge:Broker:Port={port}", $"--FlameEdge:Agent:state={_folder["agent"]}", $"--FlameEdge:Controller:State={_folder["controller"]}", .. more]);
 }

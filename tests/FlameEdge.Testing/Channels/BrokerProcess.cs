@@ -7,7 +7,7 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
 {
     private const int MostStarts = 3;
 
-    private Process? process;
+    private Process? _process;
 
     /// <summary>The port it listens on for MQTT; the same after a restart.</summary>
     public int Port => port;
@@ -16,7 +16,7 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
     public virtual int TlsPort => port;
 
     /// <summary>The running process's id.</summary>
-    protected int Id => process?.Id ?? throw new InvalidOperationException("it does not run");
+    protected int Id => _process?.Id ?? throw new InvalidOperationException("it does not run");
 
     /// <summary>Its folder.</summary>
     protected string Folder => folder;
@@ -35,11 +35,11 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
         var start = Command();
         start.WorkingDirectory = folder;
         start.RedirectStandardOutput = start.RedirectStandardError = true;
-        process = Process.Start(start) ?? throw new InvalidOperationException($"{start.FileName} did not start");
-        process.OutputDataReceived += static (_, _) => { };
-        process.ErrorDataReceived += static (_, _) => { };
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
+        _process = Process.Start(start) ?? throw new InvalidOperationException($"{start.FileName} did not start");
+        _process.OutputDataReceived += static (_, _) => { };
+        _process.ErrorDataReceived += static (_, _) => { };
+        _process.BeginOutputReadLine();
+        _process.BeginErrorReadLine();
         await ListensAsync(port);
     }
 
@@ -66,17 +66,17 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
 
     /// <summary>Waits until it listens on one of its ports.</summary>
     /// <exception cref="InvalidOperationException">It has ended instead.</exception>
-    protected Task ListensAsync(int port) => FreePort.UntilOpenAsync(port, StartTimeout, () => process?.HasExited != false);
+    protected Task ListensAsync(int port) => FreePort.UntilOpenAsync(port, StartTimeout, () => _process?.HasExited != false);
 
     /// <summary>Ends it as a power cut would.</summary>
     public virtual async Task KillAsync()
     {
-        if (process is { } running)
+        if (_process is { } running)
         {
             running.Kill(entireProcessTree: true);
             await running.WaitForExitAsync();
             running.Dispose();
-            process = null;
+            _process = null;
         }
     }
 

@@ -11,23 +11,23 @@ public abstract class ChannelContract : IAsyncLifetime
 {
     protected static readonly CancellationToken Never = CancellationToken.None;
 
-    private readonly List<Seat> seats = [];
-    private IChannelBench? bench;
+    private readonly List<Seat> _seats = [];
+    private IChannelBench? _bench;
 
-    protected IChannelBench Bench => bench ?? throw new InvalidOperationException("the bench is not set up");
+    protected IChannelBench Bench => _bench ?? throw new InvalidOperationException("the bench is not set up");
 
-    public async ValueTask InitializeAsync() => bench = await SetUpAsync();
+    public async ValueTask InitializeAsync() => _bench = await SetUpAsync();
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var seat in seats)
+        foreach (var seat in _seats)
         {
             await seat.DisposeAsync().AsTask().WaitAsync(Seat.Bound);
         }
 
-        if (bench is not null)
+        if (_bench is not null)
         {
-            await bench.DisposeAsync();
+            await _bench.DisposeAsync();
         }
 
         GC.SuppressFinalize(this);
@@ -305,7 +305,7 @@ public abstract class ChannelContract : IAsyncLifetime
     protected async Task<Seat> SitAsync(ChannelEndpoint endpoint, long samples = 0)
     {
         var seat = await Seat.TakeAsync(await Bench.BackendAsync(endpoint.Agent), endpoint, samples);
-        seats.Add(seat);
+        _seats.Add(seat);
         return seat;
     }
 

@@ -8,10 +8,10 @@ public sealed class Mosquitto : BrokerProcess
     /// <summary>Why tests that need it skip where it is absent.</summary>
     public const string Absent = "mosquitto is not installed (apt-get install -y mosquitto)";
 
-    private readonly string program;
+    private readonly string _program;
 
     private Mosquitto(string program, string folder, int port)
-        : base(folder, port) => this.program = program;
+        : base(folder, port) => _program = program;
 
     /// <summary>The program's path, or null where it is not installed.</summary>
     public static string? Find() => Candidates().FirstOrDefault(File.Exists);
@@ -41,7 +41,7 @@ public sealed class Mosquitto : BrokerProcess
         return new Mosquitto(installed, home, port);
     }
 
-    protected override ProcessStartInfo Command() => new(program, ["-c", Path.Combine(Folder, "mosquitto.conf")]) { UseShellExecute = false };
+    protected override ProcessStartInfo Command() => new(_program, ["-c", Path.Combine(Folder, "mosquitto.conf")]) { UseShellExecute = false };
 
     protected override void Forget() => File.Delete(Path.Combine(Folder, "mosquitto.db"));
 

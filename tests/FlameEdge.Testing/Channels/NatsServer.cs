@@ -8,10 +8,10 @@ public sealed class NatsServer : BrokerProcess
     /// <summary>Why tests that need it skip where it is absent.</summary>
     public const string Absent = "nats-server is not installed (apt-get install -y nats-server)";
 
-    private readonly string program;
+    private readonly string _program;
 
     private NatsServer(string program, string folder, int port)
-        : base(folder, port) => this.program = program;
+        : base(folder, port) => _program = program;
 
     /// <summary>Starts one.</summary>
     /// <param name="tls">The files of its TLS listener: every client shows a certificate, whose subject is its user. Null for plain text.</param>
@@ -41,7 +41,7 @@ public sealed class NatsServer : BrokerProcess
     public async Task ReloadAsync(string rules)
     {
         await File.WriteAllTextAsync(Rules, rules);
-        using var signal = Process.Start(new ProcessStartInfo(program, ["--signal", $"reload={Id}"]) { UseShellExecute = false })!; // Null is for shell execution only.
+        using var signal = Process.Start(new ProcessStartInfo(_program, ["--signal", $"reload={Id}"]) { UseShellExecute = false })!; // Null is for shell execution only.
         await signal.WaitForExitAsync();
         if (signal.ExitCode != 0)
         {
@@ -49,7 +49,7 @@ public sealed class NatsServer : BrokerProcess
         }
     }
 
-    protected override ProcessStartInfo Command() => new(program, ["-c", Path.Combine(Folder, "nats.conf")]) { UseShellExecute = false };
+    protected override ProcessStartInfo Command() => new(_program, ["-c", Path.Combine(Folder, "nats.conf")]) { UseShellExecute = false };
 
     protected override void Forget() => Directory.Delete(Path.Combine(Folder, "store"), recursive: true);
 }

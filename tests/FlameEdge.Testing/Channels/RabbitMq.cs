@@ -8,12 +8,12 @@ public sealed class RabbitMq : BrokerProcess
     /// <summary>Why tests that need it skip where it is absent.</summary>
     public const string Absent = "rabbitmq-server is not installed (apt-get install -y rabbitmq-server)";
 
-    private readonly string programs;
-    private readonly int epmdPort = FreePort.Find();
-    private readonly int nodePort = FreePort.Find();
+    private readonly string _programs;
+    private readonly int _epmdPort = FreePort.Find();
+    private readonly int _nodePort = FreePort.Find();
 
     private RabbitMq(string programs, string folder, int port)
-        : base(folder, port) => this.programs = programs;
+        : base(folder, port) => _programs = programs;
 
     // A virtual machine, a database and plugins: seconds on an idle machine, more on a busy one.
     protected override TimeSpan StartTimeout => TimeSpan.FromSeconds(180);
@@ -32,7 +32,7 @@ public sealed class RabbitMq : BrokerProcess
     /// <summary>Runs its tool against this node: users, permissions.</summary>
     public async Task ControlAsync(params string[] arguments)
     {
-        using var tool = Process.Start(Named(Path.Combine(programs, "rabbitmqctl"), arguments))!; // Null is for shell execution only.
+        using var tool = Process.Start(Named(Path.Combine(_programs, "rabbitmqctl"), arguments))!; // Null is for shell execution only.
         await tool.WaitForExitAsync();
         if (tool.ExitCode != 0)
         {
@@ -45,14 +45,14 @@ public sealed class RabbitMq : BrokerProcess
         await base.KillAsync();
 
         // The node has started a name server that outlives it; this one serves nobody else.
-        using var stop = Process.Start(Named("epmd", ["-port", $"{epmdPort}", "-kill"]));
+        using var stop = Process.Start(Named("epmd", ["-port", $"{_epmdPort}", "-kill"]));
         if (stop is not null)
         {
             await stop.WaitForExitAsync();
         }
     }
 
-    protected override ProcessStartInfo Command() => Named(Path.Combine(programs, "rabbitmq-server"), []);
+    protected override ProcessStartInfo Command() => Named(Path.Combine(_programs, "rabbitmq-server"), []);
 
     protected override void Forget() => Directory.Delete(Path.Combine(Folder, "mnesia"), recursive: true);
 
@@ -97,10 +97,10 @@ public sealed class RabbitMq : BrokerProcess
             ("RABBITMQ_CONFIG_FILE", Path.Combine(Folder, "rabbitmq.conf")),
             ("RABBITMQ_CONF_ENV_FILE", Path.Combine(Folder, "none")),
             ("RABBITMQ_PID_FILE", Path.Combine(Folder, "pid")),
-            ("RABBITMQ_DIST_PORT", $"{nodePort}"),
+            ("RABBITMQ_DIST_PORT", $"{_nodePort}"),
             // By default its threads keep the processor busy for a while before they sleep.
             ("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none"),
-            ("ERL_EPMD_PORT", $"{epmdPort}"),
+            ("ERL_EPMD_PORT", $"{_epmdPort}"),
             ("ERL_EPMD_ADDRESS", "127.0.0.1"),
         })
         {

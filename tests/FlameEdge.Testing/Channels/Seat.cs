@@ -10,16 +10,16 @@ public sealed class Seat : IAsyncDisposable
     /// <summary>What a wait may take on a machine that many share; a test that passes takes a fraction of it.</summary>
     public static readonly TimeSpan Bound = TimeSpan.FromSeconds(60);
 
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Lock gate = new();
-    private readonly List<ChannelEvent> events = [];
-    private readonly Task reading;
-    private readonly Changes changes = new();
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Lock _gate = new();
+    private readonly List<ChannelEvent> _events = [];
+    private readonly Task _reading;
+    private readonly Changes _changes = new();
 
     public Seat(IChannel channel)
     {
         Channel = channel;
-        reading = ReadAsync();
+        _reading = ReadAsync();
     }
 
     public IChannel Channel { get; }
@@ -28,9 +28,9 @@ public sealed class Seat : IAsyncDisposable
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. events];
+                return [.. _events];
             }
         }
     }
@@ -46,7 +46,7 @@ public sealed class Seat : IAsyncDisposable
 
     /// <summary>Waits until what happened so far satisfies <paramref name="condition"/>.</summary>
     public Task UntilAsync(Func<IReadOnlyList<ChannelEvent>, bool> condition, string what) =>
-        changes.UntilAsync(() => condition(Events), () => $"{Channel.Endpoint.Self} saw: {string.Join(", ", Events)}", what);
+        _changes.UntilAsync(() => condition(Events), () => $"{Channel.Endpoint.Self} saw: {string.Join(", ", Events)}", what);
 
     public Task MeetsAsync(params WorkerId[] workers) =>
         UntilAsync(_ => workers.All(worker => Channel.Peers.Any(peer => peer.Worker == worker)), $"presence of {string.Join(", ", workers)}");
@@ -56,15 +56,15 @@ public sealed class Seat : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Channel.DisposeAsync();
-        await stopping.CancelAsync();
-        await reading;
+        await _stopping.CancelAsync();
+        await _reading;
     }
 
     private async Task ReadAsync()
     {
         try
         {
-            await foreach (var happened in Channel.ReceiveAsync(stopping.Token))
+            await foreach (var happened in Channel.ReceiveAsync(_stopping.Token))
             {
                 var kept = happened;
                 if (happened is MessageArrived arrived)
@@ -73,12 +73,12 @@ public sealed class Seat : IAsyncDisposable
                     arrived.Dispose();
                 }
 
-                lock (gate)
+                lock (_gate)
                 {
-                    events.Add(kept);
+                    _events.Add(kept);
                 }
 
-                changes.Report();
+                _changes.Report();
             }
         }
         catch (OperationCanceledException)

@@ -6,20 +6,20 @@ namespace FlameEdge.Testing.Channels;
 /// <summary>A cable that can be cut (both ends see it) or frozen (neither does), between a client and a server on this machine.</summary>
 public sealed class TcpProxy : IAsyncDisposable
 {
-    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
-    private readonly Func<int> serverPort;
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Lock gate = new();
-    private readonly List<Cable> cables = [];
-    private readonly Task accepting;
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly Func<int> _serverPort;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Lock _gate = new();
+    private readonly List<Cable> _cables = [];
+    private readonly Task _accepting;
 
     /// <param name="serverPort">Where the server listens, asked at every connection.</param>
     public TcpProxy(Func<int> serverPort)
     {
-        this.serverPort = serverPort;
-        listener.Start();
-        Port = ((IPEndPoint)listener.LocalEndpoint).Port;
-        accepting = AcceptAsync();
+        _serverPort = serverPort;
+        _listener.Start();
+        Port = ((IPEndPoint)_listener.LocalEndpoint).Port;
+        _accepting = AcceptAsync();
     }
 
     /// <summary>Where clients connect.</summary>
@@ -52,17 +52,17 @@ public sealed class TcpProxy : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        listener.Stop();
-        await accepting;
+        await _stopping.CancelAsync();
+        _listener.Stop();
+        await _accepting;
         Cut();
     }
 
     private Cable[] Present()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return [.. cables];
+            return [.. _cables];
         }
     }
 
@@ -72,7 +72,7 @@ public sealed class TcpProxy : IAsyncDisposable
         {
             while (true)
             {
-                var client = await listener.AcceptTcpClientAsync(stopping.Token);
+                var client = await _listener.AcceptTcpClientAsync(_stopping.Token);
                 if (IsDown)
                 {
                     client.Dispose();
@@ -82,11 +82,11 @@ public sealed class TcpProxy : IAsyncDisposable
                 try
                 {
                     var server = new TcpClient();
-                    await server.ConnectAsync(IPAddress.Loopback, serverPort(), stopping.Token);
+                    await server.ConnectAsync(IPAddress.Loopback, _serverPort(), _stopping.Token);
                     var cable = new Cable(client, server);
-                    lock (gate)
+                    lock (_gate)
                     {
-                        cables.Add(cable);
+                        _cables.Add(cable);
                     }
 
                     cable.Start();

@@ -11,13 +11,13 @@ internal sealed class LineCable
 
     private const int Message = 3;
 
-    private readonly Socket client;
-    private readonly Socket broker;
+    private readonly Socket _client;
+    private readonly Socket _broker;
 
     private LineCable(Socket client, Socket broker, LineProxy line)
     {
-        this.client = client;
-this.broker = broker;
+        _client = client;
+_broker = broker;
         Over = Task.WhenAll(CarryAsync(line.BytesPerSecond), AnswerAsync(line));
     }
 
@@ -69,8 +69,8 @@ this.broker = broker;
 
     public void End(bool withReset)
     {
-        End(client, withReset);
-        End(broker, withReset);
+        End(_client, withReset);
+        End(_broker, withReset);
     }
 
     private async Task CarryAsync(int? bytesPerSecond)
@@ -78,7 +78,7 @@ this.broker = broker;
         var piece = new byte[bytesPerSecond is null ? 64 * PieceBytes : PieceBytes];
         try
         {
-            for (int read; (read = await client.ReceiveAsync(piece)) > 0;)
+            for (int read; (read = await _client.ReceiveAsync(piece)) > 0;)
             {
                 if (bytesPerSecond is { } rate)
                 {
@@ -88,7 +88,7 @@ this.broker = broker;
 
                 if (!IsStalled)
                 {
-                    await broker.SendAsync(piece.AsMemory(0, read));
+                    await _broker.SendAsync(piece.AsMemory(0, read));
                 }
             }
         }
@@ -104,7 +104,7 @@ this.broker = broker;
     {
         try
         {
-            await using var stream = new NetworkStream(broker);
+            await using var stream = new NetworkStream(_broker);
             await using var buffered = new BufferedStream(stream, 64 * 1024);
             List<byte[]> held = [];
             while (await PacketReader.ReadAsync(buffered, CancellationToken.None) is { } packet)
@@ -121,10 +121,10 @@ this.broker = broker;
                     continue;
                 }
 
-                await client.SendAsync(passed);
+                await _client.SendAsync(passed);
                 if (isMessage)
                 {
-                    await client.SendAsync(held.SelectMany(static late => late).ToArray());
+                    await _client.SendAsync(held.SelectMany(static late => late).ToArray());
                     held.Clear();
                 }
             }

@@ -6,23 +6,23 @@ namespace FlameEdge.Testing.Lines;
 /// <summary>A line between clients and a broker on this machine that misbehaves on demand.</summary>
 public sealed class LineProxy : IAsyncDisposable
 {
-    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
-    private readonly Func<int> brokerPort;
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Lock gate = new();
-    private readonly List<LineCable> cables = [];
-    private readonly List<long> connects = [];
-    private readonly int[] counts = new int[16];
-    private readonly Task accepting;
-    private PacketRule[] rules = [];
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly Func<int> _brokerPort;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Lock _gate = new();
+    private readonly List<LineCable> _cables = [];
+    private readonly List<long> _connects = [];
+    private readonly int[] _counts = new int[16];
+    private readonly Task _accepting;
+    private PacketRule[] _rules = [];
 
     /// <param name="brokerPort">Where the broker listens, asked at every connection.</param>
     public LineProxy(Func<int> brokerPort)
     {
-        this.brokerPort = brokerPort;
-        listener.Start(backlog: 4096);
-        Port = ((IPEndPoint)listener.LocalEndpoint).Port;
-        accepting = AcceptAsync();
+        _brokerPort = brokerPort;
+        _listener.Start(backlog: 4096);
+        Port = ((IPEndPoint)_listener.LocalEndpoint).Port;
+        _accepting = AcceptAsync();
     }
 
     /// <summary>Where clients connect.</summary>
@@ -44,7 +44,7 @@ public sealed class LineProxy : IAsyncDisposable
     public int Present => Cables().Count(static cable => !cable.IsOver);
 
     /// <summary>How many packets of a type the broker has sent.</summary>
-    public int Count(PacketType type) => Volatile.Read(ref counts[(int)type]);
+    public int Count(PacketType type) => Volatile.Read(ref _counts[(int)type]);
 
     /// <summary>Drops some of the broker's packets.</summary>
     public void Drop(PacketType type, int skip = 0, int times = 1) => Add(new(type, skip, times, static _ => null));
@@ -71,7 +71,7 @@ public sealed class LineProxy : IAsyncDisposable
     public void EndOne(int number) => Cables()[number].End(withReset: false);
 
     /// <summary>Lets all further packets pass unchanged.</summary>
-    public void ClearRules() => rules = [];
+    public void ClearRules() => _rules = [];
 
     /// <summary>Carries nothing more on the present connections and leaves them open.</summary>
     public void Stall()
@@ -84,17 +84,17 @@ public sealed class LineProxy : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        listener.Stop();
-        await accepting;
+        await _stopping.CancelAsync();
+        _listener.Stop();
+        await _accepting;
         End(withReset: true);
         await Task.WhenAll(Cables().Select(static cable => cable.Over));
     }
 
     internal byte[]? Pass(byte[] packet)
     {
-        Interlocked.Increment(ref counts[packet[0] >> 4]);
-        foreach (var rule in rules)
+        Interlocked.Increment(ref _counts[packet[0] >> 4]);
+        foreach (var rule in _rules)
         {
             if (rule.Apply(packet) is not { } changed)
             {
@@ -107,21 +107,21 @@ public sealed class LineProxy : IAsyncDisposable
         return packet;
     }
 
-    private void Add(PacketRule rule) => rules = [.. rules, rule];
+    private void Add(PacketRule rule) => _rules = [.. _rules, rule];
 
     private LineCable[] Cables()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return [.. cables];
+            return [.. _cables];
         }
     }
 
     private long[] Times()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return [.. connects];
+            return [.. _connects];
         }
     }
 
@@ -131,21 +131,21 @@ public sealed class LineProxy : IAsyncDisposable
         {
             while (true)
             {
-                var client = await listener.AcceptSocketAsync(stopping.Token);
-                lock (gate)
+                var client = await _listener.AcceptSocketAsync(_stopping.Token);
+                lock (_gate)
                 {
-                    connects.Add(TimeProvider.System.GetTimestamp());
+                    _connects.Add(TimeProvider.System.GetTimestamp());
                 }
 
-                if (IsRefusing || await LineCable.LayAsync(client, brokerPort(), this, stopping.Token) is not { } cable)
+                if (IsRefusing || await LineCable.LayAsync(client, _brokerPort(), this, _stopping.Token) is not { } cable)
                 {
                     LineCable.End(client, withReset: true);
                     continue;
                 }
 
-                lock (gate)
+                lock (_gate)
                 {
-                    cables.Add(cable);
+                    _cables.Add(cable);
                 }
             }
         }

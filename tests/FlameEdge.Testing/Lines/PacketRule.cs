@@ -7,7 +7,7 @@ namespace FlameEdge.Testing.Lines;
 /// <param name="Change">Makes another packet of one; null drops it.</param>
 internal sealed record PacketRule(PacketType Type, int Skip, int Times, Func<byte[], byte[]?> Change)
 {
-    private int seen;
+    private int _seen;
 
     /// <summary>The packet as it goes on; null where it is dropped.</summary>
     public byte[]? Apply(byte[] packet)
@@ -17,7 +17,7 @@ internal sealed record PacketRule(PacketType Type, int Skip, int Times, Func<byt
             return packet;
         }
 
-        var number = Interlocked.Increment(ref seen);
+        var number = Interlocked.Increment(ref _seen);
         return number > Skip && number <= Skip + Times ? Change(packet) : packet;
     }
 }

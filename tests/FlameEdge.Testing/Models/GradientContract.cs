@@ -11,17 +11,17 @@ public abstract class GradientContract(IEngine engine)
     private const int Features = 5;
     private const int Hidden = 6;
     private const int Classes = 3;
-    private static readonly Dataset Data = TestModels.Clusters(Rows, Classes, seed: 6, shape: Features);
-    private static readonly TrainingSpec WholeBatch = new() { BatchSize = null, LearningRate = 1 };
+    private static readonly Dataset s_data = TestModels.Clusters(Rows, Classes, seed: 6, shape: Features);
+    private static readonly TrainingSpec s_wholeBatch = new() { BatchSize = null, LearningRate = 1 };
 
     // With one class the loss has no slope: only what comes from outside moves anything.
-    private static readonly Dataset Flat = new("flat", [1], 1, new float[] { 1 }, new[] { 0 });
-    private static readonly CancellationToken Never = CancellationToken.None;
+    private static readonly Dataset s_flat = new("flat", [1], 1, new float[] { 1 }, new[] { 0 });
+    private static readonly CancellationToken s_never = CancellationToken.None;
 
     [Fact]
     public void A_tap_that_does_not_exist_is_refused_by_name()
     {
-        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), Data);
+        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), s_data);
 
         var refusal = Assert.Throws<ArgumentException>(() => ((IGradientSource)trainer).OpenPass(["nothing"]));
 
@@ -35,13 +35,13 @@ public abstract class GradientContract(IEngine engine)
     {
         var data = TestModels.Clusters(Rows, Classes, seed: 6, shape: [1, 12, 12]);
         var model = new ModelSpec { Kind = kind, Hidden = [Hidden], Activation = "tanh" };
-        var training = WholeBatch with { LearningRate = 0.3, Momentum = 0.9, Steps = steps };
+        var training = s_wholeBatch with { LearningRate = 0.3, Momentum = 0.9, Steps = steps };
         using var trained = engine.Open(model, data, training);
         using var stepped = engine.Open(model, data, training);
         trained.Initialize(4);
         stepped.Initialize(4);
         var start = stepped.Parameters();
-        trained.Train(data, 0, Never);
+        trained.Train(data, 0, s_never);
 
         using var pass = Pass(stepped);
         for (var step = 0; step < steps; step++)
@@ -54,22 +54,22 @@ public abstract class GradientContract(IEngine engine)
         // The same steps in float32, the outside gradient rounded once more.
         var movement = trained.Parameters().Zip(start, (now, before) => Math.Abs(now - before)).Max();
         Assert.Equal(trained.Parameters(), stepped.Parameters(), TestModels.Close(1e-5 * movement));
-        Assert.NotEqual(0, stepped.Evaluate(data, Never).Accuracy);
+        Assert.NotEqual(0, stepped.Evaluate(data, s_never).Accuracy);
     }
 
     [Fact]
     public void Parameter_gradients_are_those_of_a_step()
     {
-        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), Data, WholeBatch);
+        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), s_data, s_wholeBatch);
         trainer.Initialize(4);
         var before = trainer.Parameters();
         var logits = new float[Rows * Classes];
         using var pass = Pass(trainer);
 
-        pass.Forward(Data.Features, logits);
-        pass.Backward(CrossEntropySlope(logits, Data));
+        pass.Forward(s_data.Features, logits);
+        pass.Backward(CrossEntropySlope(logits, s_data));
         var gradients = pass.ParameterGradients.ToArray();
-        trainer.Train(Data, 0, Never);
+        trainer.Train(s_data, 0, s_never);
 
         Assert.Equal(before.Zip(trainer.Parameters(), (old, now) => old - now), gradients, TestModels.Close(1e-6));
     }
@@ -77,13 +77,13 @@ public abstract class GradientContract(IEngine engine)
     [Fact]
     public void Taps_show_activations_and_their_gradients()
     {
-        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), Data);
+        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), s_data);
         trainer.Initialize(4);
         var logits = new float[Rows * Classes];
         var seeds = Enumerable.Range(0, logits.Length).Select(i => (float)Math.Sin(i)).ToArray();
         using var pass = Pass(trainer, 0, 1, 2);
 
-        pass.Forward(Data.Features, logits);
+        pass.Forward(s_data.Features, logits);
         pass.Backward(seeds);
         pass.Backward(seeds); // goes over the same rows again, and counts nothing twice
 
@@ -109,17 +109,17 @@ var unit = at % Hidden;
     [Fact]
     public void Batches_of_any_size_follow_each_other()
     {
-        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), Data);
+        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden), s_data);
         trainer.Initialize(4);
         var whole = new float[Rows * Classes];
         using var pass = Pass(trainer, 0);
-        pass.Forward(Data.Features, whole);
+        pass.Forward(s_data.Features, whole);
         var hidden = pass.Activation(0).ToArray();
 
         foreach (var rows in new[] { 7, Rows, 1, 7 })
         {
             var part = new float[rows * Classes];
-            pass.Forward(Data.Features[..(rows * Features)], part);
+            pass.Forward(s_data.Features[..(rows * Features)], part);
             pass.Backward(part);
 
             Assert.Equal(whole[..part.Length], part, TestModels.Close(1e-6));
@@ -134,16 +134,16 @@ var unit = at % Hidden;
     [Fact]
     public void Frozen_layers_stay_out_and_as_they_are()
     {
-        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden) with { Freeze = ["layer1.*"] }, Data, WholeBatch with { LearningRate = 0.05, Momentum = 0.9, Epochs = 9 });
+        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden) with { Freeze = ["layer1.*"] }, s_data, s_wholeBatch with { LearningRate = 0.05, Momentum = 0.9, Epochs = 9 });
         using var pass = Pass(trainer, 0);
         trainer.Initialize(3);
-        pass.Forward(Data.Features, new float[Rows * Classes]);
+        pass.Forward(s_data.Features, new float[Rows * Classes]);
         var before = pass.Activation(0).ToArray();
 
-        trainer.Train(Data, 1, Never);
+        trainer.Train(s_data, 1, s_never);
 
         Assert.Equal(["layer2.weight", "layer2.bias"], trainer.Layout.Entries.Select(entry => entry.Name));
-        pass.Forward(Data.Features, new float[Rows * Classes]);
+        pass.Forward(s_data.Features, new float[Rows * Classes]);
         Assert.Equal(before, pass.Activation(0));
         Assert.Contains(before, value => value != 0);
     }
@@ -151,11 +151,11 @@ var unit = at % Hidden;
     [Fact]
     public void Below_frozen_layers_activations_still_have_gradients()
     {
-        using var trainer = engine.Open(TestModels.Mlp("tanh", Hidden) with { Freeze = ["layer1.*"] }, Data);
+        using var trainer = engine.Open(TestModels.Mlp("tanh", Hidden) with { Freeze = ["layer1.*"] }, s_data);
         trainer.Initialize(1);
         using var pass = Pass(trainer, 0);
 
-        pass.Forward(Data.Features, new float[Rows * Classes]);
+        pass.Forward(s_data.Features, new float[Rows * Classes]);
         pass.Backward([.. Enumerable.Repeat(1f, Rows * Classes)]);
 
         Assert.Contains(pass.ActivationGradient(0).ToArray(), value => value != 0);
@@ -164,24 +164,24 @@ var unit = at % Hidden;
     [Fact]
     public void A_correction_holds_until_it_is_removed()
     {
-        using var trainer = engine.Open(TestModels.Softmax, Flat, new TrainingSpec { LearningRate = 0.5, BatchSize = null, Steps = 3 });
+        using var trainer = engine.Open(TestModels.Softmax, s_flat, new TrainingSpec { LearningRate = 0.5, BatchSize = null, Steps = 3 });
         trainer.Load([0, 0]);
 
         Correct(trainer, 1, -2);
-        trainer.Train(Flat, 1, Never);
+        trainer.Train(s_flat, 1, s_never);
         Assert.Equal([-1.5f, 3f], trainer.Parameters());
 
         Correct(trainer);
-        trainer.Train(Flat, 1, Never);
+        trainer.Train(s_flat, 1, s_never);
         Assert.Equal([-1.5f, 3f], trainer.Parameters());
     }
 
     [Fact]
     public void A_correction_comes_and_goes_and_leaves_parameters_alone()
     {
-        using var trainer = engine.Open(TestModels.Softmax, Data, WholeBatch with { LearningRate = 0.2, Epochs = 20 });
+        using var trainer = engine.Open(TestModels.Softmax, s_data, s_wholeBatch with { LearningRate = 0.2, Epochs = 20 });
         trainer.Initialize(0);
-        trainer.Train(Data, 1, Never);
+        trainer.Train(s_data, 1, s_never);
         var learned = trainer.Parameters();
 
         Correct(trainer, new float[learned.Length]);
@@ -190,7 +190,7 @@ var unit = at % Hidden;
         Assert.Equal(learned, trainer.Parameters());
 
         trainer.Initialize(0);
-        trainer.Train(Data, 1, Never);
+        trainer.Train(s_data, 1, s_never);
         Assert.Equal(learned, trainer.Parameters());
         Assert.Throws<ArgumentException>(() => Correct(trainer, new float[3]));
     }
@@ -198,17 +198,17 @@ var unit = at % Hidden;
     [Fact]
     public void The_proximal_term_pulls_to_what_was_loaded()
     {
-        using var trainer = engine.Open(TestModels.Softmax, Flat, new TrainingSpec { LearningRate = 0.1, Proximal = 2, BatchSize = null, Steps = 1 });
+        using var trainer = engine.Open(TestModels.Softmax, s_flat, new TrainingSpec { LearningRate = 0.1, Proximal = 2, BatchSize = null, Steps = 1 });
         trainer.Load([3, -1]);
         using (var pass = Pass(trainer))
         {
-            pass.Forward(Flat.Features, new float[1]);
+            pass.Forward(s_flat.Features, new float[1]);
             pass.Step([1]);
         }
 
         // The outside gradient moved both by -0.1; then the pull brings back 0.1 * 2 * 0.1 of that.
         Assert.Equal([2.9f, -1.1f], trainer.Parameters(), TestModels.Close(1e-6));
-        trainer.Train(Flat, 1, Never);
+        trainer.Train(s_flat, 1, s_never);
         Assert.Equal([2.92f, -1.08f], trainer.Parameters(), TestModels.Close(1e-6));
     }
 

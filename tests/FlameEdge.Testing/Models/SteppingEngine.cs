@@ -7,7 +7,7 @@ namespace FlameEdge.Testing.Models;
 /// <summary>The softmax regression of <see cref="SoftmaxEngine"/> with passes that can be called apart: plain gradient steps, gradients of parameters, no taps.</summary>
 public sealed class SteppingEngine : IEngine
 {
-    private readonly SoftmaxEngine inner = new();
+    private readonly SoftmaxEngine _inner = new();
 
     /// <inheritdoc/>
     public string Name => "test";
@@ -17,7 +17,7 @@ public sealed class SteppingEngine : IEngine
 
     /// <inheritdoc/>
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
-        new Trainer(inner.Open(model, sampleShape, classCount, training), sampleShape.Aggregate(1, (a, b) => a * b), classCount, training.LearningRate);
+        new Trainer(_inner.Open(model, sampleShape, classCount, training), sampleShape.Aggregate(1, (a, b) => a * b), classCount, training.LearningRate);
 
     private sealed class Trainer(ITrainer inner, int features, int classes, double rate) : ITrainer, IGradientSource
     {
@@ -42,24 +42,24 @@ public sealed class SteppingEngine : IEngine
 
     private sealed class Pass(ITrainer trainer, int features, int classes, double rate) : IGradientPass
     {
-        private readonly float[] values = new float[(features + 1) * classes];
-        private readonly float[] gradients = new float[(features + 1) * classes];
-        private ReadOnlyMemory<float> rows;
+        private readonly float[] _values = new float[(features + 1) * classes];
+        private readonly float[] _gradients = new float[(features + 1) * classes];
+        private ReadOnlyMemory<float> _rows;
 
-        public ReadOnlySpan<float> ParameterGradients => gradients;
+        public ReadOnlySpan<float> ParameterGradients => _gradients;
 
         public void Forward(ReadOnlyMemory<float> samples, Span<float> logits)
         {
-            rows = samples;
-            trainer.Save(values);
+            _rows = samples;
+            trainer.Save(_values);
             for (var i = 0; i < logits.Length; i++)
             {
                 var row = i / classes;
 var k = i % classes;
-                var sum = (double)values[(features * classes) + k];
+                var sum = (double)_values[(features * classes) + k];
                 for (var j = 0; j < features; j++)
                 {
-                    sum += samples.Span[(row * features) + j] * (double)values[(j * classes) + k];
+                    sum += samples.Span[(row * features) + j] * (double)_values[(j * classes) + k];
                 }
 
                 logits[i] = (float)sum;
@@ -68,15 +68,15 @@ var k = i % classes;
 
         public void Backward(ReadOnlySpan<float> logitGradients)
         {
-            Array.Clear(gradients);
+            Array.Clear(_gradients);
             for (var i = 0; i < logitGradients.Length; i++)
             {
                 var row = i / classes;
 var k = i % classes;
-                gradients[(features * classes) + k] += logitGradients[i];
+                _gradients[(features * classes) + k] += logitGradients[i];
                 for (var j = 0; j < features; j++)
                 {
-                    gradients[(j * classes) + k] += logitGradients[i] * rows.Span[(row * features) + j];
+                    _gradients[(j * classes) + k] += logitGradients[i] * _rows.Span[(row * features) + j];
                 }
             }
         }
@@ -84,12 +84,12 @@ var k = i % classes;
         public void Step(ReadOnlySpan<float> logitGradients)
         {
             Backward(logitGradients);
-            for (var i = 0; i < values.Length; i++)
+            for (var i = 0; i < _values.Length; i++)
             {
-                values[i] -= (float)(rate * gradients[i]);
+                _values[i] -= (float)(rate * _gradients[i]);
             }
 
-            trainer.Load(values);
+            trainer.Load(_values);
         }
 
         public ReadOnlySpan<float> Activation(int tap) => throw new ArgumentOutOfRangeException(nameof(tap), tap, "there are no taps");

@@ -9,8 +9,8 @@ namespace FlameEdge.Testing.Models;
 /// <summary>What every engine's trainers promise; each engine's tests inherit it.</summary>
 public abstract class TrainerContract(IEngine engine)
 {
-    private static readonly TrainingSpec Sgd = new() { LearningRate = 0.05, Momentum = 0.9, BatchSize = 16, Epochs = 3 };
-    private static readonly CancellationToken Never = CancellationToken.None;
+    private static readonly TrainingSpec s_sgd = new() { LearningRate = 0.05, Momentum = 0.9, BatchSize = 16, Epochs = 3 };
+    private static readonly CancellationToken s_never = CancellationToken.None;
 
     [Theory]
     [InlineData("softmax")]
@@ -22,13 +22,13 @@ public abstract class TrainerContract(IEngine engine)
     public void Another_seed_takes_the_rows_in_another_order()
     {
         var data = TestModels.Clusters(70, 3, seed: 1, shape: 8);
-        using var trainer = engine.Open(TestModels.Softmax, data, Sgd);
+        using var trainer = engine.Open(TestModels.Softmax, data, s_sgd);
 
         trainer.Initialize(0);
-        trainer.Train(data, 1, Never);
+        trainer.Train(data, 1, s_never);
         var first = trainer.Parameters();
         trainer.Initialize(0);
-        trainer.Train(data, 2, Never);
+        trainer.Train(data, 2, s_never);
 
         Assert.NotEqual(first, trainer.Parameters());
     }
@@ -37,13 +37,13 @@ public abstract class TrainerContract(IEngine engine)
     public void A_full_batch_keeps_row_order_whatever_the_seed()
     {
         var data = TestModels.Clusters(70, 3, seed: 1, shape: 8);
-        using var trainer = engine.Open(TestModels.Softmax, data, Sgd with { BatchSize = null });
+        using var trainer = engine.Open(TestModels.Softmax, data, s_sgd with { BatchSize = null });
 
         trainer.Initialize(0);
-        trainer.Train(data, 1, Never);
+        trainer.Train(data, 1, s_never);
         var first = trainer.Parameters();
         trainer.Initialize(0);
-        trainer.Train(data, 2, Never);
+        trainer.Train(data, 2, s_never);
 
         Assert.Equal(first, trainer.Parameters());
     }
@@ -61,7 +61,7 @@ public abstract class TrainerContract(IEngine engine)
         using var trainer = engine.Open(TestModels.Softmax, data, new TrainingSpec { Epochs = epochs, BatchSize = batchSize, Steps = steps });
         trainer.Initialize(0);
 
-        var result = trainer.Train(data, 1, Never);
+        var result = trainer.Train(data, 1, s_never);
 
         Assert.Equal((70, expected), (result.Samples, result.Steps));
     }
@@ -74,7 +74,7 @@ public abstract class TrainerContract(IEngine engine)
         using var trainer = engine.Open(TestModels.Softmax, data, new TrainingSpec { LearningRate = 1, BatchSize = 2 });
         trainer.Initialize(0);
 
-        var result = trainer.Train(data, 3, Never);
+        var result = trainer.Train(data, 3, s_never);
 
         // First step: gradient ∓1/2 on both weight and bias; then the logits differ by 2 and p(other) = 1 / (1 + e²).
         var rest = 1 / (1 + Math.Exp(2));
@@ -104,12 +104,12 @@ public abstract class TrainerContract(IEngine engine)
     public void Learns_to_tell_clusters_apart(string activation)
     {
         var data = TestModels.Clusters(300, 4, seed: 2, shape: 10);
-        using var trainer = engine.Open(TestModels.Mlp(activation, 16, 12), data, Sgd with { Epochs = 10 });
+        using var trainer = engine.Open(TestModels.Mlp(activation, 16, 12), data, s_sgd with { Epochs = 10 });
         trainer.Initialize(3);
-        var before = trainer.Evaluate(data, Never);
+        var before = trainer.Evaluate(data, s_never);
 
-        trainer.Train(data, 1, Never);
-        var after = trainer.Evaluate(data, Never);
+        trainer.Train(data, 1, s_never);
+        var after = trainer.Evaluate(data, s_never);
 
         // Centres lie several deviations apart: anything that learns gets nearly all of them.
         Assert.True(after.Accuracy > 0.97, $"{before} -> {after}");
@@ -123,10 +123,10 @@ public abstract class TrainerContract(IEngine engine)
         using var trainer = engine.Open(TestModels.Mlp("tanh", 7), data);
         trainer.Initialize(5);
 
-        var whole = trainer.Evaluate(data, Never);
+        var whole = trainer.Evaluate(data, s_never);
         var parts = Enumerable.Range(0, 10)
             .Select(part => new Dataset("part", [6], 3, data.Features.Slice(part * 600, 600), data.Labels.Slice(part * 100, 100)))
-            .Select(part => trainer.Evaluate(part, Never))
+            .Select(part => trainer.Evaluate(part, s_never))
             .ToList();
 
         Assert.Equal(parts.Average(part => part.Accuracy), whole.Accuracy, 12);
@@ -140,14 +140,14 @@ public abstract class TrainerContract(IEngine engine)
         using var trainer = engine.Open(TestModels.Mlp("tanh", 7), data);
         trainer.Initialize(5);
 
-        var whole = trainer.Evaluate(data, Never);
+        var whole = trainer.Evaluate(data, s_never);
 
         // One row at a time: the class it is taken for is the label under which it is right.
         var counts = new long[9];
         for (var row = 0; row < data.Count; row++)
         {
             var features = data.Features.Slice(row * 6, 6);
-            var predicted = Enumerable.Range(0, 3).Single(label => trainer.Evaluate(new Dataset("row", [6], 3, features, new[] { label }), Never).Accuracy == 1);
+            var predicted = Enumerable.Range(0, 3).Single(label => trainer.Evaluate(new Dataset("row", [6], 3, features, new[] { label }), s_never).Accuracy == 1);
             counts[(data.Labels.Span[row] * 3) + predicted]++;
         }
 
@@ -161,8 +161,8 @@ public abstract class TrainerContract(IEngine engine)
         var data = TestModels.Clusters(10, 3, seed: 1, shape: 8);
         using var trainer = engine.Open(TestModels.Softmax, data);
 
-        var wide = Assert.Throws<DatasetException>(() => trainer.Train(TestModels.Clusters(10, 3, 1, 9), 1, Never));
-        var many = Assert.Throws<DatasetException>(() => trainer.Evaluate(TestModels.Clusters(10, 4, 1, 8), Never));
+        var wide = Assert.Throws<DatasetException>(() => trainer.Train(TestModels.Clusters(10, 3, 1, 9), 1, s_never));
+        var many = Assert.Throws<DatasetException>(() => trainer.Evaluate(TestModels.Clusters(10, 4, 1, 8), s_never));
 
         Assert.Contains("9 features", wide.Message, StringComparison.Ordinal);
         Assert.Contains("4 classes", many.Message, StringComparison.Ordinal);
@@ -176,8 +176,8 @@ public abstract class TrainerContract(IEngine engine)
         trainer.Initialize(1);
         var before = trainer.Parameters();
 
-        Assert.Equal(new TrainingResult(0, 0, 0), trainer.Train(empty, 1, Never));
-        Assert.Equal(new EvaluationResult(0, 0, 0), trainer.Evaluate(empty, Never));
+        Assert.Equal(new TrainingResult(0, 0, 0), trainer.Train(empty, 1, s_never));
+        Assert.Equal(new EvaluationResult(0, 0, 0), trainer.Evaluate(empty, s_never));
         Assert.Equal(before, trainer.Parameters());
     }
 
@@ -197,12 +197,12 @@ public abstract class TrainerContract(IEngine engine)
     {
         var one = TestModels.Clusters(70, 3, seed: 1, shape: 8);
 var other = TestModels.Clusters(37, 3, seed: 2, shape: 8);
-        using var trainer = engine.Open(TestModels.Softmax, one, Sgd);
+        using var trainer = engine.Open(TestModels.Softmax, one, s_sgd);
         var results = new List<float[]>();
         foreach (var data in new[] { one, one, other, one })
         {
             trainer.Initialize(0);
-            trainer.Train(data, 5, Never);
+            trainer.Train(data, 5, s_never);
             results.Add(trainer.Parameters());
         }
 
@@ -214,19 +214,19 @@ var other = TestModels.Clusters(37, 3, seed: 2, shape: 8);
     /// <summary>Two trainers, one of which has done other things before, and what they make of one start, seed and dataset.</summary>
     protected void GivesTheSameBits(string kind, int threads)
     {
-        var training = Sgd with { Threads = threads };
+        var training = s_sgd with { Threads = threads };
         var data = TestModels.Clusters(70, 3, seed: 1, shape: [1, 12, 12]);
         var model = new ModelSpec { Kind = kind, Hidden = [20] };
         using var first = engine.Open(model, data, training);
         using var second = engine.Open(model, data, training);
         second.Initialize(99);
-        second.Train(data, 98, Never);
+        second.Train(data, 98, s_never);
 
         var results = new List<TrainingResult>();
         foreach (var trainer in new[] { first, second })
         {
             trainer.Initialize(7);
-            results.Add(trainer.Train(data, 11, Never));
+            results.Add(trainer.Train(data, 11, s_never));
         }
 
         Assert.Equal(results[0], results[1]);

@@ -11,15 +11,15 @@ public sealed class AssemblyResumeTests : IDisposable
 {
     private const int Chunk = 1000;
     private const int Length = 200 * Chunk;
-    private readonly TemporaryFolder folder = new();
-    private readonly Fleet fleet = new(1);
-    private readonly byte[] content = new byte[Length];
-    private readonly TransferOptions options;
+    private readonly TemporaryFolder _folder = new();
+    private readonly Fleet _fleet = new(1);
+    private readonly byte[] _content = new byte[Length];
+    private readonly TransferOptions _options;
 
     public AssemblyResumeTests()
     {
-        new Random(7).NextBytes(content);
-        options = new TransferOptions { ChunkBytes = Chunk, WindowBytes = 64 * Chunk, FileAboveBytes = 10 * Chunk, AssemblyFolder = folder.Path };
+        new Random(7).NextBytes(_content);
+        _options = new TransferOptions { ChunkBytes = Chunk, WindowBytes = 64 * Chunk, FileAboveBytes = 10 * Chunk, AssemblyFolder = _folder.Path };
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class AssemblyResumeTests : IDisposable
         await LeavePartialAsync();
 
         Assert.InRange(await FinishAsync(), Chunk, 10 * Chunk);
-        Assert.Empty(Directory.GetFiles(folder.Path));
+        Assert.Empty(Directory.GetFiles(_folder.Path));
     }
 
     [Theory]
@@ -43,8 +43,8 @@ public sealed class AssemblyResumeTests : IDisposable
     public async Task What_does_not_fit_is_sent_anew(string fault)
     {
         await LeavePartialAsync();
-        var body = Directory.GetFiles(folder.Path, "*.body").Single();
-var journal = Directory.GetFiles(folder.Path, "*.journal").Single();
+        var body = Directory.GetFiles(_folder.Path, "*.body").Single();
+var journal = Directory.GetFiles(_folder.Path, "*.journal").Single();
         var bytes = File.ReadAllBytes(journal);
         switch (fault)
         {
@@ -86,27 +86,27 @@ var journal = Directory.GetFiles(folder.Path, "*.journal").Single();
     {
         for (var index = 0; index < 20; index++)
         {
-            File.WriteAllBytes(Path.Combine(folder.Path, $"{index:x32}.body"), new byte[10]);
-            File.SetLastWriteTimeUtc(Path.Combine(folder.Path, $"{index:x32}.body"), DateTime.UnixEpoch.AddYears(index < 3 ? 1 : 200));
+            File.WriteAllBytes(Path.Combine(_folder.Path, $"{index:x32}.body"), new byte[10]);
+            File.SetLastWriteTimeUtc(Path.Combine(_folder.Path, $"{index:x32}.body"), DateTime.UnixEpoch.AddYears(index < 3 ? 1 : 200));
         }
 
         await LeavePartialAsync();
 
-        Assert.InRange(Directory.GetFiles(folder.Path, "*.body").Length, 16, 17);
-        Assert.DoesNotContain(Directory.GetFiles(folder.Path), file => File.GetLastWriteTimeUtc(file).Year < 2000);
+        Assert.InRange(Directory.GetFiles(_folder.Path, "*.body").Length, 16, 17);
+        Assert.DoesNotContain(Directory.GetFiles(_folder.Path), file => File.GetLastWriteTimeUtc(file).Year < 2000);
     }
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     // All but the last chunk arrives; then the receiver is gone without a word, as after a kill.
     private async Task LeavePartialAsync()
     {
         var network = new LossyNetwork(1, 0, 0, 0);
-        network.Join(fleet.AggregatorEnd(), options);
-        await using var trainer = network.Join(fleet.TrainerEnd(0), options);
+        network.Join(_fleet.AggregatorEnd(), _options);
+        await using var trainer = network.Join(_fleet.TrainerEnd(0), _options);
         network.MeetAll();
         var sending = trainer.Channel.SendAsync(Fleet.Aggregator, Message() with { Until = new TaskCompletionSource().Task }, CancellationToken.None);
-        for (var pass = 0; pass < 100 && new FileInfo(Directory.GetFiles(folder.Path, "*.journal").FirstOrDefault("none")) is var journal && (!journal.Exists || journal.Length < 48 + (8 * 199)); pass++)
+        for (var pass = 0; pass < 100 && new FileInfo(Directory.GetFiles(_folder.Path, "*.journal").FirstOrDefault("none")) is var journal && (!journal.Exists || journal.Length < 48 + (8 * 199)); pass++)
         {
             await network.RunAsync(network.PassAsync(TimeSpan.FromMilliseconds(500)));
         }
@@ -118,14 +118,14 @@ var journal = Directory.GetFiles(folder.Path, "*.journal").Single();
     private async Task<long> FinishAsync()
     {
         await using var network = new LossyNetwork(2, 0, 0, 0);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(incarnation: 2), options);
-        await using var trainer = network.Join(fleet.TrainerEnd(0, incarnation: 2), options);
+        await using var aggregator = network.Join(_fleet.AggregatorEnd(incarnation: 2), _options);
+        await using var trainer = network.Join(_fleet.TrainerEnd(0, incarnation: 2), _options);
         network.MeetAll();
         await network.RunAsync(trainer.Channel.SendAsync(Fleet.Aggregator, Message(), CancellationToken.None));
         await aggregator.ReceivesAsync(1);
-        Assert.Equal(content, aggregator.Messages.Single().Body);
+        Assert.Equal(_content, aggregator.Messages.Single().Body);
         return network.BytesFrom(Fleet.Trainer(0));
     }
 
-    private Message Message() => new() { Kind = MessageKind.Update, Round = 1, Head = new byte[] { 1, 2, 3 }, Body = new ReadOnlySequence<byte>(content) };
+    private Message Message() => new() { Kind = MessageKind.Update, Round = 1, Head = new byte[] { 1, 2, 3 }, Body = new ReadOnlySequence<byte>(_content) };
 }

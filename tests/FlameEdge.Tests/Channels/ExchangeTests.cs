@@ -11,7 +11,7 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>Whatever the network does, each message is delivered whole and once.</summary>
 public sealed class ExchangeTests
 {
-    private static readonly TransferOptions Small = new() { ChunkBytes = 1000, WindowBytes = 16_000, StallAfter = TimeSpan.FromMilliseconds(200), RepeatAfter = TimeSpan.FromMilliseconds(100), MaximumTries = 100 };
+    private static readonly TransferOptions s_small = new() { ChunkBytes = 1000, WindowBytes = 16_000, StallAfter = TimeSpan.FromMilliseconds(200), RepeatAfter = TimeSpan.FromMilliseconds(100), MaximumTries = 100 };
 
     [Fact]
     public void A_send_survives_loss_repetition_disorder_and_damage() =>
@@ -27,7 +27,7 @@ public sealed class ExchangeTests
     public async Task A_broadcast_that_loses_nothing_is_published_once()
     {
         // On a busy machine network time outruns the pumps' threads: that must not pass for a loss here.
-        var patient = new TransferOptions { ChunkBytes = Small.ChunkBytes, WindowBytes = Small.WindowBytes, StallAfter = TimeSpan.FromMinutes(1), RepeatAfter = TimeSpan.FromMinutes(1), ReceiptTimeout = TimeSpan.FromMinutes(9) };
+        var patient = new TransferOptions { ChunkBytes = s_small.ChunkBytes, WindowBytes = s_small.WindowBytes, StallAfter = TimeSpan.FromMinutes(1), RepeatAfter = TimeSpan.FromMinutes(1), ReceiptTimeout = TimeSpan.FromMinutes(9) };
         await using var network = new LossyNetwork(1, 0, 0, 0);
         var fleet = new Fleet(5);
         await using var aggregator = network.Join(fleet.AggregatorEnd(), patient);
@@ -45,14 +45,14 @@ public sealed class ExchangeTests
     {
         await using var network = new LossyNetwork(1, 0, 0, 0);
         var fleet = new Fleet(3);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        var trainers = Enumerable.Range(0, 3).Select(index => network.Join(fleet.TrainerEnd(index), Small)).ToList();
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        var trainers = Enumerable.Range(0, 3).Select(index => network.Join(fleet.TrainerEnd(index), s_small)).ToList();
         network.MeetAll();
 
         await network.RunAsync(Task.WhenAll(trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(200_000, index), CancellationToken.None))));
 
         // The window shrinks only as chunks arrive, so what was granted before the second sender came is still good; headers and answers come on top.
-        Assert.InRange(network.PeakUnderWayBytes, Small.ChunkBytes, 2 * Small.WindowBytes);
+        Assert.InRange(network.PeakUnderWayBytes, s_small.ChunkBytes, 2 * s_small.WindowBytes);
     }
 
     [Theory]
@@ -62,14 +62,14 @@ public sealed class ExchangeTests
     {
         await using var network = new LossyNetwork(1, 0, 0, 0) { Room = (packets, bytes) };
         var fleet = new Fleet(1);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        await using var trainer = network.Join(fleet.TrainerEnd(0), Small);
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        await using var trainer = network.Join(fleet.TrainerEnd(0), s_small);
         network.MeetAll();
 
         await network.RunAsync(trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(200_000, 1), CancellationToken.None));
 
         // Three chunks, their headers, answers, and one that a busy machine took for lost.
-        Assert.InRange(network.PeakUnderWayBytes, Small.ChunkBytes, 5 * Small.ChunkBytes);
+        Assert.InRange(network.PeakUnderWayBytes, s_small.ChunkBytes, 5 * s_small.ChunkBytes);
     }
 
     [Fact]
@@ -77,8 +77,8 @@ public sealed class ExchangeTests
     {
         await using var network = new LossyNetwork(1, loss: 1, 0, 0);
         var fleet = new Fleet(1);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        await using var trainer = network.Join(fleet.TrainerEnd(0), Small);
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        await using var trainer = network.Join(fleet.TrainerEnd(0), s_small);
         network.MeetAll();
 
         var failure = await Assert.ThrowsAsync<ChannelException>(() => network.RunAsync(trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(10, 1), CancellationToken.None)));
@@ -91,8 +91,8 @@ public sealed class ExchangeTests
     {
         await using var network = new LossyNetwork(1, loss: 1, 0, 0);
         var fleet = new Fleet(2);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        await using var trainer = network.Join(fleet.TrainerEnd(0), Small);
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        await using var trainer = network.Join(fleet.TrainerEnd(0), s_small);
         network.MeetAll();
 
         await network.RunAsync(aggregator.Channel.BroadcastAsync(MessageOf(50_000, 1), 1, CancellationToken.None));
@@ -132,8 +132,8 @@ public sealed class ExchangeTests
     {
         await using var network = new LossyNetwork(1, 0, 0, 0);
         var fleet = new Fleet(1);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        await using var trainer = network.Join(fleet.TrainerEnd(0), Small);
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        await using var trainer = network.Join(fleet.TrainerEnd(0), s_small);
         network.MeetAll();
         var durable = new TaskCompletionSource();
 
@@ -141,7 +141,7 @@ public sealed class ExchangeTests
         await network.RunAsync(network.PassAsync(TimeSpan.FromSeconds(30)));
 
         // On a busy machine the network's time passes faster than the packets are sent.
-        await network.RunAsync(Eventually.HoldsAsync(() => network.BytesFrom(Fleet.Trainer(0)) >= bytes - Small.ChunkBytes));
+        await network.RunAsync(Eventually.HoldsAsync(() => network.BytesFrom(Fleet.Trainer(0)) >= bytes - s_small.ChunkBytes));
         var early = aggregator.Messages.Count();
 var before = network.BytesFrom(Fleet.Trainer(0));
         durable.SetResult();
@@ -152,7 +152,7 @@ var before = network.BytesFrom(Fleet.Trainer(0));
         Assert.Equal(MessageOf(bytes, 1).Body.ToArray(), aggregator.Messages.Single().Body);
 
         // Of a long one all but the last piece travels meanwhile.
-        Assert.InRange(before, bytes > Small.ChunkBytes ? bytes - Small.ChunkBytes : 0, bytes > Small.ChunkBytes ? 2 * bytes : 0);
+        Assert.InRange(before, bytes > s_small.ChunkBytes ? bytes - s_small.ChunkBytes : 0, bytes > s_small.ChunkBytes ? 2 * bytes : 0);
     }
 
     [Fact]
@@ -160,8 +160,8 @@ var before = network.BytesFrom(Fleet.Trainer(0));
     {
         await using var network = new LossyNetwork(1, 0, 0, 0);
         var fleet = new Fleet(1);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        await using var trainer = network.Join(fleet.TrainerEnd(0), Small);
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        await using var trainer = network.Join(fleet.TrainerEnd(0), s_small);
         network.MeetAll();
         var durable = new TaskCompletionSource();
 
@@ -185,8 +185,8 @@ var before = network.BytesFrom(Fleet.Trainer(0));
     {
         await using var network = new LossyNetwork(seed, loss, repeats, reorders, damage: 0.02);
         var fleet = new Fleet(1);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        await using var trainer = network.Join(fleet.TrainerEnd(0), Small);
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        await using var trainer = network.Join(fleet.TrainerEnd(0), s_small);
         network.MeetAll();
 
         var messages = Enumerable.Range(0, 3).Select(index => MessageOf(bytes, index)).ToList();
@@ -202,8 +202,8 @@ var before = network.BytesFrom(Fleet.Trainer(0));
     {
         await using var network = new LossyNetwork(seed, loss, repeats, reorders, damage: 0.02);
         var fleet = new Fleet(3);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), Small);
-        var trainers = Enumerable.Range(0, 3).Select(index => network.Join(fleet.TrainerEnd(index), Small)).ToList();
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        var trainers = Enumerable.Range(0, 3).Select(index => network.Join(fleet.TrainerEnd(index), s_small)).ToList();
         network.MeetAll();
         var message = MessageOf(bytes, 1);
 

@@ -12,17 +12,17 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>A peer that speaks the protocol and means harm costs little and reaches nobody.</summary>
 public sealed class HostileSenderTests : IAsyncDisposable
 {
-    private readonly Fleet fleet = new(1);
-    private readonly AnswerPort port = new();
-    private readonly Exchange exchange;
+    private readonly Fleet _fleet = new(1);
+    private readonly AnswerPort _port = new();
+    private readonly Exchange _exchange;
 
     public HostileSenderTests()
     {
-        exchange = new Exchange(fleet.AggregatorEnd(), port, new TransferOptions { MaximumAssemblyBytes = 1_000_000 }, () => 1, new FakeTimeProvider(), NullLogger.Instance);
-        exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(0)));
+        _exchange = new Exchange(_fleet.AggregatorEnd(), _port, new TransferOptions { MaximumAssemblyBytes = 1_000_000 }, () => 1, new FakeTimeProvider(), NullLogger.Instance);
+        _exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(0)));
     }
 
-    public ValueTask DisposeAsync() => exchange.DisposeAsync();
+    public ValueTask DisposeAsync() => _exchange.DisposeAsync();
 
     [Fact]
     public async Task Content_that_never_matches_its_hash_is_refused_after_bounded_tries()
@@ -31,11 +31,11 @@ public sealed class HostileSenderTests : IAsyncDisposable
         Take(offer, []);
         for (var tries = 0; tries < 3; tries++)
         {
-            Assert.Equal(PacketKind.Request, (await port.NextAsync()).Kind);
+            Assert.Equal(PacketKind.Request, (await _port.NextAsync()).Kind);
             Take(offer with { Kind = PacketKind.Chunk }, new byte[100]);
         }
 
-        var answer = await port.NextAsync();
+        var answer = await _port.NextAsync();
         Assert.Equal((PacketKind.Refusal, (byte)RefusalReason.Corrupt), (answer.Kind, answer.Flags));
     }
 
@@ -44,9 +44,9 @@ public sealed class HostileSenderTests : IAsyncDisposable
     {
         Take(Offer(bodyBytes: 1L << 40, chunkBytes: 1 << 24), []);
 
-        var answer = await port.NextAsync();
+        var answer = await _port.NextAsync();
         Assert.Equal((PacketKind.Refusal, (byte)RefusalReason.TooLarge), (answer.Kind, answer.Flags));
-        Assert.Equal(0, exchange.PeakAssemblyBytes);
+        Assert.Equal(0, _exchange.PeakAssemblyBytes);
     }
 
     [Fact]
@@ -55,20 +55,20 @@ public sealed class HostileSenderTests : IAsyncDisposable
         Take(Offer(bodyBytes: 200, chunkBytes: 100), []);
         Take(Offer(bodyBytes: 300, chunkBytes: 100) with { Kind = PacketKind.Chunk }, new byte[100]);
 
-        Assert.Equal(1, exchange.Drops.Malformed);
+        Assert.Equal(1, _exchange.Drops.Malformed);
     }
 
     [Fact]
     public void Packets_of_an_older_run_or_for_an_older_run_or_of_the_absent_are_dropped()
     {
-        exchange.Arrived(new Peer(Fleet.Trainer(0), 2, new PeerCard(0)));
+        _exchange.Arrived(new Peer(Fleet.Trainer(0), 2, new PeerCard(0)));
         Take(Whole() with { Incarnation = 1 }, []);
         Take(Whole() with { Incarnation = 2, ToIncarnation = 7 }, []);
         Take(Whole() with { Incarnation = 3 }, []);
-        exchange.Departed(Fleet.Trainer(0));
+        _exchange.Departed(Fleet.Trainer(0));
         Take(Whole() with { Incarnation = 2 }, []);
 
-        Assert.Equal(new ChannelDrops(Malformed: 0, Strangers: 0, Stale: 2, Early: 2), exchange.Drops);
+        Assert.Equal(new ChannelDrops(Malformed: 0, Strangers: 0, Stale: 2, Early: 2), _exchange.Drops);
     }
 
     [Fact]
@@ -76,10 +76,10 @@ public sealed class HostileSenderTests : IAsyncDisposable
     {
         Take(Whole(), []);
         Take(Whole(), []);
-        Assert.Equal(PacketKind.Receipt, (await port.NextAsync()).Kind);
-        Assert.Equal(PacketKind.Receipt, (await port.NextAsync()).Kind);
+        Assert.Equal(PacketKind.Receipt, (await _port.NextAsync()).Kind);
+        Assert.Equal(PacketKind.Receipt, (await _port.NextAsync()).Kind);
 
-        await using var seat = new Seat(new Watched(exchange));
+        await using var seat = new Seat(new Watched(_exchange));
         await seat.ReceivesAsync(1);
         Take(Whole() with { MessageId = 6 }, []);
         await seat.ReceivesAsync(2);
@@ -97,18 +97,18 @@ public sealed class HostileSenderTests : IAsyncDisposable
     };
 
     private void Take(PacketHeader header, byte[] payload) =>
-        exchange.Take(fleet.TrainerAgent(0), Fleet.Trainer(0), header.ToPacket(new ReadOnlySequence<byte>(payload)));
+        _exchange.Take(_fleet.TrainerAgent(0), Fleet.Trainer(0), header.ToPacket(new ReadOnlySequence<byte>(payload)));
 
     private sealed class AnswerPort : IPacketPort
     {
-        private readonly Channel<PacketHeader> answers = Channel.CreateUnbounded<PacketHeader>();
+        private readonly Channel<PacketHeader> _answers = Channel.CreateUnbounded<PacketHeader>();
 
         public int MaximumPacketBytes => int.MaxValue;
 
         public ValueTask SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken) =>
-            answers.Writer.WriteAsync(PacketHeader.Read(packet.ToArray(), out _), cancellationToken);
+            _answers.Writer.WriteAsync(PacketHeader.Read(packet.ToArray(), out _), cancellationToken);
 
-        public async Task<PacketHeader> NextAsync() => await answers.Reader.ReadAsync().AsTask().WaitAsync(Seat.Bound);
+        public async Task<PacketHeader> NextAsync() => await _answers.Reader.ReadAsync().AsTask().WaitAsync(Seat.Bound);
     }
 
     private sealed class Watched(Exchange exchange) : IChannel

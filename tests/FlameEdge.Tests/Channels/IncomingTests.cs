@@ -10,15 +10,15 @@ public sealed class IncomingTests : IDisposable
 {
     private const int Chunks = 40;
     private const int Window = 8;
-    private readonly Incoming incoming;
+    private readonly Incoming _incoming;
 
     public IncomingTests()
     {
         var offer = new PacketHeader { Kind = PacketKind.Offer, MessageKind = MessageKind.Update, Incarnation = 1, MessageId = 5, BodyBytes = Chunks, ChunkBytes = 1, ChunkCount = Chunks };
-        incoming = new Incoming(Fleet.Trainer(0), offer, [], isRepair: false, Window, new Fleet(1).AggregatorEnd(), new TransferOptions(), new FakeTimeProvider());
+        _incoming = new Incoming(Fleet.Trainer(0), offer, [], isRepair: false, Window, new Fleet(1).AggregatorEnd(), new TransferOptions(), new FakeTimeProvider());
     }
 
-    public void Dispose() => incoming.Dispose();
+    public void Dispose() => _incoming.Dispose();
 
     [Fact]
     public void A_stream_that_does_not_stall_is_asked_for_by_its_end_alone()
@@ -35,14 +35,14 @@ public sealed class IncomingTests : IDisposable
     {
         Asked(listed: []);
         Arrive(0, 3);
-        incoming.Stall();
+        _incoming.Stall();
         Assert.Equal(Window, Asked([3, 4, 5, 6, 7]));
 
         // What was asked for again comes bit by bit; the rest of it is under way.
         Arrive(3, 3);
         Assert.Equal(13, Asked([8, 9, 10, 11, 12]));
 
-        incoming.Stall();
+        _incoming.Stall();
         Assert.Equal(13, Asked([6, 7, 8, 9, 10, 11, 12]));
     }
 
@@ -50,7 +50,7 @@ public sealed class IncomingTests : IDisposable
     public void What_was_overtaken_after_a_stall_is_asked_for_again_without_another()
     {
         Asked(listed: []);
-        incoming.Stall();
+        _incoming.Stall();
         Asked([0, 1, 2, 3, 4, 5, 6, 7]);
 
         // 1 and 2 are lost; 6 and 7 are under way.
@@ -64,18 +64,18 @@ public sealed class IncomingTests : IDisposable
     public void Every_chunk_is_asked_for_once_where_one_stall_is_all_there_is()
     {
         Request();
-        incoming.Stall();
+        _incoming.Stall();
         var asked = Request().Listed;
         for (var i = 0; i < Chunks; i++)
         {
-            incoming.Take(i, [1], Window);
-            if (incoming.Refill())
+            _incoming.Take(i, [1], Window);
+            if (_incoming.Refill())
 {
 asked = [.. asked, .. Request().Listed];
 }
         }
 
-        Assert.True(incoming.IsComplete);
+        Assert.True(_incoming.IsComplete);
         Assert.Equal(Enumerable.Range(0, Chunks), asked);
     }
 
@@ -83,10 +83,10 @@ asked = [.. asked, .. Request().Listed];
     {
         foreach (var index in Enumerable.Range(first, count))
         {
-            incoming.Take(index, [1], Window);
+            _incoming.Take(index, [1], Window);
         }
 
-        incoming.Refill();
+        _incoming.Refill();
     }
 
     private int Asked(int[] listed)
@@ -99,7 +99,7 @@ asked = [.. asked, .. Request().Listed];
     private (int Credit, int[] Listed) Request()
     {
         List<int> listed = [];
-        incoming.Refill();
-        return (ChunkRequest.Read(incoming.ToRequest(), Chunks, listed.Add), [.. listed]);
+        _incoming.Refill();
+        return (ChunkRequest.Read(_incoming.ToRequest(), Chunks, listed.Add), [.. listed]);
     }
 }

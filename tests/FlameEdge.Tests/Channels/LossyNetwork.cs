@@ -11,10 +11,10 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>Exchanges joined by a network that loses, repeats, reorders and damages packets at seeded rates, in time that a test moves.</summary>
 internal sealed class LossyNetwork(int seed, double loss, double repeats, double reorders, double damage = 0) : IAsyncDisposable
 {
-    private readonly Lock gate = new();
-    private readonly Random random = new(seed);
-    private readonly List<Member> members = [];
-    private readonly List<(Member From, WorkerId? To, byte[] Packet)> underWay = [];
+    private readonly Lock _gate = new();
+    private readonly Random _random = new(seed);
+    private readonly List<Member> _members = [];
+    private readonly List<(Member From, WorkerId? To, byte[] Packet)> _underWay = [];
 
     public FakeTimeProvider Time { get; } = new();
 
@@ -32,21 +32,21 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
         ulong count = 0;
         var member = new Member(this, endpoint);
         member.Exchange = new Exchange(endpoint, member, options, () => ++count, Time, NullLogger.Instance);
-        members.Add(member);
+        _members.Add(member);
         return member;
     }
 
     /// <summary>Bytes a worker has published; a packet to all counts once.</summary>
-    public long BytesFrom(WorkerId worker) => members.Single(member => member.Endpoint.Self == worker).Exchange.Traffic.Sent;
+    public long BytesFrom(WorkerId worker) => _members.Single(member => member.Endpoint.Self == worker).Exchange.Traffic.Sent;
 
     /// <summary>Completes when so much network time has passed.</summary>
     public Task PassAsync(TimeSpan time) => Task.Delay(time, Time);
 
     public void MeetAll()
     {
-        foreach (var member in members)
+        foreach (var member in _members)
         {
-            foreach (var other in members.Where(other => other.Endpoint.Role == member.Endpoint.OtherRole))
+            foreach (var other in _members.Where(other => other.Endpoint.Role == member.Endpoint.OtherRole))
             {
                 member.Exchange.Arrived(new Peer(other.Endpoint.Self, other.Endpoint.Incarnation, new PeerCard(0)));
             }
@@ -75,7 +75,7 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var member in members)
+        foreach (var member in _members)
         {
             await member.DisposeAsync();
         }
@@ -84,32 +84,32 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
     private void Carry()
     {
         List<(Member From, WorkerId? To, byte[] Packet)> arriving;
-        lock (gate)
+        lock (_gate)
         {
-            arriving = [.. underWay];
-            underWay.Clear();
+            arriving = [.. _underWay];
+            _underWay.Clear();
         }
 
         for (var index = arriving.Count - 1; index > 0; index--)
         {
-            if (random.NextDouble() < reorders)
+            if (_random.NextDouble() < reorders)
             {
-                var other = random.Next(index);
+                var other = _random.Next(index);
                 (arriving[index], arriving[other]) = (arriving[other], arriving[index]);
             }
         }
 
         foreach (var (from, to, packet) in arriving)
         {
-            foreach (var member in members.Where(member => member != from && (to is { } worker ? member.Endpoint.Self == worker : member.Endpoint.Role == from.Endpoint.OtherRole)))
+            foreach (var member in _members.Where(member => member != from && (to is { } worker ? member.Endpoint.Self == worker : member.Endpoint.Role == from.Endpoint.OtherRole)))
             {
                 // Every receiver has its own luck.
-                for (var copies = random.NextDouble() < loss ? 0 : random.NextDouble() < repeats ? 2 : 1; copies > 0; copies--)
+                for (var copies = _random.NextDouble() < loss ? 0 : _random.NextDouble() < repeats ? 2 : 1; copies > 0; copies--)
                 {
                     var bytes = packet.ToArray();
-                    if (random.NextDouble() < damage)
+                    if (_random.NextDouble() < damage)
                     {
-                        bytes[random.Next(bytes.Length)] ^= 0x40;
+                        bytes[_random.Next(bytes.Length)] ^= 0x40;
                     }
 
                     member.Exchange.Take(from.Endpoint.Agent, from.Endpoint.Self, new ReadOnlySequence<byte>(bytes));
@@ -132,10 +132,10 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
 
         public ValueTask SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken)
         {
-            lock (network.gate)
+            lock (network._gate)
             {
-                network.underWay.Add((this, to, packet.ToArray()));
-                network.PeakUnderWayBytes = Math.Max(network.PeakUnderWayBytes, network.underWay.Sum(sent => (long)sent.Packet.Length));
+                network._underWay.Add((this, to, packet.ToArray()));
+                network.PeakUnderWayBytes = Math.Max(network.PeakUnderWayBytes, network._underWay.Sum(sent => (long)sent.Packet.Length));
             }
 
             return ValueTask.CompletedTask;

@@ -12,11 +12,11 @@ public sealed class MemoryChannelTests : ChannelContract
 
     private sealed class MemoryBench : IChannelBench
     {
-        private readonly MemoryHub hub = new();
+        private readonly MemoryHub _hub = new();
 
         public int ChunkBytes => 64 * 1024;
 
-        public Task<IChannelBackend> BackendAsync(AgentId agent) => Task.FromResult<IChannelBackend>(new MemoryChannelBackend(hub));
+        public Task<IChannelBackend> BackendAsync(AgentId agent) => Task.FromResult<IChannelBackend>(new MemoryChannelBackend(_hub));
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }

@@ -6,7 +6,7 @@ namespace FlameEdge.Tests.Channels;
 
 public class NoticeTimeTests
 {
-    private static readonly DateTimeOffset Now = new(2026, 3, 1, 13, 0, 5, 700, TimeSpan.FromHours(1));
+    private static readonly DateTimeOffset s_now = new(2026, 3, 1, 13, 0, 5, 700, TimeSpan.FromHours(1));
 
     [Theory]
     [InlineData("""{"a":1}""", """{"a":1,"time":"2026-03-01T12:00:05Z"}""")]
@@ -27,5 +27,5 @@ public class NoticeTimeTests
     }
 
     private static string Stamp(BulletinKind kind, string json) =>
-        Encoding.UTF8.GetString(NoticeTime.AddTo(BulletinTopic.OfFleet(new AgentId("a"), kind), Encoding.UTF8.GetBytes(json), Now).Span);
+        Encoding.UTF8.GetString(NoticeTime.AddTo(BulletinTopic.OfFleet(new AgentId("a"), kind), Encoding.UTF8.GetBytes(json), s_now).Span);
 }

@@ -10,7 +10,7 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>The wire format: written once, read by strangers.</summary>
 public sealed class PacketHeaderTests
 {
-    private static readonly PacketHeader Golden = new()
+    private static readonly PacketHeader s_golden = new()
     {
         Kind = PacketKind.Chunk,
         MessageKind = MessageKind.Update,
@@ -32,18 +32,18 @@ public sealed class PacketHeaderTests
     [Fact]
     public void Bytes_are_those_of_the_golden_file()
     {
-        var packet = Golden.ToPacket(new ReadOnlySequence<byte>([0xA0, 0xA1, 0xA2, 0xA3])).ToArray();
+        var packet = s_golden.ToPacket(new ReadOnlySequence<byte>([0xA0, 0xA1, 0xA2, 0xA3])).ToArray();
 
         var golden = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "tests/FlameEdge.Tests/Channels/Golden/packet-v1.hex"));
         Assert.Equal(golden.Trim(), Convert.ToHexString(packet));
-        Assert.Equal(Golden, PacketHeader.Read(packet, out var payload));
+        Assert.Equal(s_golden, PacketHeader.Read(packet, out var payload));
         Assert.Equal([0xA0, 0xA1, 0xA2, 0xA3], payload.ToArray());
     }
 
     [Fact]
     public void Any_changed_bit_is_noticed()
     {
-        var packet = Golden.ToPacket(new ReadOnlySequence<byte>(new byte[4])).ToArray();
+        var packet = s_golden.ToPacket(new ReadOnlySequence<byte>(new byte[4])).ToArray();
         for (var bit = 0; bit < packet.Length * 8; bit++)
         {
             packet[bit / 8] ^= (byte)(1 << (bit % 8));
@@ -55,7 +55,7 @@ public sealed class PacketHeaderTests
     [Fact]
     public void Any_truncation_is_noticed()
     {
-        var packet = Golden.ToPacket(new ReadOnlySequence<byte>(new byte[4])).ToArray();
+        var packet = s_golden.ToPacket(new ReadOnlySequence<byte>(new byte[4])).ToArray();
         for (var length = 0; length < packet.Length; length++)
         {
             Assert.Throws<PayloadException>(() => PacketHeader.Read(packet.AsSpan(0, length), out _));
@@ -72,7 +72,7 @@ public sealed class PacketHeaderTests
         var numbers = Gen.Int;
         Gen.Select(Gen.Byte, numbers, numbers, numbers, Gen.Long).Sample((kind, index, count, chunkBytes, bodyBytes) =>
         {
-            var packet = (Golden with { Kind = (PacketKind)(kind % 10), ChunkIndex = index, ChunkCount = count, ChunkBytes = chunkBytes, BodyBytes = bodyBytes })
+            var packet = (s_golden with { Kind = (PacketKind)(kind % 10), ChunkIndex = index, ChunkCount = count, ChunkBytes = chunkBytes, BodyBytes = bodyBytes })
                 .ToPacket(new ReadOnlySequence<byte>(new byte[8])).ToArray();
             try
             {

@@ -8,14 +8,14 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>A sender learns how slow its receivers are, so that a crowd is not told everything twice.</summary>
 public sealed class PatienceTests
 {
-    private static readonly TransferOptions Options = new() { RepeatAfter = TimeSpan.FromMilliseconds(100) };
-    private readonly FakeTimeProvider time = new();
-    private readonly List<Outbound> posted = [];
-    private readonly Fleet fleet = new(10);
-    private readonly Outbox outbox;
-    private ulong count;
+    private static readonly TransferOptions s_options = new() { RepeatAfter = TimeSpan.FromMilliseconds(100) };
+    private readonly FakeTimeProvider _time = new();
+    private readonly List<Outbound> _posted = [];
+    private readonly Fleet _fleet = new(10);
+    private readonly Outbox _outbox;
+    private ulong _count;
 
-    public PatienceTests() => outbox = new Outbox(fleet.AggregatorEnd(), Options, time, posted.Add, static () => { });
+    public PatienceTests() => _outbox = new Outbox(_fleet.AggregatorEnd(), s_options, _time, _posted.Add, static () => { });
 
     [Fact]
     public void Answers_that_came_after_a_reminder_teach_patience_too()
@@ -23,14 +23,14 @@ public sealed class PatienceTests
         var first = Begin(10);
         Pass(TimeSpan.FromSeconds(1));
         AnswerAll(first);
-        var reminded = posted.Count;
+        var reminded = _posted.Count;
 
         var second = Begin(10);
         Pass(TimeSpan.FromSeconds(1));
         AnswerAll(second);
 
         Assert.InRange(reminded, 2, 10);
-        Assert.Equal(reminded + 1, posted.Count);
+        Assert.Equal(reminded + 1, _posted.Count);
     }
 
     [Fact]
@@ -42,10 +42,10 @@ public sealed class PatienceTests
             AnswerAllAfter(Begin(1), TimeSpan.FromMilliseconds(1));
         }
 
-        posted.Clear();
+        _posted.Clear();
         AnswerAllAfter(Begin(10), TimeSpan.FromSeconds(1));
 
-        Assert.Single(posted);
+        Assert.Single(_posted);
     }
 
     [Fact]
@@ -59,23 +59,23 @@ public sealed class PatienceTests
 
         Pass(TimeSpan.FromMilliseconds(150));
 
-        Assert.Equal([null, Fleet.Trainer(8), Fleet.Trainer(9)], posted.Select(packet => packet.To));
+        Assert.Equal([null, Fleet.Trainer(8), Fleet.Trainer(9)], _posted.Select(packet => packet.To));
     }
 
     private Outgoing Begin(int trainers)
     {
         var peers = Enumerable.Range(0, trainers).Select(index => new Peer(Fleet.Trainer(index), 1, new PeerCard(0)));
         var content = new Message { Kind = MessageKind.Model, Head = new byte[10] };
-        var message = new Outgoing(++count, content, 0, 1000, peers, isBroadcast: trainers > 1, trainers, outbox.RepeatAfter, Options, time);
-        outbox.Begin(message);
+        var message = new Outgoing(++_count, content, 0, 1000, peers, isBroadcast: trainers > 1, trainers, _outbox.RepeatAfter, s_options, _time);
+        _outbox.Begin(message);
         return message;
     }
 
     private void Pass(TimeSpan span)
     {
-        for (var end = time.GetUtcNow() + span; time.GetUtcNow() < end; outbox.Tick())
+        for (var end = _time.GetUtcNow() + span; _time.GetUtcNow() < end; _outbox.Tick())
         {
-            time.Advance(TimeSpan.FromMilliseconds(50));
+            _time.Advance(TimeSpan.FromMilliseconds(50));
         }
     }
 
@@ -94,5 +94,5 @@ public sealed class PatienceTests
     }
 
     private void Answer(Outgoing message, int index) =>
-        outbox.Answered(Fleet.Trainer(index), new PacketHeader { Kind = PacketKind.Receipt, Incarnation = 1, MessageId = message.Id }, []);
+        _outbox.Answered(Fleet.Trainer(index), new PacketHeader { Kind = PacketKind.Receipt, Incarnation = 1, MessageId = message.Id }, []);
 }

@@ -9,19 +9,19 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>Who is there, worked out from what was posted, in whatever order it comes.</summary>
 public sealed class PresenceTableTests
 {
-    private static readonly AgentId Device = new("device-0");
-    private static readonly WorkerId Worker = Fleet.Trainer(0);
-    private static readonly PresenceOptions Options = new();
-    private readonly FakeTimeProvider time = new();
-    private readonly List<string> happened = [];
-    private readonly PresenceTable table;
+    private static readonly AgentId s_device = new("device-0");
+    private static readonly WorkerId s_worker = Fleet.Trainer(0);
+    private static readonly PresenceOptions s_options = new();
+    private readonly FakeTimeProvider _time = new();
+    private readonly List<string> _happened = [];
+    private readonly PresenceTable _table;
 
-    public PresenceTableTests() => table = new PresenceTable(
+    public PresenceTableTests() => _table = new PresenceTable(
         new Fleet(1).AggregatorEnd(),
-        Options,
-        time,
-        peer => happened.Add($"+{peer.Worker}#{peer.Incarnation}"),
-        worker => happened.Add($"-{worker}"));
+        s_options,
+        _time,
+        peer => _happened.Add($"+{peer.Worker}#{peer.Incarnation}"),
+        worker => _happened.Add($"-{worker}"));
 
     [Theory]
     [InlineData(true)]
@@ -30,63 +30,63 @@ public sealed class PresenceTableTests
     {
         Post(aliveFirst ? [Online("a", 1), Here("a", 1)] : [Here("a", 1), Online("a", 1)]);
 
-        Assert.Equal(["+trainer_0#1"], happened);
+        Assert.Equal(["+trainer_0#1"], _happened);
     }
 
     [Fact]
     public void A_note_of_an_older_session_does_not_count()
     {
         Post([Online("b", 1), Here("a", 1)]);
-        time.Advance(TimeSpan.FromMinutes(1));
+        _time.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Empty(happened);
+        Assert.Empty(_happened);
     }
 
     [Fact]
     public void A_lost_agent_takes_its_worker_along_after_the_grace()
     {
         Post([Online("a", 1), Here("a", 1), Lost("a", 1)]);
-        Assert.Single(happened);
+        Assert.Single(_happened);
 
-        time.Advance(Options.LostGrace);
+        _time.Advance(s_options.LostGrace);
 
-        Assert.Equal(["+trainer_0#1", "-trainer_0"], happened);
+        Assert.Equal(["+trainer_0#1", "-trainer_0"], _happened);
     }
 
     [Fact]
     public void A_reconnect_within_the_grace_goes_unnoticed()
     {
         Post([Online("a", 1), Here("a", 1), Lost("a", 1), Online("a", 2)]);
-        time.Advance(TimeSpan.FromMinutes(1));
+        _time.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(["+trainer_0#1"], happened);
+        Assert.Equal(["+trainer_0#1"], _happened);
     }
 
     [Fact]
     public void A_late_will_of_an_older_connection_or_session_is_ignored()
     {
         Post([Online("a", 2), Here("a", 1), Lost("a", 1), Lost("z", 9)]);
-        time.Advance(TimeSpan.FromMinutes(1));
+        _time.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(["+trainer_0#1"], happened);
+        Assert.Equal(["+trainer_0#1"], _happened);
     }
 
     [Fact]
     public void What_a_connection_was_lost_with_is_its_last_word()
     {
         Post([Online("a", 1), Here("a", 1), Lost("a", 1), Online("a", 1)]);
-        time.Advance(Options.LostGrace);
+        _time.Advance(s_options.LostGrace);
 
-        Assert.Equal("-trainer_0", happened[^1]);
+        Assert.Equal("-trainer_0", _happened[^1]);
     }
 
     [Fact]
     public void A_restart_within_the_grace_is_an_arrival_without_a_departure()
     {
         Post([Online("a", 1), Here("a", 1), Lost("a", 1), Online("b", 1), Here("b", 2)]);
-        time.Advance(TimeSpan.FromMinutes(1));
+        _time.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(["+trainer_0#1", "+trainer_0#2"], happened);
+        Assert.Equal(["+trainer_0#1", "+trainer_0#2"], _happened);
     }
 
     [Fact]
@@ -94,23 +94,23 @@ public sealed class PresenceTableTests
     {
         Post([Online("a", 1), Here("a", 5), Here("a", 4)]);
 
-        Assert.Equal(["+trainer_0#5"], happened);
+        Assert.Equal(["+trainer_0#5"], _happened);
     }
 
     [Fact]
     public void Who_took_leave_may_come_back_with_a_lower_number()
     {
-        Post([Online("a", 1), Here("a", 5), () => table.Here(Device, Worker, null), Online("b", 1), Here("b", 1)]);
+        Post([Online("a", 1), Here("a", 5), () => _table.Here(s_device, s_worker, null), Online("b", 1), Here("b", 1)]);
 
-        Assert.Equal(["+trainer_0#5", "-trainer_0", "+trainer_0#1"], happened);
+        Assert.Equal(["+trainer_0#5", "-trainer_0", "+trainer_0#1"], _happened);
     }
 
     [Fact]
     public void A_cleared_note_is_a_departure_at_once()
     {
-        Post([Online("a", 1), Here("a", 1), () => table.Here(Device, Worker, null)]);
+        Post([Online("a", 1), Here("a", 1), () => _table.Here(s_device, s_worker, null)]);
 
-        Assert.Equal(["+trainer_0#1", "-trainer_0"], happened);
+        Assert.Equal(["+trainer_0#1", "-trainer_0"], _happened);
     }
 
     [Fact]
@@ -118,10 +118,10 @@ public sealed class PresenceTableTests
     {
         Post([Online("a", 1), Here("a", 1)]);
 
-        table.Reconnected();
-        time.Advance(TimeSpan.FromSeconds(30));
+        _table.Reconnected();
+        _time.Advance(TimeSpan.FromSeconds(30));
 
-        Assert.Equal("-trainer_0", happened[^1]);
+        Assert.Equal("-trainer_0", _happened[^1]);
     }
 
     [Fact]
@@ -129,20 +129,20 @@ public sealed class PresenceTableTests
     {
         Post([Online("a", 1), Here("a", 1)]);
 
-        table.Reconnected();
+        _table.Reconnected();
         Post([Online("a", 1), Here("a", 1)]);
-        time.Advance(TimeSpan.FromMinutes(5));
+        _time.Advance(TimeSpan.FromMinutes(5));
 
-        Assert.Equal(["+trainer_0#1"], happened);
+        Assert.Equal(["+trainer_0#1"], _happened);
     }
 
     [Fact]
     public void A_worker_on_another_device_than_planned_is_not_seen()
     {
-        table.Alive(new AgentId("elsewhere"), new AliveNote("a", 1, AliveNote.Online));
-        table.Here(new AgentId("elsewhere"), Worker, new HereNote("a", 1, 0));
+        _table.Alive(new AgentId("elsewhere"), new AliveNote("a", 1, AliveNote.Online));
+        _table.Here(new AgentId("elsewhere"), s_worker, new HereNote("a", 1, 0));
 
-        Assert.Empty(happened);
+        Assert.Empty(_happened);
     }
 
     [Fact]
@@ -188,9 +188,9 @@ public sealed class PresenceTableTests
     {
         Post([Online("a", 1), Chooses("middle_0"), Chooses("middle_0"), Chooses("middle_1")]);
 
-        Assert.Equal(["+trainer_0#1", "+trainer_0#1"], happened);
+        Assert.Equal(["+trainer_0#1", "+trainer_0#1"], _happened);
 
-        Action Chooses(string replica) => () => table.Here(Device, Worker, new HereNote("a", 1, 0) { Replica = new(replica) });
+        Action Chooses(string replica) => () => _table.Here(s_device, s_worker, new HereNote("a", 1, 0) { Replica = new(replica) });
     }
 
     private static void Post(Action[] notes)
@@ -201,9 +201,9 @@ public sealed class PresenceTableTests
         }
     }
 
-    private Action Online(string session, int connection) => () => table.Alive(Device, new AliveNote(session, connection, AliveNote.Online));
+    private Action Online(string session, int connection) => () => _table.Alive(s_device, new AliveNote(session, connection, AliveNote.Online));
 
-    private Action Lost(string session, int connection) => () => table.Alive(Device, new AliveNote(session, connection, AliveNote.Lost));
+    private Action Lost(string session, int connection) => () => _table.Alive(s_device, new AliveNote(session, connection, AliveNote.Lost));
 
-    private Action Here(string session, long incarnation) => () => table.Here(Device, Worker, new HereNote(session, incarnation, 0));
+    private Action Here(string session, long incarnation) => () => _table.Here(s_device, s_worker, new HereNote(session, incarnation, 0));
 }

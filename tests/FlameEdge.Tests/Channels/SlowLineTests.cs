@@ -12,60 +12,60 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>On a slow line what was asked for is late, not lost: to ask again would fill the line with what is in it already.</summary>
 public sealed class SlowLineTests : IAsyncDisposable
 {
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
-    private readonly Fleet fleet = new(1);
-    private readonly FakeTimeProvider time = new();
-    private readonly LinePort port = new();
-    private readonly Exchange exchange;
+    private static readonly TimeSpan s_tick = TimeSpan.FromMilliseconds(50);
+    private readonly Fleet _fleet = new(1);
+    private readonly FakeTimeProvider _time = new();
+    private readonly LinePort _port = new();
+    private readonly Exchange _exchange;
 
     public SlowLineTests()
     {
-        exchange = new Exchange(fleet.AggregatorEnd(), port, new TransferOptions { StallAfter = TimeSpan.FromSeconds(1) }, () => 1, time, NullLogger.Instance);
-        exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(0)));
+        _exchange = new Exchange(_fleet.AggregatorEnd(), _port, new TransferOptions { StallAfter = TimeSpan.FromSeconds(1) }, () => 1, _time, NullLogger.Instance);
+        _exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(0)));
         Take(Offer, []);
     }
 
-    public ValueTask DisposeAsync() => exchange.DisposeAsync();
+    public ValueTask DisposeAsync() => _exchange.DisposeAsync();
 
     [Fact]
     public void While_other_bytes_come_nothing_is_asked_for_twice()
     {
-        port.Silence = TimeSpan.FromMilliseconds(200);
+        _port.Silence = TimeSpan.FromMilliseconds(200);
 
         Pass(TimeSpan.FromSeconds(9));
 
-        Assert.Single(port.Requests);
+        Assert.Single(_port.Requests);
     }
 
     [Fact]
     public void But_not_for_ever()
     {
-        port.Silence = TimeSpan.FromMilliseconds(200);
+        _port.Silence = TimeSpan.FromMilliseconds(200);
 
         Pass(TimeSpan.FromSeconds(11));
 
-        Assert.Equal(2, port.Requests.Count);
+        Assert.Equal(2, _port.Requests.Count);
     }
 
     [Fact]
     public void On_a_silent_line_it_is_asked_for_after_a_second()
     {
-        port.Silence = TimeSpan.FromSeconds(5);
+        _port.Silence = TimeSpan.FromSeconds(5);
 
         Pass(TimeSpan.FromSeconds(1.2));
 
-        Assert.Equal(2, port.Requests.Count);
+        Assert.Equal(2, _port.Requests.Count);
     }
 
     [Fact]
     public void What_was_overtaken_is_lost()
     {
-        port.Silence = TimeSpan.FromMilliseconds(200);
+        _port.Silence = TimeSpan.FromMilliseconds(200);
         Take(Offer with { Kind = PacketKind.Chunk, ChunkIndex = 1 }, new byte[100]);
 
         Pass(TimeSpan.FromSeconds(1.2));
 
-        Assert.Equal(2, port.Requests.Count);
+        Assert.Equal(2, _port.Requests.Count);
     }
 
     [Theory]
@@ -75,13 +75,13 @@ public sealed class SlowLineTests : IAsyncDisposable
     {
         if (wasAway)
         {
-            exchange.Departed(Fleet.Trainer(0));
+            _exchange.Departed(Fleet.Trainer(0));
         }
 
-        exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(40)));
+        _exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(40)));
         Pass(TimeSpan.FromMilliseconds(100));
 
-        Assert.Equal(requests, port.Requests.Count);
+        Assert.Equal(requests, _port.Requests.Count);
     }
 
     private static PacketHeader Offer => new()
@@ -97,24 +97,24 @@ public sealed class SlowLineTests : IAsyncDisposable
 
     private void Pass(TimeSpan span)
     {
-        for (var passed = TimeSpan.Zero; passed < span; passed += Tick)
+        for (var passed = TimeSpan.Zero; passed < span; passed += s_tick)
         {
-            time.Advance(Tick);
+            _time.Advance(s_tick);
         }
 
         // Answers are numbered and leave on other threads, which may overtake each other: this one's number tells how many there are to wait for.
         Take(new PacketHeader { Kind = PacketKind.Whole, MessageKind = MessageKind.Update, Incarnation = 1, MessageId = 6 }, []);
-        Assert.True(port.AllAnswered.Task.Wait(Seat.Bound));
+        Assert.True(_port.AllAnswered.Task.Wait(Seat.Bound));
     }
 
     private void Take(PacketHeader header, byte[] payload) =>
-        exchange.Take(fleet.TrainerAgent(0), Fleet.Trainer(0), header.ToPacket(new ReadOnlySequence<byte>(payload)));
+        _exchange.Take(_fleet.TrainerAgent(0), Fleet.Trainer(0), header.ToPacket(new ReadOnlySequence<byte>(payload)));
 
     private sealed class LinePort : IPacketPort
     {
-        private readonly Lock gate = new();
-        private uint answers;
-        private uint? expected;
+        private readonly Lock _gate = new();
+        private uint _answers;
+        private uint? _expected;
 
         public int MaximumPacketBytes => int.MaxValue;
 
@@ -132,15 +132,15 @@ public sealed class SlowLineTests : IAsyncDisposable
                 Requests.Enqueue(header);
             }
 
-            lock (gate)
+            lock (_gate)
             {
-                answers++;
+                _answers++;
                 if (header.Kind == PacketKind.Receipt)
 {
-expected = header.Sequence;
+_expected = header.Sequence;
 }
 
-                if (answers == expected)
+                if (_answers == _expected)
                 {
                     AllAnswered.TrySetResult();
                 }

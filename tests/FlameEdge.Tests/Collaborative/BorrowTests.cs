@@ -9,7 +9,7 @@ namespace FlameEdge.Tests.Collaborative;
 /// <summary>A helper's whole model in place of the own one: three corners of a square, whose names another site may have mixed up.</summary>
 public class BorrowTests
 {
-    private readonly PortableRandom random = new(5);
+    private readonly PortableRandom _random = new(5);
 
     [Theory]
     [InlineData(true)]
@@ -91,7 +91,7 @@ var theirs = helper.Ensemble.Model.Parameters.ToArray();
     {
         int[] corners = [.. Enumerable.Range(0, 16).Select(i => i % 3)];
         site.Learn(
-            corners.SelectMany(corner => new[] { (corner % 2 == 0 ? -1 : 1) + (0.3 * this.random.Normal()), (corner < 2 ? -1 : 1) + (0.3 * this.random.Normal()) }.Select(value => (float)value)).ToArray(),
+            corners.SelectMany(corner => new[] { (corner % 2 == 0 ? -1 : 1) + (0.3 * _random.Normal()), (corner < 2 ? -1 : 1) + (0.3 * _random.Normal()) }.Select(value => (float)value)).ToArray(),
             [.. corners.Select(corner => (corner + shift) % 3)]);
     }
 }

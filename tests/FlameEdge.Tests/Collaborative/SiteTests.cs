@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Collaborative;
 /// <summary>A target that knows two corners of a square, and a helper that knows three.</summary>
 public class SiteTests
 {
-    private readonly FakeTimeProvider clock = new(DateTimeOffset.UnixEpoch.AddYears(50));
+    private readonly FakeTimeProvider _clock = new(DateTimeOffset.UnixEpoch.AddYears(50));
 
     [Fact]
     public void A_site_asks_for_its_new_class_uses_what_comes_and_is_good_at_once()
@@ -108,7 +108,7 @@ var helper = Learned("helper", [0, 1, 2]);
 var helper = Learned("helper", [0, 1, 2]);
         var packet = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
         var foreign = PacketReader.Read(packet).Knowledge! with { InputContract = 1 }; // It holds specialists.
-        clock.Advance(TimeSpan.FromHours(25));
+        _clock.Advance(TimeSpan.FromHours(25));
 
         target.Deliver(packet, "helper");
         target.Deliver(PacketWriter.Write(foreign), "other");
@@ -178,7 +178,7 @@ var helper = Learned("helper", [0, 1, 2]);
 
         target.Deliver(PacketWriter.Write(future), "helper");
         target.Deliver(PacketWriter.Write(packet with { LifetimeSeconds = int.MaxValue }), "other");
-        clock.Advance(TimeSpan.FromDays(8));
+        _clock.Advance(TimeSpan.FromDays(8));
 
         Assert.Equal([Refusal.Expired, Refusal.Expired], Batch(target, [0, 1, 2]).Verdicts.Select(verdict => verdict.Refusal));
     }
@@ -199,7 +199,7 @@ var helper = Learned("helper", [0, 1, 2], settings);
         }
 
         // The class moves to the other side of both others, first at the helper.
-        height = -3;
+        _height = -3;
         for (var batch = 0; batch < 60; batch++)
         {
             Batch(helper, [0, 1, 2]);
@@ -223,7 +223,7 @@ var helper = Learned("helper", [0, 1, 2], settings);
     public void Without_labels_a_site_notices_asks_and_keeps_what_comes_in_the_shadow_until_labels_arrive()
     {
         // Near enough to class 0 to be taken for it.
-        height = 0;
+        _height = 0;
         var target = Learned("target", [0, 1]);
 var helper = Learned("helper", [0, 1, 2]);
         Assert.Empty(Observed(target, [0, 1], batches: 30));
@@ -245,14 +245,14 @@ var helper = Learned("helper", [0, 1, 2]);
 
     [Fact]
     public void A_network_that_does_not_fit_the_site_is_refused() =>
-        Assert.Throws<ModelMismatchException>(() => new Site(Setup("target"), DenseNetwork.Drawn(1, [3, 8, 3]), new CanoeSettings(), clock));
+        Assert.Throws<ModelMismatchException>(() => new Site(Setup("target"), DenseNetwork.Drawn(1, [3, 8, 3]), new CanoeSettings(), _clock));
 
-    private readonly PortableRandom random = new(9);
+    private readonly PortableRandom _random = new(9);
 
-    private int height = 1;
+    private int _height = 1;
 
     private IReadOnlyList<KnowledgeRequest> Observed(Site site, int[] classes, int batches) =>
-        [.. Enumerable.Range(0, batches).SelectMany(_ => site.Observe(Rows([.. Enumerable.Range(0, 16).Select(i => classes[i % classes.Length])], this.random, height)).Requests)];
+        [.. Enumerable.Range(0, batches).SelectMany(_ => site.Observe(Rows([.. Enumerable.Range(0, 16).Select(i => classes[i % classes.Length])], _random, _height)).Requests)];
 
     private KnowledgeRequest Asked(Site site, Func<KnowledgeRequest, bool> isIt)
     {
@@ -269,7 +269,7 @@ var helper = Learned("helper", [0, 1, 2]);
 
     private Site Learned(string name, int[] classes, CanoeSettings? settings = null)
     {
-        var site = new Site(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), settings ?? new CanoeSettings(), clock) { IsAsking = false };
+        var site = new Site(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), settings ?? new CanoeSettings(), _clock) { IsAsking = false };
         for (var batch = 0; batch < 150; batch++)
         {
             Batch(site, classes);
@@ -284,19 +284,19 @@ var helper = Learned("helper", [0, 1, 2]);
     private SiteStep Batch(Site site, int[] classes)
     {
         int[] labels = [.. Enumerable.Range(0, 16).Select(i => classes[i % classes.Length])];
-        return site.Learn(Rows(labels, this.random, height), labels);
+        return site.Learn(Rows(labels, _random, _height), labels);
     }
 
     private double Recall(Site site, int label)
     {
         int[] labels = [.. Enumerable.Repeat(label, 50)];
-        var logits = site.Predict(Rows(labels, new PortableRandom(77), height));
+        var logits = site.Predict(Rows(labels, new PortableRandom(77), _height));
         return Enumerable.Range(0, 50).Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(3 * row, 3)) == label ? 1.0 : 0);
     }
 
     private double Loss(Site site, int label)
     {
-        var logits = site.Predict(Rows([.. Enumerable.Repeat(label, 50)], new PortableRandom(77), height));
+        var logits = site.Predict(Rows([.. Enumerable.Repeat(label, 50)], new PortableRandom(77), _height));
         return Enumerable.Range(0, 50).Average(row => Logits.LogSumExp(logits.AsSpan(3 * row, 3)) - logits[(3 * row) + label]);
     }
 

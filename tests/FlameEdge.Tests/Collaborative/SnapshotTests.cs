@@ -11,8 +11,8 @@ namespace FlameEdge.Tests.Collaborative;
 
 public class SnapshotTests
 {
-    private readonly FakeTimeProvider clock = new(DateTimeOffset.UnixEpoch.AddYears(50));
-    private readonly FlameEdge.Models.Dataset rows = Corners.Stream("target", [0, 1], after: 120);
+    private readonly FakeTimeProvider _clock = new(DateTimeOffset.UnixEpoch.AddYears(50));
+    private readonly FlameEdge.Models.Dataset _rows = Corners.Stream("target", [0, 1], after: 120);
 
     [Fact]
     public void A_site_that_came_back_decides_and_learns_to_the_last_bit_as_if_it_had_never_been_away()
@@ -36,7 +36,7 @@ var second = Step(two, batch);
             Assert.Equal(first.Alarm, second.Alarm);
         }
 
-        Assert.Equal(one.Predict(rows.Features), two.Predict(rows.Features));
+        Assert.Equal(one.Predict(_rows.Features), two.Predict(_rows.Features));
         Assert.Equal(one.Ensemble.Stages.Select(stage => (stage.Gain, stage.Slope, stage.Fade)), two.Ensemble.Stages.Select(stage => (stage.Gain, stage.Slope, stage.Fade)));
         Assert.Equal(one.Record().Classes, two.Record().Classes);
     }
@@ -99,7 +99,7 @@ var helper = New("helper");
             Assert.Throws<StateException>(() => ((IRemembered)New("target")).Read(new SnapshotReader(bytes.AsMemory(0, length))));
         }
 
-        var other = new Site(Setup("target") with { Inputs = "others" }, DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), clock);
+        var other = new Site(Setup("target") with { Inputs = "others" }, DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), _clock);
         Assert.Throws<StateException>(() => ((IRemembered)other).Read(new SnapshotReader(bytes)));
     }
 
@@ -118,7 +118,7 @@ var helper = New("helper");
         return copy;
     }
 
-    private Site New(string name) => new(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), clock) { IsAsking = false };
+    private Site New(string name) => new(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), _clock) { IsAsking = false };
 
     private static SiteSetup Setup(string name) => new() { Name = name, Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners", Seed = (ulong)name.Length };
 
@@ -130,5 +130,5 @@ var helper = New("helper");
         }
     }
 
-    private SiteStep Step(Site site, int batch) => site.Learn(rows.Features.Slice(32 * batch, 32), rows.Labels.Span.Slice(16 * batch, 16));
+    private SiteStep Step(Site site, int batch) => site.Learn(_rows.Features.Slice(32 * batch, 32), _rows.Labels.Span.Slice(16 * batch, 16));
 }

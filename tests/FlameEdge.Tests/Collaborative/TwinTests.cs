@@ -11,7 +11,7 @@ namespace FlameEdge.Tests.Collaborative;
 public class TwinTests
 {
     private static readonly int[] s_widths = [2, 24, 12, 3];
-    private readonly PortableRandom random = new(9);
+    private readonly PortableRandom _random = new(9);
 
     [Fact]
     public void The_twin_learns_what_a_site_that_nobody_helps_learns_to_the_last_bit()
@@ -216,5 +216,5 @@ stage.Offset = 8;
     }
 
     private float[] Rows(int[] labels) =>
-        [.. labels.SelectMany(label => new[] { (label % 2 == 0 ? -1 : 1) + (0.3 * this.random.Normal()), (label < 2 ? -1 : 1) + (0.3 * this.random.Normal()) }.Select(value => (float)value))];
+        [.. labels.SelectMany(label => new[] { (label % 2 == 0 ? -1 : 1) + (0.3 * _random.Normal()), (label < 2 ? -1 : 1) + (0.3 * _random.Normal()) }.Select(value => (float)value))];
 }

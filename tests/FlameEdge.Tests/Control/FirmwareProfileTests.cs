@@ -8,15 +8,15 @@ namespace FlameEdge.Tests.Control;
 
 public sealed class FirmwareProfileTests : IDisposable
 {
-    private static readonly string Folder = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
-    private static readonly JsonElement Schema = JsonDocument.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "firmware-profile.schema.json"))).RootElement;
-    private readonly TemporaryFolder folder = new();
+    private static readonly string s_folder = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
+    private static readonly JsonElement s_schema = JsonDocument.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "firmware-profile.schema.json"))).RootElement;
+    private readonly TemporaryFolder _folder = new();
 
-    public static TheoryData<string> AgentClasses => [.. Directory.EnumerateDirectories(Folder).Where(path => !IsSensor(path)).Select(path => Path.GetFileName(path))];
+    public static TheoryData<string> AgentClasses => [.. Directory.EnumerateDirectories(s_folder).Where(path => !IsSensor(path)).Select(path => Path.GetFileName(path))];
 
-    public static TheoryData<string> SensorClasses => [.. Directory.EnumerateDirectories(Folder).Where(IsSensor).Select(path => Path.GetFileName(path))];
+    public static TheoryData<string> SensorClasses => [.. Directory.EnumerateDirectories(s_folder).Where(IsSensor).Select(path => Path.GetFileName(path))];
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("raspberry-pi-5")]
@@ -38,18 +38,18 @@ public sealed class FirmwareProfileTests : IDisposable
     [InlineData("things-stack")]
     public void The_class_is_there_with_its_readme_in_the_list(string name)
     {
-        Assert.InRange(File.ReadLines(Path.Combine(Folder, name, "README.md")).Count(line => !line.StartsWith("<!--", StringComparison.Ordinal)), 5, 20); // Readers see no comments.
-        Assert.Contains($"({name}/README.md)", File.ReadAllText(Path.Combine(Folder, "README.md")), StringComparison.Ordinal);
+        Assert.InRange(File.ReadLines(Path.Combine(s_folder, name, "README.md")).Count(line => !line.StartsWith("<!--", StringComparison.Ordinal)), 5, 20); // Readers see no comments.
+        Assert.Contains($"({name}/README.md)", File.ReadAllText(Path.Combine(s_folder, "README.md")), StringComparison.Ordinal);
     }
 
     [Theory]
     [MemberData(nameof(SensorClasses))]
     public void A_sensors_profile_is_sound_and_its_messages_fit_its_packets(string name)
     {
-        var profile = SensorProfile.Read(Path.Combine(Folder, name, "profile.json"));
+        var profile = SensorProfile.Read(Path.Combine(s_folder, name, "profile.json"));
 
         Assert.Equal(name, profile.Name);
-        Assert.False(File.Exists(Path.Combine(Folder, name, "publish.props")), "a sensor runs no agent");
+        Assert.False(File.Exists(Path.Combine(s_folder, name, "publish.props")), "a sensor runs no agent");
         var messages = new SensorSimulator(profile, "press-1", 1, ["healthy"], 4).Next();
         Assert.All(messages, message => Assert.InRange(message.Topic.Length + message.Payload.Length, 1, profile.LargestPacketBytes == 0 ? int.MaxValue : profile.LargestPacketBytes));
     }
@@ -57,8 +57,8 @@ public sealed class FirmwareProfileTests : IDisposable
     [Fact]
     public void A_profile_of_the_other_kind_is_refused_as_such()
     {
-        Assert.Contains("is a profile of kind sensor", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(Path.Combine(Folder, "esp32", "profile.json"))).Message, StringComparison.Ordinal);
-        Assert.Contains("is a profile of kind agent", Assert.Throws<TopologyException>(() => SensorProfile.Read(Path.Combine(Folder, "raspberry-pi-5", "profile.json"))).Message, StringComparison.Ordinal);
+        Assert.Contains("is a profile of kind sensor", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(Path.Combine(s_folder, "esp32", "profile.json"))).Message, StringComparison.Ordinal);
+        Assert.Contains("is a profile of kind agent", Assert.Throws<TopologyException>(() => SensorProfile.Read(Path.Combine(s_folder, "raspberry-pi-5", "profile.json"))).Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -73,11 +73,11 @@ public sealed class FirmwareProfileTests : IDisposable
     [InlineData("intervalSeconds", "60", "leave out sampleRateHz, samplesPerMessage and timeField")]
     public void A_wrong_value_of_a_sensor_is_named(string key, string value, string named)
     {
-        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(Folder, "esp32", "profile.json")))!; // Sound, as another test shows.
+        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(s_folder, "esp32", "profile.json")))!; // Sound, as another test shows.
         sound["telemetry"]![key] = JsonNode.Parse(value);
-        File.WriteAllText(folder["profile.json"], sound.ToJsonString());
+        File.WriteAllText(_folder["profile.json"], sound.ToJsonString());
 
-        Assert.Contains(named, Assert.Throws<TopologyException>(() => SensorProfile.Read(folder["profile.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains(named, Assert.Throws<TopologyException>(() => SensorProfile.Read(_folder["profile.json"])).Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -90,11 +90,11 @@ public sealed class FirmwareProfileTests : IDisposable
     [InlineData("fields", """[{ "name": "a", "unit": "W", "shows": "power", "decimals": 10 }]""", "'a' with 10 decimals")]
     public void A_wrong_value_of_a_device_that_reports_single_values_is_named(string key, string value, string named)
     {
-        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(Folder, "tasmota", "profile.json")))!; // Sound, as another test shows.
+        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(s_folder, "tasmota", "profile.json")))!; // Sound, as another test shows.
         sound["telemetry"]![key] = JsonNode.Parse(value);
-        File.WriteAllText(folder["profile.json"], sound.ToJsonString());
+        File.WriteAllText(_folder["profile.json"], sound.ToJsonString());
 
-        Assert.Contains(named, Assert.Throws<TopologyException>(() => SensorProfile.Read(folder["profile.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains(named, Assert.Throws<TopologyException>(() => SensorProfile.Read(_folder["profile.json"])).Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -102,11 +102,11 @@ public sealed class FirmwareProfileTests : IDisposable
     [InlineData("""{ "telemetry": [{ "name": "a", "filter": "a", "fields": ["x"] }] }""", "settings.telemetry[0].window: give samples")]
     public void Wrong_settings_of_a_sensor_are_named(string value, string named)
     {
-        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(Folder, "tasmota", "profile.json")))!; // Sound, as another test shows.
+        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(s_folder, "tasmota", "profile.json")))!; // Sound, as another test shows.
         sound["settings"] = JsonNode.Parse(value);
-        File.WriteAllText(folder["profile.json"], sound.ToJsonString());
+        File.WriteAllText(_folder["profile.json"], sound.ToJsonString());
 
-        var error = Assert.Throws<TopologyException>(() => SensorProfile.Read(folder["profile.json"]));
+        var error = Assert.Throws<TopologyException>(() => SensorProfile.Read(_folder["profile.json"]));
 
         Assert.Contains(named, error.Message, StringComparison.Ordinal);
     }
@@ -127,11 +127,11 @@ public sealed class FirmwareProfileTests : IDisposable
     [MemberData(nameof(AgentClasses))]
     public void A_profile_is_sound_and_named_as_its_folder(string name)
     {
-        var profile = FirmwareProfile.Read(Path.Combine(Folder, name, "profile.json"));
+        var profile = FirmwareProfile.Read(Path.Combine(s_folder, name, "profile.json"));
 
         Assert.Equal(name, profile.Name);
         Assert.True(profile.WindowBytes >= profile.LargestPacketBytes);
-        Assert.Equal(profile.Architecture, File.ReadAllText(Path.Combine(Folder, name, "publish.props")).Contains("linux-x64", StringComparison.Ordinal) ? "x64" : "arm64");
+        Assert.Equal(profile.Architecture, File.ReadAllText(Path.Combine(s_folder, name, "publish.props")).Contains("linux-x64", StringComparison.Ordinal) ? "x64" : "arm64");
         Assert.Equal(profile.MemoryLimitBytes ?? profile.MemoryBytes, profile.ToLimits().MemoryBytes);
     }
 
@@ -139,10 +139,10 @@ public sealed class FirmwareProfileTests : IDisposable
     [MemberData(nameof(AgentClasses))]
     public void A_profile_keeps_to_the_schema(string name)
     {
-        var profile = JsonDocument.Parse(File.ReadAllText(Path.Combine(Folder, name, "profile.json"))).RootElement;
-        var properties = Schema.GetProperty("properties");
+        var profile = JsonDocument.Parse(File.ReadAllText(Path.Combine(s_folder, name, "profile.json"))).RootElement;
+        var properties = s_schema.GetProperty("properties");
 
-        Assert.All(Schema.GetProperty("required").EnumerateArray(), key => Assert.True(profile.TryGetProperty(key.GetString()!, out _), $"{key} is missing"));
+        Assert.All(s_schema.GetProperty("required").EnumerateArray(), key => Assert.True(profile.TryGetProperty(key.GetString()!, out _), $"{key} is missing"));
         Assert.All(profile.EnumerateObject(), entry =>
         {
             Assert.True(properties.TryGetProperty(entry.Name, out var rule), $"{entry.Name} is unknown");
@@ -156,10 +156,10 @@ public sealed class FirmwareProfileTests : IDisposable
     [Fact]
     public void The_schema_has_the_readers_keys()
     {
-        Assert.Equal(KeysOf(typeof(FirmwareProfile)), Schema.GetProperty("properties").EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal));
+        Assert.Equal(KeysOf(typeof(FirmwareProfile)), s_schema.GetProperty("properties").EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal));
     }
 
-    public static TheoryData<string, long, long> Ranges => new(Schema.GetProperty("properties").EnumerateObject()
+    public static TheoryData<string, long, long> Ranges => new(s_schema.GetProperty("properties").EnumerateObject()
         .Where(property => property.Value.TryGetProperty("minimum", out _))
         .Select(property => (property.Name, property.Value.GetProperty("minimum").GetInt64(), property.Value.GetProperty("maximum").GetInt64())));
 
@@ -192,9 +192,9 @@ public sealed class FirmwareProfileTests : IDisposable
     public void A_missing_key_or_file_or_text_is_named()
     {
         Assert.Contains("memoryBytes", Refusal(sound => sound.Remove("memoryBytes")), StringComparison.Ordinal);
-        Assert.Contains("none.json is no firmware profile", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(folder["none.json"])).Message, StringComparison.Ordinal);
-        File.WriteAllText(folder["half.json"], "{ \"name\":");
-        Assert.Contains("half.json is no firmware profile", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(folder["half.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains("none.json is no firmware profile", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["none.json"])).Message, StringComparison.Ordinal);
+        File.WriteAllText(_folder["half.json"], "{ \"name\":");
+        Assert.Contains("half.json is no firmware profile", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["half.json"])).Message, StringComparison.Ordinal);
     }
 
     private static bool IsSensor(string path) => File.ReadAllText(Path.Combine(path, "profile.json")).Contains("\"kind\": \"sensor\"", StringComparison.Ordinal);
@@ -204,10 +204,10 @@ public sealed class FirmwareProfileTests : IDisposable
 
     private string Refusal(Action<JsonObject> spoil)
     {
-        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(Folder, "raspberry-pi-5", "profile.json")))!.AsObject(); // Sound, as another test shows.
+        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(s_folder, "raspberry-pi-5", "profile.json")))!.AsObject(); // Sound, as another test shows.
         spoil(sound);
-        File.WriteAllText(folder["profile.json"], sound.ToJsonString());
-        var message = Assert.Throws<TopologyException>(() => FirmwareProfile.Read(folder["profile.json"])).Message;
+        File.WriteAllText(_folder["profile.json"], sound.ToJsonString());
+        var message = Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["profile.json"])).Message;
         Assert.DoesNotContain('\n', message);
         return message;
     }

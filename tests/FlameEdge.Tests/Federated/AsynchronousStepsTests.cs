@@ -8,8 +8,8 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class AsynchronousStepsTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 6, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 6, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
 
     private readonly VirtualClock _clock = new();
 
@@ -18,7 +18,7 @@ public class AsynchronousStepsTests
     {
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-1", token) };
 
-        var observer = await new InMemoryJob(Plan(4, Rounds, ("buffer", "2"))) { Engine = engine }.RunAsync();
+        var observer = await new InMemoryJob(Plan(4, s_rounds, ("buffer", "2"))) { Engine = engine }.RunAsync();
 
         Assert.Equal("completed", observer.End!.State);
         Assert.Equal(6, observer.Rounds.Count);
@@ -36,7 +36,7 @@ public class AsynchronousStepsTests
     [Fact]
     public async Task One_worker_alone_fills_the_buffer_with_updates_of_its_own()
     {
-        var observer = await new InMemoryJob(Plan(1, Rounds, ("buffer", "3"))).RunAsync();
+        var observer = await new InMemoryJob(Plan(1, s_rounds, ("buffer", "3"))).RunAsync();
 
         Assert.Equal("completed", observer.End!.State);
         Assert.All(observer.Rounds, round => Assert.Equal(120, round.Samples));
@@ -82,7 +82,7 @@ var begins = 0;
                 }
             },
         };
-        var job = new InMemoryJob(Plan(3, Rounds with { Count = 40 }, ("buffer", "2"), ("maxStaleness", "1")))
+        var job = new InMemoryJob(Plan(3, s_rounds with { Count = 40 }, ("buffer", "2"), ("maxStaleness", "1")))
         {
             Engine = engine,
             Observer = new()
@@ -114,7 +114,7 @@ var begins = 0;
     [Fact]
     public async Task Without_enough_updates_in_time_the_job_is_given_up_and_says_so()
     {
-        var rounds = Rounds with { Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 2 };
+        var rounds = s_rounds with { Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 2 };
         var engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) };
 
         var error = await Assert.ThrowsAsync<JobFailedException>(
@@ -126,14 +126,14 @@ var begins = 0;
     [Fact]
     public async Task A_setting_that_is_no_number_is_named()
     {
-        var error = await Assert.ThrowsAsync<TopologyException>(() => new InMemoryJob(Plan(2, Rounds, ("buffer", "many"))).RunAsync());
+        var error = await Assert.ThrowsAsync<TopologyException>(() => new InMemoryJob(Plan(2, s_rounds, ("buffer", "many"))).RunAsync());
 
         Assert.Contains("role 'aggregator': settings.buffer is 'many'", error.Message);
     }
 
     private static JobPlan Plan(int trainers, RoundSpec rounds, params (string Key, string Value)[] settings)
     {
-        var plan = TestJobs.Flat(trainers, rounds, Training);
+        var plan = TestJobs.Flat(trainers, rounds, s_training);
         var roles = plan.Job.Graph.Roles.Select(role => role.Name.Value != "aggregator" ? role
             : role with { Program = Programs.AsynchronousAggregator, Settings = settings.ToDictionary(setting => setting.Key, setting => setting.Value) });
         return new(plan.Job with { Graph = plan.Job.Graph with { Roles = [.. roles] } }, plan.Workers);

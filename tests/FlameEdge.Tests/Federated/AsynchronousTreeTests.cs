@@ -12,8 +12,8 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class AsynchronousTreeTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 8, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 8, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
 
     private readonly VirtualClock _clock = new();
 
@@ -66,7 +66,7 @@ public class AsynchronousTreeTests
                 }
             },
         };
-        var job = new InMemoryJob(Plan(6, 2, Rounds with { Count = 40 }))
+        var job = new InMemoryJob(Plan(6, 2, s_rounds with { Count = 40 }))
         {
             Engine = engine,
             Observer = new()
@@ -94,7 +94,7 @@ public class AsynchronousTreeTests
     [Fact]
     public async Task An_aggregator_in_the_middle_that_comes_back_counts_nothing_twice()
     {
-        var plan = Plan(4, 2, Rounds with { Count = 30 });
+        var plan = Plan(4, 2, s_rounds with { Count = 30 });
         var hub = new MemoryHub();
 var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
@@ -115,7 +115,7 @@ var state = new MemoryStateStore();
     [Fact]
     public async Task A_coordinator_keeps_an_asynchronous_tree_off_a_slow_link()
     {
-        var plan = CoordinatedJobs.Plan(6, 3, Rounds with { Count = 60 }, Training, Programs.AsynchronousAggregator, Programs.AsynchronousAggregator, ("buffer", "2"), ("maxStaleness", "10"), ("every", "2"));
+        var plan = CoordinatedJobs.Plan(6, 3, s_rounds with { Count = 60 }, s_training, Programs.AsynchronousAggregator, Programs.AsynchronousAggregator, ("buffer", "2"), ("maxStaleness", "10"), ("every", "2"));
         var job = new InMemoryJob(plan)
         {
             Around = inner => new SlowLinks(
@@ -132,7 +132,7 @@ var state = new MemoryStateStore();
 
     private static JobPlan Plan(int trainers, int groups, RoundSpec? rounds = null)
     {
-        var plan = TestJobs.Tree(trainers, groups, rounds ?? Rounds, Training);
+        var plan = TestJobs.Tree(trainers, groups, rounds ?? s_rounds, s_training);
         var settings = new Dictionary<string, string> { ["buffer"] = "2", ["maxStaleness"] = "3" };
         var roles = plan.Job.Graph.Roles.Select(role => role.Name.Value is "aggregator" or "middle" ? role with { Program = Programs.AsynchronousAggregator, Settings = settings } : role);
         return new(plan.Job with { Graph = plan.Job.Graph with { Roles = [.. roles] } }, plan.Workers);

@@ -9,13 +9,13 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>Whole rounds with codecs: what both ends hold, what is kept, and what a crash may not change.</summary>
 public class CodecRoundsTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 6, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
-    private static readonly CodecSpec Float16 = new() { Values = ValueKind.Float16 };
-    private static readonly CodecSpec Int8 = new() { Values = ValueKind.Quantized };
-    private static readonly CodecSpec TopK = new() { TopShare = 0.2 };
-    private static readonly CodecSpec Sign = new() { Values = ValueKind.Sign };
-    private static readonly CodecSpec Delta = new() { IsDelta = true, Values = ValueKind.Quantized };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 6, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly CodecSpec s_float16 = new() { Values = ValueKind.Float16 };
+    private static readonly CodecSpec s_int8 = new() { Values = ValueKind.Quantized };
+    private static readonly CodecSpec s_topK = new() { TopShare = 0.2 };
+    private static readonly CodecSpec s_sign = new() { Values = ValueKind.Sign };
+    private static readonly CodecSpec s_delta = new() { IsDelta = true, Values = ValueKind.Quantized };
 
     public static TheoryData<string, string> Pairs => new()
     {
@@ -26,9 +26,9 @@ public class CodecRoundsTests
     [MemberData(nameof(Pairs))]
     public async Task Every_worker_is_counted_in_every_round_and_the_loss_ends_near_that_of_float32(string up, string down)
     {
-        var plain = await new InMemoryJob(TestJobs.Flat(3, Rounds, Training)).RunAsync();
-        var flat = await new InMemoryJob(With(TestJobs.Flat(3, Rounds, Training), Spec(up), Spec(down))).RunAsync();
-        var tree = await new InMemoryJob(With(TestJobs.Tree(4, 2, Rounds, Training), Spec(up), Spec(down))).RunAsync();
+        var plain = await new InMemoryJob(TestJobs.Flat(3, s_rounds, s_training)).RunAsync();
+        var flat = await new InMemoryJob(With(TestJobs.Flat(3, s_rounds, s_training), Spec(up), Spec(down))).RunAsync();
+        var tree = await new InMemoryJob(With(TestJobs.Tree(4, 2, s_rounds, s_training), Spec(up), Spec(down))).RunAsync();
 
         foreach (var run in new[] { flat, tree })
         {
@@ -42,7 +42,7 @@ public class CodecRoundsTests
     [Fact]
     public async Task The_round_says_bytes_before_and_after()
     {
-        var run = await new InMemoryJob(With(TestJobs.Flat(3, Rounds, Training), Float16, Delta)).RunAsync();
+        var run = await new InMemoryJob(With(TestJobs.Flat(3, s_rounds, s_training), s_float16, s_delta)).RunAsync();
 
         var length = run.End!.Model.Layout.Length;
         Assert.All(run.Rounds, round => Assert.Equal(new PayloadBytes(3 * (48 + (4 * length)), 3 * (48 + (2 * length))), round.UpdateBytes));
@@ -55,7 +55,7 @@ public class CodecRoundsTests
     {
         var starts = new List<float[]>();
         var engine = new SoftmaxEngine { OnLoaded = values => { lock (starts) { starts.Add(values.ToArray()); } } };
-        var plan = With(TestJobs.Flat(2, Rounds with { Count = 3 }, Training), CodecSpec.Plain, Float16);
+        var plan = With(TestJobs.Flat(2, s_rounds with { Count = 3 }, s_training), CodecSpec.Plain, s_float16);
 
         var run = await new InMemoryJob(plan) { Engine = engine }.RunAsync();
 
@@ -70,7 +70,7 @@ public class CodecRoundsTests
     [InlineData("sign", "float16")]
     public async Task A_run_stopped_anywhere_resumes_to_the_undisturbed_bits(string up, string down)
     {
-        var plan = With(TestJobs.Tree(4, 2, Rounds, Training), Spec(up), Spec(down));
+        var plan = With(TestJobs.Tree(4, 2, s_rounds, s_training), Spec(up), Spec(down));
         var undisturbed = await new InMemoryJob(plan).RunAsync();
 
         for (var stopAfter = 1; stopAfter < 6; stopAfter++)
@@ -98,12 +98,12 @@ public class CodecRoundsTests
     private static CodecSpec Spec(string name) => name switch
     {
         "float32" => CodecSpec.Plain,
-        "float16" => Float16,
+        "float16" => s_float16,
         "bfloat16" => new() { Values = ValueKind.BFloat16 },
-        "int8" => Int8,
-        "sign" => Sign,
-        "top-k" => TopK,
-        _ => Delta,
+        "int8" => s_int8,
+        "sign" => s_sign,
+        "top-k" => s_topK,
+        _ => s_delta,
     };
 
     private static string Hash(float[] values) =>

@@ -14,15 +14,15 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
 {
     private const int Devices = 4;
     private const int RowsOfDevice = 50;
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5f, Steps = 5, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5f, Steps = 5, BatchSize = null };
 
-    private static readonly Dictionary<string, JobPlan> Plans = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, JobPlan> s_plans = new(StringComparer.Ordinal)
     {
-        ["flat"] = TestJobs.Flat(Devices, Rounds, Training),
-        ["tree"] = TestJobs.Tree(Devices, 2, Rounds, Training),
-        ["ring"] = TestJobs.Ring(Devices, Rounds, Training),
-        ["hybrid"] = TestJobs.Hybrid(Devices, 2, Rounds, Training),
+        ["flat"] = TestJobs.Flat(Devices, s_rounds, s_training),
+        ["tree"] = TestJobs.Tree(Devices, 2, s_rounds, s_training),
+        ["ring"] = TestJobs.Ring(Devices, s_rounds, s_training),
+        ["hybrid"] = TestJobs.Hybrid(Devices, 2, s_rounds, s_training),
     };
 
     [Theory]
@@ -130,7 +130,7 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
     // Temperatures around 60, and higher by some degrees for worn machines; they overlap.
     private JobPlan Plan(string topology, string standardize)
     {
-        var plan = Plans[topology];
+        var plan = s_plans[topology];
         SourceSpec[] sources = [.. Enumerable.Range(0, Devices).Select(device => new SourceSpec { Format = "csv", Label = "state", Paths = [Write($"d-{device}.csv", "temperature,state\n" + string.Concat(Enumerable.Range(0, RowsOfDevice).Select(row => Row(device, row))))] })];
         return new(
             plan.Job with

@@ -13,8 +13,8 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class HybridJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
 
     private readonly VirtualClock _clock = new();
 
@@ -25,8 +25,8 @@ public class HybridJobTests
     [InlineData(4, 3)]
     public async Task Groups_come_to_the_model_that_an_aggregator_makes_of_all_single_updates(int trainers, int groups)
     {
-        var classical = await new InMemoryJob(TestJobs.Flat(trainers, Rounds, Training)) { Load = Uneven }.RunAsync();
-        var hybrid = await new InMemoryJob(TestJobs.Hybrid(trainers, groups, Rounds, Training)) { Load = Uneven }.RunAsync();
+        var classical = await new InMemoryJob(TestJobs.Flat(trainers, s_rounds, s_training)) { Load = Uneven }.RunAsync();
+        var hybrid = await new InMemoryJob(TestJobs.Hybrid(trainers, groups, s_rounds, s_training)) { Load = Uneven }.RunAsync();
 
         Assert.Equal("completed", hybrid.End!.State);
         AssertNear(classical.End!.Model.Values.ToArray(), hybrid.End.Model.Values.ToArray());
@@ -53,7 +53,7 @@ public class HybridJobTests
                               { "name": "low", "pair": [ "trainer", "middle" ], "groupBy": [ "west", "east" ] }, { "name": "high", "pair": [ "middle", "aggregator" ] } ] } }
             """));
 
-        var classical = await new InMemoryJob(TestJobs.Flat(5, Rounds, Training)) { Load = Uneven }.RunAsync();
+        var classical = await new InMemoryJob(TestJobs.Flat(5, s_rounds, s_training)) { Load = Uneven }.RunAsync();
         var tiers = await new InMemoryJob(plan) { Load = Uneven }.RunAsync();
 
         AssertNear(classical.End!.Model.Values.ToArray(), tiers.End!.Model.Values.ToArray());
@@ -64,7 +64,7 @@ public class HybridJobTests
     [Fact]
     public async Task One_update_of_each_group_goes_up_in_a_round()
     {
-        var observer = await new InMemoryJob(TestJobs.Hybrid(6, 2, Rounds, Training)).RunAsync();
+        var observer = await new InMemoryJob(TestJobs.Hybrid(6, 2, s_rounds, s_training)).RunAsync();
 
         // Six values of float32 behind a header of 48 bytes, from each of two groups.
         Assert.All(observer.Rounds, round => Assert.Equal(2 * (48 + 24), round.UpdateBytes!.After));
@@ -76,7 +76,7 @@ public class HybridJobTests
     public async Task Where_a_member_is_lost_in_the_midst_of_a_round_its_group_goes_on_and_nothing_counts_twice(int victim)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var plan = TestJobs.Hybrid(5, 2, Rounds with { Count = 4, QuorumShare = 0.6 }, Training);
+        var plan = TestJobs.Hybrid(5, 2, s_rounds with { Count = 4, QuorumShare = 0.6 }, s_training);
         var lost = WorkerId.Of(new("trainer"), victim);
         var hub = new MemoryHub();
 var state = new MemoryStateStore();
@@ -129,7 +129,7 @@ var state = new MemoryStateStore();
     public async Task An_update_that_comes_without_its_report_is_asked_for_again()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var plan = TestJobs.Hybrid(4, 2, Rounds with { Count = 1, Quorum = 1 }, Training);
+        var plan = TestJobs.Hybrid(4, 2, s_rounds with { Count = 1, Quorum = 1 }, s_training);
         var hub = new MemoryHub();
         await using var backend = new MemoryChannelBackend(hub);
         await using var first = await backend.OpenAsync(EndOf(plan, 0), cancellationToken);
@@ -150,7 +150,7 @@ var state = new MemoryStateStore();
     public async Task A_round_with_its_quorum_waits_a_moment_for_the_successor_of_a_leader_that_was_lost()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var plan = TestJobs.Hybrid(4, 2, Rounds with { Count = 1, Quorum = 1 }, Training);
+        var plan = TestJobs.Hybrid(4, 2, s_rounds with { Count = 1, Quorum = 1 }, s_training);
         var hub = new MemoryHub();
         await using var backend = new MemoryChannelBackend(hub);
         await using var counted = await backend.OpenAsync(EndOf(plan, 1), cancellationToken);
@@ -175,7 +175,7 @@ var state = new MemoryStateStore();
     private static async Task LeadersAsync(params (int Trainer, (int Worker, long Samples)[] Report, string Answer)[] updates)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var plan = TestJobs.Hybrid(4, 2, Rounds with { Count = 1 }, Training);
+        var plan = TestJobs.Hybrid(4, 2, s_rounds with { Count = 1 }, s_training);
         var hub = new MemoryHub();
         await using var backend = new MemoryChannelBackend(hub);
         var leaders = new Dictionary<int, IChannel>();

@@ -11,8 +11,8 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class MissingQuorumTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(60), Patience = TimeSpan.FromSeconds(60), WaitsForQuorum = true };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(60), Patience = TimeSpan.FromSeconds(60), WaitsForQuorum = true };
 
     private readonly VirtualClock _clock = new();
 
@@ -22,9 +22,9 @@ public class MissingQuorumTests
     [MemberData(nameof(Shapes))]
     public async Task A_round_that_lacks_its_quorum_is_repeated_to_the_bits_of_an_undisturbed_run(string shape)
     {
-        var undisturbed = await new InMemoryJob(Plan(shape, Rounds)).RunAsync();
+        var undisturbed = await new InMemoryJob(Plan(shape, s_rounds)).RunAsync();
 
-        var (observer, repeats) = await RunApartAsync(Plan(shape, Rounds), "trainer_1");
+        var (observer, repeats) = await RunApartAsync(Plan(shape, s_rounds), "trainer_1");
 
         Assert.True(repeats > 0, "no round was repeated");
         Assert.Equal("completed", observer.End!.State);
@@ -44,17 +44,17 @@ public class MissingQuorumTests
     [Fact]
     public async Task Updates_that_are_refused_still_count_as_failures()
     {
-        var rounds = Rounds with { MaxFailures = 2 };
+        var rounds = s_rounds with { MaxFailures = 2 };
         var engine = new SoftmaxEngine { OnTrained = (_, values) => values[0] = float.NaN };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(TestJobs.Flat(2, rounds, Training)) { Engine = engine }.RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(TestJobs.Flat(2, rounds, s_training)) { Engine = engine }.RunAsync());
 
         Assert.Contains("learning diverged", error.Message, StringComparison.Ordinal);
     }
 
     private static JobPlan Plan(string shape, RoundSpec rounds)
     {
-        var plan = shape == "tree" ? TestJobs.Tree(4, 2, rounds, Training) : TestJobs.Flat(4, rounds, Training);
+        var plan = shape == "tree" ? TestJobs.Tree(4, 2, rounds, s_training) : TestJobs.Flat(4, rounds, s_training);
         return shape switch
         {
             "fedavgm" or "scaffold" => new(plan.Job with { Optimizer = plan.Job.Optimizer with { Kind = shape } }, plan.Workers),

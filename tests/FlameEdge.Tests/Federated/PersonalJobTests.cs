@@ -9,8 +9,8 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>Whole jobs whose clients have models of their own.</summary>
 public class PersonalJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 4, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 4, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
 
     public static TheoryData<string> Kinds => [PersonalSpec.FedPer, PersonalSpec.Ditto, PersonalSpec.FineTune];
 
@@ -24,7 +24,7 @@ public class PersonalJobTests
         Assert.Equal(["trainer_0", "trainer_1", "trainer_2"], observer.Personal.Keys.Order(StringComparer.Ordinal));
         Assert.All(observer.Personal.Values, own =>
         {
-            Assert.Equal((kind, Rounds.Count), (own.Kind, own.Round));
+            Assert.Equal((kind, s_rounds.Count), (own.Kind, own.Round));
             Assert.Equal(12, own.Own!.Samples);
             Assert.True(own.Own.Loss < own.Shared!.Loss, $"{own.Own} against {own.Shared}");
         });
@@ -37,7 +37,7 @@ public class PersonalJobTests
     {
         var whole = await Job(Of(kind)).RunAsync(TestContext.Current.CancellationToken);
         var state = new MemoryStateStore();
-        await Job(Of(kind), state, Rounds with { Count = 2 }).RunAsync(TestContext.Current.CancellationToken);
+        await Job(Of(kind), state, s_rounds with { Count = 2 }).RunAsync(TestContext.Current.CancellationToken);
         var rest = await Job(Of(kind), state).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(Hashes(whole), Hashes(rest));
@@ -92,7 +92,7 @@ public class PersonalJobTests
 
     private static InMemoryJob Job(PersonalSpec? personal, MemoryStateStore? state = null, RoundSpec? rounds = null)
     {
-        var plan = TestJobs.Flat(3, rounds ?? Rounds, Training);
+        var plan = TestJobs.Flat(3, rounds ?? s_rounds, s_training);
         return new(new(plan.Job with { Personal = personal }, plan.Workers)) { State = state ?? new(), Load = Load };
     }
 

@@ -14,15 +14,15 @@ public class PrivateJobTests
 {
     private const int Clients = 4;
     private const int Features = 1000;
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly TrainingSpec Still = Training with { LearningRate = 1e-30 };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly TrainingSpec s_still = s_training with { LearningRate = 1e-30 };
 
     [Theory]
     [InlineData(PrivacySpec.Server, 0.5 * 2 / Clients)]
     [InlineData(PrivacySpec.Client, 0.5 * 2 / 2)] // Four of them, each with all of it: √4 / 4.
     public async Task Where_nothing_is_learned_the_noise_is_what_was_asked_for(string kind, double deviation)
     {
-        var observer = await RunAsync(new() { Kind = kind, Clip = 0.5, Noise = 2 }, 1, Still);
+        var observer = await RunAsync(new() { Kind = kind, Clip = 0.5, Noise = 2 }, 1, s_still);
 
         var values = observer.End!.Model.Values.ToArray();
         Assert.InRange(Math.Sqrt(values.Average(value => (double)value * value)), 0.9 * deviation, 1.1 * deviation); // Six deviations of 2002 values.
@@ -35,7 +35,7 @@ public class PrivateJobTests
     {
         var engine = new SoftmaxEngine { OnTrained = (data, values) => Array.Fill(values, data == "d-1" ? 50 : 0.1f) };
 
-        var observer = await RunAsync(new() { Kind = PrivacySpec.Server, Clip = 0.01, Noise = 1e-9 }, 1, Training, engine, isTree);
+        var observer = await RunAsync(new() { Kind = PrivacySpec.Server, Clip = 0.01, Noise = 1e-9 }, 1, s_training, engine, isTree);
 
         Assert.InRange(observer.Rounds[0].Norm, 0.0099, 0.0101); // All of them went the same way, each as far as it may.
         Assert.Equal(Clients, observer.Rounds[0].Samples);
@@ -46,7 +46,7 @@ public class PrivateJobTests
     {
         var engine = new SoftmaxEngine { OnTrained = (data, values) => Array.Fill(values, data == "d-1" ? float.NaN : 0) };
 
-        var observer = await RunAsync(new() { Kind = PrivacySpec.Server, Clip = 0.01, Noise = 1e-9 }, 1, Training, engine);
+        var observer = await RunAsync(new() { Kind = PrivacySpec.Server, Clip = 0.01, Noise = 1e-9 }, 1, s_training, engine);
 
         Assert.Equal(RoundOutcome.Completed, observer.Rounds[0].Outcome);
         Assert.InRange(observer.Rounds[0].Norm, 0, 1e-6);
@@ -75,7 +75,7 @@ public class PrivateJobTests
         var accountant = new RdpAccountant(1, 4);
         var budget = accountant.Epsilon(3, 1e-5).Epsilon + 0.01;
 
-        var observer = await RunAsync(new() { Kind = kind, Clip = 1, Noise = 4, Epsilon = budget }, 10, Training);
+        var observer = await RunAsync(new() { Kind = kind, Clip = 1, Noise = 4, Epsilon = budget }, 10, s_training);
 
         Assert.Equal("completed", observer.End!.State);
         Assert.Contains("the privacy budget allows no further round", observer.End.Reason);
@@ -87,7 +87,7 @@ public class PrivateJobTests
     [Fact]
     public async Task A_budget_below_the_first_round_is_refused()
     {
-        var error = await Assert.ThrowsAsync<TopologyException>(() => RunAsync(new() { Kind = PrivacySpec.Server, Clip = 1, Noise = 0.1, Epsilon = 1 }, 1, Training));
+        var error = await Assert.ThrowsAsync<TopologyException>(() => RunAsync(new() { Kind = PrivacySpec.Server, Clip = 1, Noise = 0.1, Epsilon = 1 }, 1, s_training));
 
         Assert.Contains("not one round fits into epsilon 1", error.Message);
     }

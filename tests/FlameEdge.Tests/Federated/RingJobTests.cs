@@ -13,8 +13,8 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class RingJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
 
     private readonly VirtualClock _clock = new();
 
@@ -24,8 +24,8 @@ public class RingJobTests
     [InlineData(5)]
     public async Task A_ring_comes_to_the_model_that_an_aggregator_makes_of_the_same_updates(int trainers)
     {
-        var classical = await new InMemoryJob(TestJobs.Flat(trainers, Rounds, Training)).RunAsync();
-        var ring = await new InMemoryJob(TestJobs.Ring(trainers, Rounds, Training)).RunAsync();
+        var classical = await new InMemoryJob(TestJobs.Flat(trainers, s_rounds, s_training)).RunAsync();
+        var ring = await new InMemoryJob(TestJobs.Ring(trainers, s_rounds, s_training)).RunAsync();
 
         Assert.Equal("completed", ring.End!.State);
         AssertNear(classical.End!.Model.Values.ToArray(), ring.End.Model.Values.ToArray());
@@ -38,7 +38,7 @@ public class RingJobTests
     [Fact]
     public async Task Every_member_holds_the_same_model_and_history_durably()
     {
-        var job = new InMemoryJob(TestJobs.Ring(4, Rounds, Training));
+        var job = new InMemoryJob(TestJobs.Ring(4, s_rounds, s_training));
 
         await job.RunAsync();
 
@@ -50,8 +50,8 @@ public class RingJobTests
     [Fact]
     public async Task An_optimizer_that_carries_state_takes_the_same_steps_on_every_member()
     {
-        var flat = TestJobs.Flat(3, Rounds, Training);
-var ring = TestJobs.Ring(3, Rounds, Training);
+        var flat = TestJobs.Flat(3, s_rounds, s_training);
+var ring = TestJobs.Ring(3, s_rounds, s_training);
         var optimizer = new OptimizerSpec { Kind = "fedadam", Rate = 0.05 };
 
         var expected = await new InMemoryJob(new(flat.Job with { Optimizer = optimizer }, flat.Workers)).RunAsync();
@@ -65,7 +65,7 @@ var ring = TestJobs.Ring(3, Rounds, Training);
     public async Task A_member_that_hangs_is_late_and_the_others_go_on_without_it()
     {
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-0", token) };
-        var job = new InMemoryJob(TestJobs.Ring(4, Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(1), Quorum = 2 }, Training)) { Engine = engine };
+        var job = new InMemoryJob(TestJobs.Ring(4, s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(1), Quorum = 2 }, s_training)) { Engine = engine };
 
         var observer = await job.RunAsync(_clock);
 
@@ -79,7 +79,7 @@ var ring = TestJobs.Ring(3, Rounds, Training);
     {
         var engine = new SoftmaxEngine { OnTrained = (data, values) => values[0] = data == "d-1" ? float.NaN : values[0] };
 
-        var observer = await new InMemoryJob(TestJobs.Ring(4, Rounds with { Quorum = 2 }, Training)) { Engine = engine }.RunAsync();
+        var observer = await new InMemoryJob(TestJobs.Ring(4, s_rounds with { Quorum = 2 }, s_training)) { Engine = engine }.RunAsync();
 
         Assert.All(observer.Rounds, round => Assert.Equal(Verdict.Refused, round.Verdicts.Single(verdict => verdict.Worker == "trainer_1").Verdict));
         Assert.DoesNotContain(observer.End!.Model.Values.ToArray(), value => !float.IsFinite(value));
@@ -91,7 +91,7 @@ var ring = TestJobs.Ring(3, Rounds, Training);
     public async Task Where_a_member_is_lost_in_the_midst_of_a_round_the_rest_sum_again_without_it_and_it_comes_back_to_their_model(int victim)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var plan = TestJobs.Ring(4, Rounds with { Count = 4, Quorum = 3 }, Training);
+        var plan = TestJobs.Ring(4, s_rounds with { Count = 4, Quorum = 3 }, s_training);
         var hub = new MemoryHub();
 var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
@@ -135,7 +135,7 @@ var state = new MemoryStateStore();
     public async Task What_a_member_overstates_takes_nobody_down()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var plan = TestJobs.Ring(3, Rounds with { Quorum = 2 }, Training);
+        var plan = TestJobs.Ring(3, s_rounds with { Quorum = 2 }, s_training);
         var hub = new MemoryHub();
         await using var backend = new MemoryChannelBackend(hub);
         await using var liar = await backend.OpenAsync(EndOf(plan, 2), cancellationToken);
@@ -168,7 +168,7 @@ var state = new MemoryStateStore();
     [Fact]
     public async Task A_ring_below_its_quorum_says_who_is_missing()
     {
-        var plan = TestJobs.Ring(3, Rounds with { Deadline = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromSeconds(1) }, Training);
+        var plan = TestJobs.Ring(3, s_rounds with { Deadline = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromSeconds(1) }, s_training);
         var observer = new RecordingObserver();
 
         var error = await Assert.ThrowsAsync<JobFailedException>(
@@ -217,7 +217,7 @@ var state = new MemoryStateStore();
     public async Task Who_is_there_can_be_asked_while_members_come()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var plan = TestJobs.Ring(3, Rounds, Training);
+        var plan = TestJobs.Ring(3, s_rounds, s_training);
         await using var backend = new MemoryChannelBackend(new MemoryHub());
         var members = new List<IChannel>();
         for (var index = 0; index < 3; index++)

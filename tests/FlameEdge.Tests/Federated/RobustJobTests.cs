@@ -8,8 +8,8 @@ namespace FlameEdge.Tests.Federated;
 
 public class RobustJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Quorum = 5, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30), LargestValue = 1e6 };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Quorum = 5, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30), LargestValue = 1e6 };
 
     public static TheoryData<RobustSpec> Rules { get; } =
         new(new RobustSpec { Kind = "median" }, new RobustSpec { Kind = "trimmed-mean", Trim = 2 }, new RobustSpec { Kind = "krum", Attackers = 2 }, new RobustSpec { Kind = "multi-krum", Attackers = 2, Keep = 5 }, new RobustSpec { Kind = "geometric-median" });
@@ -71,7 +71,7 @@ public class RobustJobTests
 
     private static InMemoryJob Job(int trainers, RobustSpec? rule, Action<string, float[]> attack, ReplayScript? replay = null)
     {
-        var plan = TestJobs.Flat(trainers, Rounds, Training);
+        var plan = TestJobs.Flat(trainers, s_rounds, s_training);
         return new(new(plan.Job with { Robust = rule }, plan.Workers)) { Engine = new SoftmaxEngine { OnTrained = attack }, Replay = replay, State = new MemoryStateStore() };
     }
 }

@@ -10,14 +10,14 @@ namespace FlameEdge.Tests.Federated;
 public class SampledPrivacyTests
 {
     private const int Clients = 6;
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly PrivacySpec Noisy = new() { Kind = PrivacySpec.Server, Clip = 0.5, Noise = 2 };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly PrivacySpec s_noisy = new() { Kind = PrivacySpec.Server, Clip = 0.5, Noise = 2 };
 
     [Fact]
     public async Task What_is_spent_is_that_of_the_draw_and_of_any_other_choice_that_of_everybody()
     {
-        var drawn = await RunAsync(Noisy, new() { Kind = SelectorSpec.Poisson, Rate = 0.25 }, 3);
-        var chosen = await RunAsync(Noisy, new() { Kind = SelectorSpec.Random, Count = 2 }, 3);
+        var drawn = await RunAsync(s_noisy, new() { Kind = SelectorSpec.Poisson, Rate = 0.25 }, 3);
+        var chosen = await RunAsync(s_noisy, new() { Kind = SelectorSpec.Random, Count = 2 }, 3);
 
         var sampled = new RdpAccountant(0.25, 2);
 var plain = new RdpAccountant(1, 2);
@@ -43,7 +43,7 @@ var plain = RdpAccountant.Divergence(1, 0.05, 2);
         // Each goes the same way as far as the clip allows, and no noise to speak of: the step's length tells how many were drawn.
         var engine = new SoftmaxEngine { OnTrained = (_, values) => Array.Fill(values, 1000f) };
 
-        var observer = await RunAsync(Noisy with { Noise = 1e-9 }, new() { Kind = SelectorSpec.Poisson, Rate = 0.5 }, 12, engine);
+        var observer = await RunAsync(s_noisy with { Noise = 1e-9 }, new() { Kind = SelectorSpec.Poisson, Rate = 0.5 }, 12, engine);
 
         var before = 0.0;
         foreach (var round in observer.Rounds)
@@ -60,7 +60,7 @@ var plain = RdpAccountant.Divergence(1, 0.05, 2);
     [Fact]
     public async Task A_draw_of_nobody_releases_the_noise_alone_and_spends_as_any_other()
     {
-        var observer = await RunAsync(Noisy, new() { Kind = SelectorSpec.Poisson, Rate = 1e-9 }, 1);
+        var observer = await RunAsync(s_noisy, new() { Kind = SelectorSpec.Poisson, Rate = 1e-9 }, 1);
 
         var round = Assert.Single(observer.Rounds);
         Assert.Equal((RoundOutcome.Completed, 0), (round.Outcome, round.Samples));
@@ -72,7 +72,7 @@ var plain = RdpAccountant.Divergence(1, 0.05, 2);
 
     private static Task<RecordingObserver> RunAsync(PrivacySpec privacy, SelectorSpec selector, int count, SoftmaxEngine? engine = null)
     {
-        var plan = TestJobs.Flat(Clients, new() { Count = count, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) }, Training);
+        var plan = TestJobs.Flat(Clients, new() { Count = count, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) }, s_training);
         var graph = plan.Job.Graph with { Channels = [.. plan.Job.Graph.Channels.Select(channel => channel with { Selector = selector })] };
         return new InMemoryJob(new(plan.Job with { Privacy = privacy, Graph = graph }, plan.Workers)) { Engine = engine ?? new(), Load = spec => Wide(spec.Id) }.RunAsync(TestContext.Current.CancellationToken);
     }

@@ -8,10 +8,10 @@ namespace FlameEdge.Tests.Federated;
 
 public sealed class ScoredRoundsTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
 
-    public static TheoryData<JobPlan> Plans => [TestJobs.Flat(3, Rounds, Training), TestJobs.Ring(3, Rounds, Training)];
+    public static TheoryData<JobPlan> Plans => [TestJobs.Flat(3, s_rounds, s_training), TestJobs.Ring(3, s_rounds, s_training)];
 
     [Theory]
     [MemberData(nameof(Plans), DisableDiscoveryEnumeration = true)]
@@ -32,7 +32,7 @@ public sealed class ScoredRoundsTests
     [Fact]
     public async Task A_resumed_job_still_has_the_matrix_of_its_last_round()
     {
-        var plan = TestJobs.Flat(3, Rounds, Training);
+        var plan = TestJobs.Flat(3, s_rounds, s_training);
 var state = new MemoryStateStore();
         var first = await new InMemoryJob(plan) { State = state }.RunAsync();
 

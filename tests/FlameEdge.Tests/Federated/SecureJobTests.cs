@@ -9,8 +9,8 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class SecureJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
 
     private readonly VirtualClock _clock = new();
 
@@ -19,8 +19,8 @@ public class SecureJobTests
     [InlineData(true)]
     public async Task Masked_updates_come_to_the_same_model_as_plain_ones(bool isTree)
     {
-        var plain = await Job(isTree ? 6 : 4, isTree, Rounds, isSecure: false).RunAsync();
-        var secure = await Job(isTree ? 6 : 4, isTree, Rounds, isSecure: true).RunAsync();
+        var plain = await Job(isTree ? 6 : 4, isTree, s_rounds, isSecure: false).RunAsync();
+        var secure = await Job(isTree ? 6 : 4, isTree, s_rounds, isSecure: true).RunAsync();
 
         Assert.Equal("completed", secure.End!.State);
         AssertNear(plain.End!.Model.Values.ToArray(), secure.End.Model.Values.ToArray());
@@ -31,7 +31,7 @@ public class SecureJobTests
     [Fact]
     public async Task The_sum_is_that_of_those_who_stayed_where_three_of_ten_drop_out_after_their_masks_are_in_the_others_updates()
     {
-        var rounds = Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(4), Quorum = 7 };
+        var rounds = s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(4), Quorum = 7 };
         static void Hang(string data, CancellationToken token)
         {
             if (data is "d-2" or "d-5" or "d-8")
@@ -53,7 +53,7 @@ public class SecureJobTests
     public async Task Fewer_than_the_threshold_unmask_nothing()
     {
         // A quorum of one would take any sum; the threshold of four is three.
-        var rounds = Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(2), Quorum = 1, MaxFailures = 1 };
+        var rounds = s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(2), Quorum = 1, MaxFailures = 1 };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => { if (data is "d-0" or "d-1") { token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20)); } } };
         var observer = new RecordingObserver();
 
@@ -69,7 +69,7 @@ public class SecureJobTests
         var engine = new SoftmaxEngine { OnTrained = (data, values) => values[0] = data == "d-1" ? float.NaN : values[0] };
 
         var observer = await Job(
-            5, false, Rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(3), Quorum = 1 }, isSecure: true, engine).RunAsync(_clock);
+            5, false, s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(3), Quorum = 1 }, isSecure: true, engine).RunAsync(_clock);
 
         Assert.Equal(4, observer.Rounds[0].Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted));
         Assert.DoesNotContain(observer.End!.Model.Values.ToArray(), value => !float.IsFinite(value));
@@ -97,7 +97,7 @@ public class SecureJobTests
 
     private static InMemoryJob Job(int trainers, bool isTree, RoundSpec rounds, bool isSecure, SoftmaxEngine? engine = null, RecordingObserver? observer = null)
     {
-        var plan = isTree ? TestJobs.Tree(trainers, 2, rounds, Training) : TestJobs.Flat(trainers, rounds, Training);
+        var plan = isTree ? TestJobs.Tree(trainers, 2, rounds, s_training) : TestJobs.Flat(trainers, rounds, s_training);
         return new(new(plan.Job with { SecureAggregation = isSecure ? new() : null }, plan.Workers)) { Engine = engine ?? new(), Observer = observer ?? new() };
     }
 

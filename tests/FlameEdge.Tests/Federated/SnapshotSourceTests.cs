@@ -11,14 +11,14 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>A snapshot whose parts are kept from one to the next, against one written from the state at once.</summary>
 public sealed class SnapshotSourceTests
 {
-    private static readonly WorkerId Top = new("aggregator_0");
-    private readonly MemoryStateStore state = new();
-    private int committed;
+    private static readonly WorkerId s_top = new("aggregator_0");
+    private readonly MemoryStateStore _state = new();
+    private int _committed;
 
     [Fact]
     public async Task Each_snapshot_has_the_bytes_of_one_that_is_written_at_once()
     {
-        var source = new SnapshotSource(state, Top);
+        var source = new SnapshotSource(_state, s_top);
         Assert.Null(await source.TakeAsync(TestContext.Current.CancellationToken));
         foreach (var round in new[] { 0, 1, 2, 3, 200, 201, 600 })
         {
@@ -34,14 +34,14 @@ public sealed class SnapshotSourceTests
     [Fact]
     public async Task Rounds_of_another_run_or_taken_over_from_another_worker_take_the_place_of_those_before()
     {
-        var source = new SnapshotSource(state, Top);
+        var source = new SnapshotSource(_state, s_top);
         await CommitAsync("first", 20);
         await AssertWholeAsync(source, 20);
 
-        await SaveAsync("first", 30, Result(30), [.. Enumerable.Range(1, 29).Select(round => new Checkpoints(state, Top).Again(Result(round) with { Seconds = 9 }))]);
+        await SaveAsync("first", 30, Result(30), [.. Enumerable.Range(1, 29).Select(round => new Checkpoints(_state, s_top).Again(Result(round) with { Seconds = 9 }))]);
         await AssertWholeAsync(source, 30);
 
-        var former = await state.ListAsync("checkpoints", TestContext.Current.CancellationToken);
+        var former = await _state.ListAsync("checkpoints", TestContext.Current.CancellationToken);
         await SaveAsync("second", 0, null, [.. former.Select(entry => new StateChange("checkpoints", entry.Key, null))]);
         await AssertWholeAsync(source, 0);
     }
@@ -59,7 +59,7 @@ public sealed class SnapshotSourceTests
     private async Task<byte[]> WriteAsync(int round)
     {
         var rounds = new JsonObject();
-        foreach (var (key, json) in await state.ListAsync("rounds", TestContext.Current.CancellationToken))
+        foreach (var (key, json) in await _state.ListAsync("rounds", TestContext.Current.CancellationToken))
         {
             if (string.CompareOrdinal(key, $"aggregator_0.{round:D8}") <= 0)
             {
@@ -67,7 +67,7 @@ public sealed class SnapshotSourceTests
             }
         }
 
-        var checkpoint = await state.ReadAsync("checkpoints", $"aggregator_0.{round:D8}", TestContext.Current.CancellationToken);
+        var checkpoint = await _state.ReadAsync("checkpoints", $"aggregator_0.{round:D8}", TestContext.Current.CancellationToken);
         var head = System.Text.Encoding.UTF8.GetBytes(new JsonObject
         {
             ["worker"] = "aggregator_0",
@@ -83,17 +83,17 @@ public sealed class SnapshotSourceTests
 
     private async Task CommitAsync(string run, int last)
     {
-        await state.CommitAsync([new StateChange("descriptions", "aggregator_0", "{\"rounds\":{},\"unit\":\"\\u00B5m\"}"u8.ToArray())], TestContext.Current.CancellationToken);
-        for (; committed <= last; committed++)
+        await _state.CommitAsync([new StateChange("descriptions", "aggregator_0", "{\"rounds\":{},\"unit\":\"\\u00B5m\"}"u8.ToArray())], TestContext.Current.CancellationToken);
+        for (; _committed <= last; _committed++)
         {
-            await SaveAsync(run, committed, committed == 0 ? null : Result(committed));
+            await SaveAsync(run, _committed, _committed == 0 ? null : Result(_committed));
         }
     }
 
     private async Task SaveAsync(string run, int round, RoundResult? result, IReadOnlyList<StateChange>? also = null)
     {
-        var blob = await state.BlobsOf(Top).PutAsync(new(Model(round)), TestContext.Current.CancellationToken);
-        await new Checkpoints(state, Top).SaveAsync(new Checkpoint { Run = run, Round = round, Blob = blob, Samples = new() { ["trainer_0"] = 60 } }, result, also ?? [], TestContext.Current.CancellationToken);
+        var blob = await _state.BlobsOf(s_top).PutAsync(new(Model(round)), TestContext.Current.CancellationToken);
+        await new Checkpoints(_state, s_top).SaveAsync(new Checkpoint { Run = run, Round = round, Blob = blob, Samples = new() { ["trainer_0"] = 60 } }, result, also ?? [], TestContext.Current.CancellationToken);
     }
 
     private static byte[] Model(int round) => [.. Enumerable.Repeat((byte)round, 40)];

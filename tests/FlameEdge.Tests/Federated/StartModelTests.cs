@@ -12,11 +12,11 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class StartModelTests
 {
-    private static readonly JobPlan Plan = TestJobs.Flat(2, new RoundSpec { Count = 5, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) }, new TrainingSpec { LearningRate = 0.5f, Steps = 5, BatchSize = null });
+    private static readonly JobPlan s_plan = TestJobs.Flat(2, new RoundSpec { Count = 5, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) }, new TrainingSpec { LearningRate = 0.5f, Steps = 5, BatchSize = null });
 
     private readonly VirtualClock _clock = new();
 
-    private static readonly WorkerId Top = Plan.Top!.Id; // not null: the job has one
+    private static readonly WorkerId s_top = s_plan.Top!.Id; // not null: the job has one
 
     [Fact]
     public async Task The_next_run_goes_on_from_the_last_model_and_keeps_its_classes()
@@ -50,8 +50,8 @@ public class StartModelTests
     {
         var (_, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]));
 
-        var other = await new InMemoryJob(Plan) { Start = new StartModel(snapshot) }.RunAsync();
-        var seeded = await new InMemoryJob(Plan).RunAsync();
+        var other = await new InMemoryJob(s_plan) { Start = new StartModel(snapshot) }.RunAsync();
+        var seeded = await new InMemoryJob(s_plan).RunAsync();
 
         Assert.Equal(seeded.Rounds[0].Base, other.Rounds[0].Base);
         Assert.Contains(other.Lines, line => line.Contains("starts from the seed", StringComparison.Ordinal));
@@ -62,9 +62,9 @@ public class StartModelTests
     {
         var (_, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]));
         var state = new MemoryStateStore();
-        var longer = TestJobs.Flat(2, Plan.Job.Rounds with { Count = 7 }, Plan.Job.Training);
+        var longer = TestJobs.Flat(2, s_plan.Job.Rounds with { Count = 7 }, s_plan.Job.Training);
 
-        var begun = await new InMemoryJob(Plan) { State = state }.RunAsync();
+        var begun = await new InMemoryJob(s_plan) { State = state }.RunAsync();
         var resumed = await new InMemoryJob(longer) { State = state, Start = new StartModel(snapshot) }.RunAsync();
 
         Assert.Equal(begun.Rounds[^1].Model, resumed.Rounds[0].Base);
@@ -76,13 +76,13 @@ public class StartModelTests
         var (first, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]));
         var files = Files(["ok", "worn"], ["hot", "ok"]);
 var state = new MemoryStateStore();
-        var vain = TestJobs.Flat(2, Plan.Job.Rounds with { Count = 1, Deadline = TimeSpan.FromMilliseconds(300) }, Plan.Job.Training);
+        var vain = TestJobs.Flat(2, s_plan.Job.Rounds with { Count = 1, Deadline = TimeSpan.FromMilliseconds(300) }, s_plan.Job.Training);
         var broken = new SoftmaxEngine { OnTrain = (_, token) => Assert.True(token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20))) };
 
         await Assert.ThrowsAsync<JobFailedException>(
             () => new InMemoryJob(vain) { State = state, Datasets = files, Engine = broken, Start = new StartModel(snapshot) }
             .RunAsync(_clock));
-        var resumed = await new InMemoryJob(Plan) { State = state, Datasets = files }.RunAsync(_clock);
+        var resumed = await new InMemoryJob(s_plan) { State = state, Datasets = files }.RunAsync(_clock);
 
         Assert.Equal(first.Rounds[^1].Model, resumed.Rounds[0].Base);
     }
@@ -95,8 +95,8 @@ var state = new MemoryStateStore();
     {
         var hub = new MemoryHub();
 var state = new MemoryStateStore();
-        var runs = Plan.Workers.Select(worker => new InMemoryJob(Plan) { Hub = hub, Workers = [worker.Id], Datasets = files, State = worker.Id == Top ? state : new(), Start = worker.Id == Top ? start : null });
+        var runs = s_plan.Workers.Select(worker => new InMemoryJob(s_plan) { Hub = hub, Workers = [worker.Id], Datasets = files, State = worker.Id == s_top ? state : new(), Start = worker.Id == s_top ? start : null });
         var observers = await Task.WhenAll(runs.Select(run => run.RunAsync()));
-        return (observers[0], (await RunSnapshot.TakeAsync(state, Top, CancellationToken.None))!); // not null: it has rounds
+        return (observers[0], (await RunSnapshot.TakeAsync(state, s_top, CancellationToken.None))!); // not null: it has rounds
     }
 }

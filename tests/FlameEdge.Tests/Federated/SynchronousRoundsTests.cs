@@ -9,15 +9,15 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class SynchronousRoundsTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
 
     private readonly VirtualClock _clock = new();
 
     [Fact]
     public async Task Every_round_counts_everybody_and_the_loss_falls()
     {
-        var observer = await new InMemoryJob(TestJobs.Flat(3, Rounds, Training)).RunAsync();
+        var observer = await new InMemoryJob(TestJobs.Flat(3, s_rounds, s_training)).RunAsync();
 
         Assert.Equal("completed", observer.End!.State);
         Assert.Equal([1, 2, 3, 4], observer.Rounds.Select(round => round.Round));
@@ -31,8 +31,8 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task The_same_job_gives_the_same_bits()
     {
-        var first = await new InMemoryJob(TestJobs.Flat(4, Rounds, Training)).RunAsync();
-        var second = await new InMemoryJob(TestJobs.Flat(4, Rounds, Training)).RunAsync();
+        var first = await new InMemoryJob(TestJobs.Flat(4, s_rounds, s_training)).RunAsync();
+        var second = await new InMemoryJob(TestJobs.Flat(4, s_rounds, s_training)).RunAsync();
 
         Assert.Equal(first.Rounds.Select(round => round.Model), second.Rounds.Select(round => round.Model));
     }
@@ -40,8 +40,8 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task A_tree_gives_the_curve_of_the_flat_job()
     {
-        var flat = await new InMemoryJob(TestJobs.Flat(6, Rounds, Training)).RunAsync();
-        var tree = await new InMemoryJob(TestJobs.Tree(6, 2, Rounds, Training)).RunAsync();
+        var flat = await new InMemoryJob(TestJobs.Flat(6, s_rounds, s_training)).RunAsync();
+        var tree = await new InMemoryJob(TestJobs.Tree(6, 2, s_rounds, s_training)).RunAsync();
 
         foreach (var (a, b) in flat.Rounds.Zip(tree.Rounds))
         {
@@ -54,10 +54,10 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task A_worker_that_hangs_costs_one_deadline_and_is_called_late()
     {
-        var rounds = Rounds with { Count = 2, Quorum = 2, Deadline = TimeSpan.FromSeconds(1) };
+        var rounds = s_rounds with { Count = 2, Quorum = 2, Deadline = TimeSpan.FromSeconds(1) };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-1", token) };
 
-        var observer = await new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine }.RunAsync(_clock);
+        var observer = await new InMemoryJob(TestJobs.Flat(3, rounds, s_training)) { Engine = engine }.RunAsync(_clock);
 
         Assert.All(observer.Rounds, round =>
         {
@@ -71,9 +71,9 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task Rounds_below_quorum_leave_the_model_and_end_the_job_after_the_allowed_number()
     {
-        var rounds = Rounds with { Quorum = 3, Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 2 };
+        var rounds = s_rounds with { Quorum = 3, Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 2 };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-0", token) };
-        var job = new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine };
+        var job = new InMemoryJob(TestJobs.Flat(3, rounds, s_training)) { Engine = engine };
 
         var error = await Assert.ThrowsAsync<JobFailedException>(() => job.RunAsync(_clock));
 
@@ -87,18 +87,18 @@ public class SynchronousRoundsTests
     public async Task A_job_of_which_no_round_had_a_quorum_fails_and_begins_anew_when_it_is_resumed()
     {
         // Fewer rounds than failures allowed: no rule but this one ends it as failed.
-        var rounds = Rounds with { Count = 2, Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 3 };
+        var rounds = s_rounds with { Count = 2, Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 3 };
         var state = new MemoryStateStore();
-        var broken = new InMemoryJob(TestJobs.Flat(1, rounds, Training)) { Engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) }, State = state };
+        var broken = new InMemoryJob(TestJobs.Flat(1, rounds, s_training)) { Engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) }, State = state };
 
         var error = await Assert.ThrowsAsync<JobFailedException>(() => broken.RunAsync(_clock));
 
         Assert.Contains("no round had a quorum", error.Message, StringComparison.Ordinal);
         Assert.Equal(("failed", 2), (broken.Observer.End!.State, broken.Observer.End.Rounds.Count));
 
-        var whole = Rounds with { Count = 2 };
-        var resumed = await new InMemoryJob(TestJobs.Flat(1, whole, Training)) { State = state }.RunAsync(_clock);
-        var fresh = await new InMemoryJob(TestJobs.Flat(1, whole, Training)).RunAsync(_clock);
+        var whole = s_rounds with { Count = 2 };
+        var resumed = await new InMemoryJob(TestJobs.Flat(1, whole, s_training)) { State = state }.RunAsync(_clock);
+        var fresh = await new InMemoryJob(TestJobs.Flat(1, whole, s_training)).RunAsync(_clock);
 
         Assert.Equal("completed", resumed.End!.State);
         Assert.Equal(fresh.Rounds.Select(round => round.Model), resumed.Rounds.Select(round => round.Model));
@@ -107,11 +107,11 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task One_round_with_a_quorum_is_enough_to_complete_a_job()
     {
-        var rounds = Rounds with { Count = 2, Deadline = TimeSpan.FromSeconds(1), MaxFailures = 3 };
+        var rounds = s_rounds with { Count = 2, Deadline = TimeSpan.FromSeconds(1), MaxFailures = 3 };
         var calls = 0;
         var engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(Interlocked.Increment(ref calls) > 1, token) };
 
-        var observer = await new InMemoryJob(TestJobs.Flat(1, rounds, Training)) { Engine = engine }.RunAsync(_clock);
+        var observer = await new InMemoryJob(TestJobs.Flat(1, rounds, s_training)) { Engine = engine }.RunAsync(_clock);
 
         Assert.Equal([RoundOutcome.Completed, RoundOutcome.NoQuorum], observer.Rounds.Select(round => round.Outcome));
         Assert.Equal("completed", observer.End!.State);
@@ -120,8 +120,8 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task Workers_that_never_come_are_named_when_patience_ends()
     {
-        var rounds = Rounds with { Patience = TimeSpan.FromMilliseconds(300) };
-        var job = new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Workers = [new("aggregator_0"), new("trainer_1")] };
+        var rounds = s_rounds with { Patience = TimeSpan.FromMilliseconds(300) };
+        var job = new InMemoryJob(TestJobs.Flat(3, rounds, s_training)) { Workers = [new("aggregator_0"), new("trainer_1")] };
 
         var error = await Assert.ThrowsAsync<JobFailedException>(() => job.RunAsync(_clock));
 
@@ -131,8 +131,8 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task Who_is_absent_from_the_start_is_called_absent_and_costs_one_deadline_only()
     {
-        var rounds = Rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(4) };
-        var job = new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Workers = [new("aggregator_0"), new("trainer_0"), new("trainer_2")] };
+        var rounds = s_rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(4) };
+        var job = new InMemoryJob(TestJobs.Flat(3, rounds, s_training)) { Workers = [new("aggregator_0"), new("trainer_0"), new("trainer_2")] };
 
         var observer = await job.RunAsync(_clock);
 
@@ -155,7 +155,7 @@ public class SynchronousRoundsTests
                 }
             },
         };
-        var job = new InMemoryJob(TestJobs.Flat(3, Rounds with { Count = 2, Quorum = 2 }, Training)) { Engine = engine };
+        var job = new InMemoryJob(TestJobs.Flat(3, s_rounds with { Count = 2, Quorum = 2 }, s_training)) { Engine = engine };
 
         var observer = await job.RunAsync();
 
@@ -171,10 +171,10 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task Workers_below_an_aggregator_without_quorum_are_unheard()
     {
-        var rounds = Rounds with { Count = 1, QuorumShare = 0.5, Deadline = TimeSpan.FromSeconds(5) };
+        var rounds = s_rounds with { Count = 1, QuorumShare = 0.5, Deadline = TimeSpan.FromSeconds(5) };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data is "d-1" or "d-3" or "d-5", token) };
 
-        var observer = await new InMemoryJob(TestJobs.Tree(6, 2, rounds, Training)) { Engine = engine }.RunAsync(_clock);
+        var observer = await new InMemoryJob(TestJobs.Tree(6, 2, rounds, s_training)) { Engine = engine }.RunAsync(_clock);
 
         var verdicts = observer.Rounds[0].Verdicts.ToDictionary(verdict => verdict.Worker, verdict => verdict.Verdict);
         Assert.Equal(Verdict.Counted, verdicts["middle_0"]);
@@ -187,7 +187,7 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task A_run_stopped_anywhere_resumes_to_the_undisturbed_bits()
     {
-        var plan = TestJobs.Tree(4, 2, Rounds with { Count = 6 }, Training);
+        var plan = TestJobs.Tree(4, 2, s_rounds with { Count = 6 }, s_training);
         var undisturbed = await new InMemoryJob(plan).RunAsync();
 
         for (var stopAfter = 1; stopAfter < 6; stopAfter++)
@@ -212,14 +212,14 @@ public class SynchronousRoundsTests
     [Fact]
     public async Task A_replay_counts_the_same_workers_and_gives_the_same_bits()
     {
-        var rounds = Rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(1) };
+        var rounds = s_rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(1) };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-1", token) };
-        var original = await new InMemoryJob(TestJobs.Flat(3, rounds, Training)) { Engine = engine }.RunAsync(_clock);
+        var original = await new InMemoryJob(TestJobs.Flat(3, rounds, s_training)) { Engine = engine }.RunAsync(_clock);
         var script = new ReplayScript(new JobResult { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 4, Model = "m", Rounds = original.End!.Rounds });
 
         var replayed = await new InMemoryJob(
-            TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, Training)) { Replay = script }.RunAsync(_clock);
-        var free = await new InMemoryJob(TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, Training))
+            TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, s_training)) { Replay = script }.RunAsync(_clock);
+        var free = await new InMemoryJob(TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, s_training))
             .RunAsync(_clock);
 
         Assert.Equal(original.Rounds.Select(round => round.Model), replayed.Rounds.Select(round => round.Model));

@@ -14,23 +14,23 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>Which updates have a place in a round, and what the others hear.</summary>
 public sealed class UpdateIntakeTests : IAsyncLifetime
 {
-    private static readonly ParameterLayout Layout = ParameterLayout.Of([("w", [2], ParameterKind.Trainable)]);
-    private static readonly WorkerId Trainer = new("trainer_0");
-    private static readonly WorkerId Stranger = new("trainer_1");
-    private readonly JobPlan plan = TestJobs.Flat(2, new RoundSpec { Count = 9 }, new TrainingSpec());
-    private readonly MemoryChannelBackend backend = new(new MemoryHub());
-    private readonly MemoryStateStore state = new();
-    private CollectedRound round = null!; // Set before each test.
-    private UpdateIntake intake = null!; // Set before each test.
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of([("w", [2], ParameterKind.Trainable)]);
+    private static readonly WorkerId s_trainer = new("trainer_0");
+    private static readonly WorkerId s_stranger = new("trainer_1");
+    private readonly JobPlan _plan = TestJobs.Flat(2, new RoundSpec { Count = 9 }, new TrainingSpec());
+    private readonly MemoryChannelBackend _backend = new(new MemoryHub());
+    private readonly MemoryStateStore _state = new();
+    private CollectedRound _round = null!; // Set before each test.
+    private UpdateIntake _intake = null!; // Set before each test.
 
     public async ValueTask InitializeAsync()
     {
         var terms = new RoundTerms("run", 3, "base", SumStep.For(100, 10), Ticket: 5, Plan: 7);
-        round = new(terms, [Trainer, Stranger], Layout.Length) { Sum = new ExactSum(Layout.Length, terms.Step) };
-        intake = await IntakeAsync();
+        _round = new(terms, [s_trainer, s_stranger], s_layout.Length) { Sum = new ExactSum(s_layout.Length, terms.Step) };
+        _intake = await IntakeAsync();
     }
 
-    public async ValueTask DisposeAsync() => await backend.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _backend.DisposeAsync();
 
     [Fact]
     public async Task An_update_is_counted_once()
@@ -38,10 +38,10 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
         Assert.Equal("counted", (await JudgeAsync()).Answer);
         Assert.Equal("already counted", (await JudgeAsync()).Answer);
 
-        Assert.Equal(4, round.Samples);
+        Assert.Equal(4, _round.Samples);
         Assert.Equal([1f, -2f], Mean());
-        Assert.True(round.IsResolved(Trainer));
-        Assert.False(round.IsResolved(Stranger));
+        Assert.True(_round.IsResolved(s_trainer));
+        Assert.False(_round.IsResolved(s_stranger));
     }
 
     [Theory]
@@ -70,34 +70,34 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
             "another plan" => await JudgeAsync(head with { Plan = 6 }),
             "no samples" => await JudgeAsync(head with { Samples = 0 }),
             "less than no samples" => await JudgeAsync(head with { Samples = -1 }),
-            "more samples than the limit" => await JudgeAsync(head with { Samples = round.Terms.Step.WeightLimit + 1 }),
+            "more samples than the limit" => await JudgeAsync(head with { Samples = _round.Terms.Step.WeightLimit + 1 }),
             "a large value" => await JudgeAsync(values: [11, 0]),
             "a value that is none" => await JudgeAsync(values: [float.NaN, 0]),
             "half a body" => await JudgeAsync(cut: 3),
             "no head" => await JudgeAsync(json: "{"u8.ToArray()),
-            _ => await JudgeAsync(from: Stranger),
+            _ => await JudgeAsync(from: s_stranger),
         };
 
         Assert.Equal(verdict, answer.Answer);
         Assert.Contains(reason, answer.Reason, StringComparison.Ordinal);
-        Assert.Empty(round.Counted);
-        await (await IntakeAsync()).FoldStoredAsync(round, Layout, [Trainer, Stranger], CancellationToken.None);
-        Assert.Empty(round.Counted);
+        Assert.Empty(_round.Counted);
+        await (await IntakeAsync()).FoldStoredAsync(_round, s_layout, [s_trainer, s_stranger], CancellationToken.None);
+        Assert.Empty(_round.Counted);
     }
 
     [Fact]
     public async Task What_was_counted_is_counted_again_after_a_restart_and_forgotten_with_its_round()
     {
         await JudgeAsync();
-        var again = new CollectedRound(round.Terms, round.Cohort, Layout.Length) { Sum = new ExactSum(Layout.Length, round.Terms.Step) };
+        var again = new CollectedRound(_round.Terms, _round.Cohort, s_layout.Length) { Sum = new ExactSum(s_layout.Length, _round.Terms.Step) };
 
-        await (await IntakeAsync()).FoldStoredAsync(again, Layout, [Trainer], CancellationToken.None);
+        await (await IntakeAsync()).FoldStoredAsync(again, s_layout, [s_trainer], CancellationToken.None);
 
         Assert.Equal(Mean(), Mean(again));
         Assert.Equal(4, again.Samples);
-        await state.CommitAsync([.. intake.Forget(round)], CancellationToken.None);
-        var third = new CollectedRound(round.Terms, round.Cohort, Layout.Length) { Sum = new ExactSum(Layout.Length, round.Terms.Step) };
-        await (await IntakeAsync()).FoldStoredAsync(third, Layout, [Trainer], CancellationToken.None);
+        await _state.CommitAsync([.. _intake.Forget(_round)], CancellationToken.None);
+        var third = new CollectedRound(_round.Terms, _round.Cohort, s_layout.Length) { Sum = new ExactSum(s_layout.Length, _round.Terms.Step) };
+        await (await IntakeAsync()).FoldStoredAsync(third, s_layout, [s_trainer], CancellationToken.None);
         Assert.Empty(third.Counted);
     }
 
@@ -105,8 +105,8 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
 
     private float[] Mean(CollectedRound? of = null)
     {
-        var mean = new float[Layout.Length];
-        (of ?? round).Sum!.Mean(mean);
+        var mean = new float[s_layout.Length];
+        (of ?? _round).Sum!.Mean(mean);
         return mean;
     }
 
@@ -114,7 +114,7 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
         UpdateHead? head = null, int number = 3, float[]? values = null, int cut = 0, byte[]? json = null, WorkerId? from = null)
     {
         var body = new ArrayBufferWriter<byte>();
-        UpdateCodec.Plain.Encode(Layout, values ?? [1, -2], body);
+        UpdateCodec.Plain.Encode(s_layout, values ?? [1, -2], body);
         var message = new Message
         {
             Kind = MessageKind.Update,
@@ -122,15 +122,15 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
             Head = json ?? FederatedJson.Write(head ?? Head(), FederatedJson.Default.UpdateHead),
             Body = new ReadOnlySequence<byte>(body.WrittenMemory[..^cut]),
         };
-        using var arrived = new MessageArrived(from ?? Trainer, 1, message);
-        var verdict = await intake.JudgeAsync(round, Layout, [Trainer], arrived, 0, null, TestContext.Current.CancellationToken);
-        await intake.CommitAsync(TestContext.Current.CancellationToken);
+        using var arrived = new MessageArrived(from ?? s_trainer, 1, message);
+        var verdict = await _intake.JudgeAsync(_round, s_layout, [s_trainer], arrived, 0, null, TestContext.Current.CancellationToken);
+        await _intake.CommitAsync(TestContext.Current.CancellationToken);
         return verdict;
     }
 
     private async Task<UpdateIntake> IntakeAsync()
     {
-        var context = await LoneWorker.ContextAsync(backend, plan, new("aggregator_0"), new("trainer"), state);
+        var context = await LoneWorker.ContextAsync(_backend, _plan, new("aggregator_0"), new("trainer"), _state);
         return new(context, context.Channels[new("param")]);
     }
 }

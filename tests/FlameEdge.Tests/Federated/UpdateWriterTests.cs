@@ -9,8 +9,8 @@ namespace FlameEdge.Tests.Federated;
 
 public class UpdateWriterTests
 {
-    private static readonly ParameterLayout Layout = ParameterLayout.Of([("w", [8], ParameterKind.Trainable)]);
-    private readonly MemoryStateStore state = new();
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of([("w", [8], ParameterKind.Trainable)]);
+    private readonly MemoryStateStore _state = new();
 
     [Fact]
     public async Task What_was_left_out_goes_with_the_next_update()
@@ -48,16 +48,16 @@ public class UpdateWriterTests
     // A writer of its own each time, as after a restart.
     private async Task<byte[]> KeepAsync(int round, string run, params float[] change)
     {
-        var writer = new UpdateWriter(new UpdateCodec(new Float32Values(), 0.125), state, new WorkerId("trainer_0"));
+        var writer = new UpdateWriter(new UpdateCodec(new Float32Values(), 0.125), _state, new WorkerId("trainer_0"));
         var head = new UpdateHead { Run = run, Base = "base", Samples = 1 };
-        var (_, body) = await writer.KeepAsync(round, head, new ParameterSet(Layout, change), null, TestContext.Current.CancellationToken);
+        var (_, body) = await writer.KeepAsync(round, head, new ParameterSet(s_layout, change), null, TestContext.Current.CancellationToken);
         return body.ToArray();
     }
 
     private static float[] Sent(byte[] body)
     {
         var values = new float[8];
-        new UpdateCodec(new Float32Values(), 0.125).Decode(new ReadOnlySequence<byte>(body), Layout, values);
+        new UpdateCodec(new Float32Values(), 0.125).Decode(new ReadOnlySequence<byte>(body), s_layout, values);
         return values;
     }
 }

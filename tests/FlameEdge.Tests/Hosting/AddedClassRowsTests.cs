@@ -15,7 +15,7 @@ namespace FlameEdge.Tests.Hosting;
 /// <summary>Jobs learn the classes that were added to a dataset.</summary>
 public sealed class AddedClassRowsTests
 {
-    private static readonly DatasetSpec Saws = new() { Id = new("saws") };
+    private static readonly DatasetSpec s_saws = new() { Id = new("saws") };
     private readonly List<string> _log = [];
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -72,11 +72,11 @@ var second = new MemoryStateStore();
     private static TelemetryDatasets DatasetsOf(TelemetryCollector collector) => new(collector, TimeSpan.Zero, new FileDatasets(new()));
 
     private static async Task<DataReport> SurveyAsync(TelemetryCollector collector) =>
-        (await DatasetsOf(collector).SurveyAsync(Saws, Token))!;
+        (await DatasetsOf(collector).SurveyAsync(s_saws, Token))!;
 
     private static async Task<IEnumerable<(float, int)>> RowsAsync(TelemetryCollector collector, DataDescription description)
     {
-        var rows = (await DatasetsOf(collector).LoadAsync(Saws, description, Token)).Rows;
+        var rows = (await DatasetsOf(collector).LoadAsync(s_saws, description, Token)).Rows;
         return rows.Features.ToArray().Zip(rows.Labels.ToArray()).Order();
     }
 
@@ -86,7 +86,7 @@ var second = new MemoryStateStore();
         foreach (var (name, value) in answers)
         {
             var time = DateTimeOffset.UnixEpoch.AddHours(value);
-            Assert.Null(await ((IFollowedDatasets)DatasetsOf(collector)).AddClassAsync(Saws, name, Token));
+            Assert.Null(await ((IFollowedDatasets)DatasetsOf(collector)).AddClassAsync(s_saws, name, Token));
             await new PeoplesRows(state, "saws", RowForm.Of(Settings()))
                 .PutAsync(new("all", time, time, []) { Class = name }, [new(time, [value], false)], Token);
         }

@@ -10,9 +10,9 @@ namespace FlameEdge.Tests.Hosting;
 /// <summary>Telemetry as ordinary devices send it, from messages to rows.</summary>
 public sealed class DeviceMessageTests
 {
-    private readonly TestFeed feed = new();
-    private readonly MemoryStateStore state = new();
-    private readonly List<string> told = [];
+    private readonly TestFeed _feed = new();
+    private readonly MemoryStateStore _state = new();
+    private readonly List<string> _told = [];
 
     [Fact]
     public async Task A_message_may_hold_its_own_label()
@@ -29,8 +29,8 @@ public sealed class DeviceMessageTests
             [("class changed", 1), ("no label state", 1), ("unknown label state", 1)],
             status.DroppedByField.Select(drop => (drop.Key, (int)drop.Value)).Order());
         await FeaturesAsync(collector, 1f, 9f);
-        Assert.Contains("'hott' on hall/a is none of the classes cold, hot (did you mean 'hot'?)", Assert.Single(told, text => text.Contains("hott", StringComparison.Ordinal)), StringComparison.Ordinal);
-        Assert.Single(told, text => text.Contains("counts as the class 'hot'", StringComparison.Ordinal));
+        Assert.Contains("'hott' on hall/a is none of the classes cold, hot (did you mean 'hot'?)", Assert.Single(_told, text => text.Contains("hott", StringComparison.Ordinal)), StringComparison.Ordinal);
+        Assert.Single(_told, text => text.Contains("counts as the class 'hot'", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class DeviceMessageTests
         var status = await collector.UntilAsync(status => status.Rows == 1);
 
         Assert.Equal(1, status.RowsByClass["hot"]);
-        Assert.Empty(told);
+        Assert.Empty(_told);
     }
 
     [Fact]
@@ -97,7 +97,7 @@ settings.Window.Samples = 1;
         await collector.UntilAsync(status => status.Messages == 2);
 
         Assert.Equal(rows, Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken)).Rows);
-        Assert.Equal(isWarned, told.Exists(text => text.Contains("name 'current.0', 'current.1' and 'current.2' in 'fields'", StringComparison.Ordinal)));
+        Assert.Equal(isWarned, _told.Exists(text => text.Contains("name 'current.0', 'current.1' and 'current.2' in 'fields'", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -111,8 +111,8 @@ settings.Window.Samples = 1;
         var standardized = await collector.LoadAsync(new() { Id = new("room"), Standardize = new() { Kind = "local" } }, TimeSpan.Zero, TestContext.Current.CancellationToken);
         Assert.Equal([-1f, 0, 1, 0], standardized.Features.ToArray());
         await FeaturesAsync(collector, 3f, 50);
-        Assert.Contains(told, text => text.Contains("field 'hum' has had no value", StringComparison.Ordinal));
-        Assert.Contains(told, text => text.Contains("1 of 2 rows lack a value", StringComparison.Ordinal));
+        Assert.Contains(_told, text => text.Contains("field 'hum' has had no value", StringComparison.Ordinal));
+        Assert.Contains(_told, text => text.Contains("1 of 2 rows lack a value", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -142,10 +142,10 @@ settings.Window.Samples = 1;
         var status = await collector.UntilAsync(status => status.Messages == 21);
 
         Assert.Equal((21, 20, 1), (status.Dropped["malformed"], status.DroppedByField["malformed temp"], status.DroppedByField["malformed hum"]));
-        Assert.Equal(3, told.Count);
-        Assert.Contains("all messages are dropped", told[1], StringComparison.Ordinal);
-        Assert.Contains("no field 'temp' (did you mean 'Temp'?)", told[0], StringComparison.Ordinal);
-        Assert.Contains("""field 'hum' holds '"wet"', which is no number""", told[2], StringComparison.Ordinal);
+        Assert.Equal(3, _told.Count);
+        Assert.Contains("all messages are dropped", _told[1], StringComparison.Ordinal);
+        Assert.Contains("no field 'temp' (did you mean 'Temp'?)", _told[0], StringComparison.Ordinal);
+        Assert.Contains("""field 'hum' holds '"wet"', which is no number""", _told[2], StringComparison.Ordinal);
     }
 
     private static TelemetrySettings Settings(params string[] fields) => new()
@@ -161,16 +161,16 @@ settings.Window.Samples = 1;
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {
-        var collector = new TelemetryCollector(feed, state, new FakeTimeProvider(), told.Add);
+        var collector = new TelemetryCollector(_feed, _state, new FakeTimeProvider(), _told.Add);
         await collector.ApplyAsync([settings], TestContext.Current.CancellationToken);
         return collector;
     }
 
-    private void Send(string topic, params string[] payloads) => Array.ForEach(payloads, payload => feed.Publish(topic, payload));
+    private void Send(string topic, params string[] payloads) => Array.ForEach(payloads, payload => _feed.Publish(topic, payload));
 
     /// <summary>As a broker does after each subscription.</summary>
     private void Repeat(params string[] topics) =>
-        Array.ForEach(topics, topic => feed.Publish(new(topic, """{"temp":"7"}"""u8.ToArray()) { IsRetained = true }));
+        Array.ForEach(topics, topic => _feed.Publish(new(topic, """{"temp":"7"}"""u8.ToArray()) { IsRetained = true }));
 
     private static async Task FeaturesAsync(TelemetryCollector collector, params float[] expected)
     {

@@ -13,43 +13,43 @@ namespace FlameEdge.Tests.Hosting;
 public sealed class FollowedTelemetryTests
 {
     private static readonly DatasetId s_rows = new("rows");
-    private readonly TestFeed feed = new();
-    private readonly MemoryStateStore state = new();
-    private readonly FakeTimeProvider time = new();
-    private readonly Diary diary = new();
+    private readonly TestFeed _feed = new();
+    private readonly MemoryStateStore _state = new();
+    private readonly FakeTimeProvider _time = new();
+    private readonly Diary _diary = new();
 
     [Fact]
     public async Task A_learner_goes_on_through_a_change_of_settings_and_hears_what_a_window_holds_then()
     {
         await using var collector = await StartAsync(SettingsOf("mean"));
-        await collector.FollowAsync(s_rows, diary, withPast: false, TestContext.Current.CancellationToken);
+        await collector.FollowAsync(s_rows, _diary, withPast: false, TestContext.Current.CancellationToken);
         Say("label", "good");
         Say("x", "2", "4");
-        await diary.UntilAsync("learn good 3");
+        await _diary.UntilAsync("learn good 3");
 
         await collector.ApplyAsync([SettingsOf("max", "mean")], TestContext.Current.CancellationToken);
         Say("label", "bad");
         Say("x", "2", "4");
-        await diary.UntilAsync("learn bad 4 3");
+        await _diary.UntilAsync("learn bad 4 3");
 
-        Assert.Equal(["begin x mean", "see 3", "learn good 3", "begin x max, x mean", "see 4 3", "learn bad 4 3"], diary.All);
-        Assert.Same(diary, collector.LearnerOf("rows"));
+        Assert.Equal(["begin x mean", "see 3", "learn good 3", "begin x max, x mean", "see 4 3", "learn bad 4 3"], _diary.All);
+        Assert.Same(_diary, collector.LearnerOf("rows"));
     }
 
     [Fact]
     public async Task An_empty_label_message_takes_the_class_back_and_windows_are_only_seen()
     {
         await using var collector = await StartAsync(SettingsOf("mean"));
-        await collector.FollowAsync(s_rows, diary, withPast: false, TestContext.Current.CancellationToken);
+        await collector.FollowAsync(s_rows, _diary, withPast: false, TestContext.Current.CancellationToken);
         Say("label", "good");
         Say("x", "1", "1");
         Say("label", "");
         Say("x", "2", "2");
         Say("label", "bad");
         Say("x", "3", "3");
-        await diary.UntilAsync("learn bad 3");
+        await _diary.UntilAsync("learn bad 3");
 
-        Assert.Equal(["begin x mean", "see 1", "learn good 1", "see 2", "see 3", "learn bad 3"], diary.All);
+        Assert.Equal(["begin x mean", "see 1", "learn good 1", "see 2", "see 3", "learn bad 3"], _diary.All);
         var status = Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken));
         Assert.Equal((2, 1), (status.Rows, status.Dropped["no label"]));
     }
@@ -64,13 +64,13 @@ public sealed class FollowedTelemetryTests
         Say("x", "1", "1", "2", "2");
         await before.UntilAsync("learn good 2");
 
-        await collector.FollowAsync(s_rows, diary, withPast: true, TestContext.Current.CancellationToken);
-        Assert.Equal(["begin x mean", "learn good 1", "learn good 2"], diary.All);
+        await collector.FollowAsync(s_rows, _diary, withPast: true, TestContext.Current.CancellationToken);
+        Assert.Equal(["begin x mean", "learn good 1", "learn good 2"], _diary.All);
 
         await collector.FollowAsync(s_rows, before, withPast: false, TestContext.Current.CancellationToken);
         Say("x", "3", "3");
         await before.UntilAsync("learn good 3");
-        Assert.Equal(3, diary.All.Count);
+        Assert.Equal(3, _diary.All.Count);
     }
 
     private static TelemetrySettings SettingsOf(params string[] features) => new()
@@ -88,7 +88,7 @@ public sealed class FollowedTelemetryTests
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {
-        var collector = new TelemetryCollector(feed, state, time, static _ => { });
+        var collector = new TelemetryCollector(_feed, _state, _time, static _ => { });
         await collector.ApplyAsync([settings], TestContext.Current.CancellationToken);
         return collector;
     }
@@ -96,21 +96,21 @@ public sealed class FollowedTelemetryTests
     private void Say(string topic, params string[] values)
     {
         var text = topic == "x" ? $$"""{"x":[{{string.Join(',', values)}}]}""" : values[0];
-        feed.Publish($"plant/a/{topic}", text);
+        _feed.Publish($"plant/a/{topic}", text);
     }
 
     /// <summary>A learner that writes down what it is told.</summary>
     private sealed class Diary : IWindowLearner
     {
-        private readonly List<string> all = [];
+        private readonly List<string> _all = [];
 
         public IReadOnlyList<string> All
         {
             get
             {
-                lock (all)
+                lock (_all)
                 {
-                    return [.. all];
+                    return [.. _all];
                 }
             }
         }
@@ -135,9 +135,9 @@ public sealed class FollowedTelemetryTests
 
         private void Note(string line)
         {
-            lock (all)
+            lock (_all)
             {
-                all.Add(line);
+                _all.Add(line);
             }
         }
     }

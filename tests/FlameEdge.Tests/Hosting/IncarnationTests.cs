@@ -52,7 +52,7 @@ public class IncarnationTests
 
     private sealed class RememberingBackend : IChannelBackend, IIncarnationMemory
     {
-        private readonly MemoryChannelBackend inner = new(new MemoryHub());
+        private readonly MemoryChannelBackend _inner = new(new MemoryHub());
 
         public string Name => "memory";
 
@@ -65,9 +65,9 @@ public class IncarnationTests
         public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken)
         {
             Opened = endpoint.Incarnation;
-            return inner.OpenAsync(endpoint, cancellationToken);
+            return _inner.OpenAsync(endpoint, cancellationToken);
         }
 
-        public ValueTask DisposeAsync() => inner.DisposeAsync();
+        public ValueTask DisposeAsync() => _inner.DisposeAsync();
     }
 }

@@ -12,14 +12,14 @@ namespace FlameEdge.Tests.Hosting;
 /// <summary>Workers that come, go and move while their job runs.</summary>
 public sealed class PlacementTests
 {
-    private static readonly WorkerId Top = new("aggregator_0");
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private readonly MemoryHub hub = new();
+    private static readonly WorkerId s_top = new("aggregator_0");
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private readonly MemoryHub _hub = new();
 
     [Fact]
     public async Task A_newcomer_is_counted_from_the_next_round_and_who_has_no_place_any_more_is_not_waited_for()
     {
-        var all = TestJobs.Flat(3, Rounds(6), Training);
+        var all = TestJobs.Flat(3, Rounds(6), s_training);
         JobRunner? running = null;
         using var leave = new CancellationTokenSource();
         var newcomer = Task.CompletedTask;
@@ -53,7 +53,7 @@ public sealed class PlacementTests
     [Fact]
     public async Task An_aggregator_goes_on_elsewhere_from_its_snapshot_to_the_same_bits()
     {
-        var plan = TestJobs.Flat(3, Rounds(5), Training);
+        var plan = TestJobs.Flat(3, Rounds(5), s_training);
         var undisturbed = new RecordingObserver();
         await RunnerOf(plan, new MemoryStateStore(), undisturbed, "aggregator_0", "trainer_0", "trainer_1", "trainer_2").RunAsync(CancellationToken.None);
 
@@ -63,11 +63,11 @@ public sealed class PlacementTests
         var training = trainers.RunAsync(CancellationToken.None);
         var dying = RunnerOf(plan, first, new RecordingObserver { OnRound = round => Cancel(death, round.Round == 3) }, "aggregator_0");
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => dying.RunAsync(death.Token).WaitAsync(TimeSpan.FromSeconds(60)));
-        var snapshot = await RunSnapshot.TakeAsync(first, Top, CancellationToken.None);
+        var snapshot = await RunSnapshot.TakeAsync(first, s_top, CancellationToken.None);
 
         var second = new MemoryStateStore();
-        await RunSnapshot.PutAsync(second, Top, snapshot, CancellationToken.None);
-        var moved = new JobPlan(plan.Job, [.. plan.Workers.Select(worker => worker.Id == Top ? worker with { Agent = new AgentId("elsewhere") } : worker)]);
+        await RunSnapshot.PutAsync(second, s_top, snapshot, CancellationToken.None);
+        var moved = new JobPlan(plan.Job, [.. plan.Workers.Select(worker => worker.Id == s_top ? worker with { Agent = new AgentId("elsewhere") } : worker)]);
         await trainers.PlaceAsync(moved, CancellationToken.None);
         var observer = new RecordingObserver();
         await RunnerOf(moved, second, observer, "aggregator_0").RunAsync(CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(60));
@@ -99,7 +99,7 @@ public sealed class PlacementTests
         Engines = [new SoftmaxEngine()],
         LoadAsync = (spec, _) => Task.FromResult(TestJobs.Rows(spec.Id)),
         State = state,
-        Backends = new Dictionary<string, IChannelBackend> { ["memory"] = new MemoryChannelBackend(hub) },
+        Backends = new Dictionary<string, IChannelBackend> { ["memory"] = new MemoryChannelBackend(_hub) },
         Observer = observer,
         ComputeLimit = 4,
     });

@@ -14,7 +14,7 @@ namespace FlameEdge.Tests.Hosting;
 /// <summary>Retained notices hold 4 KiB: the matrix goes first, then lists, last the ends of texts.</summary>
 public sealed class RetainedScoreTests
 {
-    private static readonly JobStatus Status = new() { Job = "j", Generation = "g", State = JobPhase.Running, Controller = "c", Epoch = 1, Reason = "why", Workers = new Dictionary<string, int> { ["running"] = 3 } };
+    private static readonly JobStatus s_status = new() { Job = "j", Generation = "g", State = JobPhase.Running, Controller = "c", Epoch = 1, Reason = "why", Workers = new Dictionary<string, int> { ["running"] = 3 } };
 
     [Theory]
     [InlineData(3, true, true)]
@@ -58,7 +58,7 @@ public sealed class RetainedScoreTests
         Assert.InRange(posted!.Json.Length, 1, BulletinTopic.MaximumRetainedBytes);
         NumberScore[] bare = [.. numbers.Select(number => number with { Matrix = null })];
         Assert.Equal(fits ? bare : null, JsonSerializer.Deserialize(posted.Json.Span, NoticeJson.Default.RoundNotice)!.Numbers);
-        Assert.Equal(fits ? bare : null, Written(Status with { Numbers = bare, FormerNumbers = bare }).Numbers);
+        Assert.Equal(fits ? bare : null, Written(s_status with { Numbers = bare, FormerNumbers = bare }).Numbers);
     }
 
     [Theory]
@@ -83,7 +83,7 @@ public sealed class RetainedScoreTests
         Assert.InRange(posted!.Json.Length, 1, BulletinTopic.MaximumRetainedBytes);
         FeatureShare[] largest = [.. shares.Take(10).Select(static one => one with { Share = 0.0003 })];
         Assert.Equal(fits ? largest : null, JsonSerializer.Deserialize(posted.Json.Span, NoticeJson.Default.StateNotice)!.Importance);
-        var status = Written(Status with { Matrix = Matrix(300), Importance = largest });
+        var status = Written(s_status with { Matrix = Matrix(300), Importance = largest });
         Assert.Equal(fits ? largest : null, status.Importance);
         Assert.Equal(3, status.Workers["running"]);
     }
@@ -91,15 +91,15 @@ public sealed class RetainedScoreTests
     [Fact]
     public void A_status_loses_its_matrix_then_its_lists_then_the_ends_of_its_texts()
     {
-        Assert.Equal(Status.Reason, Written(Status).Reason);
-        Assert.True(Written(Status with { Matrix = Matrix(3) }).Matrix!.HasCounts);
-        Assert.False(Written(Status with { Matrix = Matrix(35) }).Matrix!.HasCounts);
+        Assert.Equal(s_status.Reason, Written(s_status).Reason);
+        Assert.True(Written(s_status with { Matrix = Matrix(3) }).Matrix!.HasCounts);
+        Assert.False(Written(s_status with { Matrix = Matrix(35) }).Matrix!.HasCounts);
 
-        var crowded = Written(Status with { Matrix = Matrix(3), Refusal = new string('r', 3800) });
+        var crowded = Written(s_status with { Matrix = Matrix(3), Refusal = new string('r', 3800) });
         Assert.Equal((true, 3, 3800), (crowded.Matrix is null, crowded.Workers["running"], crowded.Refusal!.Length));
 
         // Letters of other scripts take six bytes each as JSON, and no pair of surrogates is cut in two.
-        var full = Written(Status with { Reason = string.Concat(Enumerable.Repeat("磨損", 400)), Refusal = string.Concat(Enumerable.Repeat("a🔧", 700)) });
+        var full = Written(s_status with { Reason = string.Concat(Enumerable.Repeat("磨損", 400)), Refusal = string.Concat(Enumerable.Repeat("a🔧", 700)) });
         Assert.Empty(full.Workers);
         Assert.StartsWith("磨損", full.Reason, StringComparison.Ordinal);
         Assert.EndsWith("…", full.Refusal, StringComparison.Ordinal);

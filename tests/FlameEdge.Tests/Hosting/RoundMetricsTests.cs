@@ -10,8 +10,8 @@ namespace FlameEdge.Tests.Hosting;
 /// <summary>What a job's rounds leave for monitoring.</summary>
 public sealed class RoundMetricsTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
 
     [Fact]
     public async Task Each_round_is_measured_with_its_score_and_its_updates()
@@ -61,7 +61,7 @@ public sealed class RoundMetricsTests
 
     private static JobPlan Named(string name)
     {
-        var plan = TestJobs.Flat(3, Rounds, Training);
+        var plan = TestJobs.Flat(3, s_rounds, s_training);
         return new(plan.Job with { Name = new(name) }, plan.Workers);
     }
 }

@@ -16,11 +16,11 @@ namespace FlameEdge.Tests.Hosting;
 
 public sealed class TelemetryCollectorTests
 {
-    private static readonly DatasetSpec Rows = new() { Id = new("rows") };
-    private readonly TestFeed feed = new();
-    private readonly MemoryStateStore state = new();
-    private readonly FakeTimeProvider time = new();
-    private readonly List<string> told = [];
+    private static readonly DatasetSpec s_rows = new() { Id = new("rows") };
+    private readonly TestFeed _feed = new();
+    private readonly MemoryStateStore _state = new();
+    private readonly FakeTimeProvider _time = new();
+    private readonly List<string> _told = [];
 
     [Fact]
     public async Task A_label_holds_for_its_device_until_the_next_and_a_window_never_shows_two()
@@ -34,7 +34,7 @@ public sealed class TelemetryCollectorTests
         Measure("b", 9, 9);
         await collector.UntilAsync(status => status.Windows == 3);
 
-        var rows = await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
+        var rows = await collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
 
         Assert.Equal([1f, 3f], rows.Features.ToArray());
         Assert.Equal([0, 1], rows.Labels.ToArray());
@@ -86,7 +86,7 @@ settings.Label = new();
         await collector.UntilAsync(status => status.Rows == 4);
         var people = await AnswerAsync(Settings());
 
-        var rows = await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
+        var rows = await collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
 
         // They said that 3 to 6 are bad, and 7 too, which is held aside.
         Assert.Equal([3f, 4f, 5f, 6f, 1f, 2f], rows.Features.ToArray());
@@ -101,7 +101,7 @@ settings.Label = new();
         settings.Label = new();
         await using (var collector = await StartAsync(settings))
         {
-            var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken));
+            var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken));
             Assert.Contains("has no labels", error.Message, StringComparison.Ordinal);
 
             await AnswerAsync(settings);
@@ -111,13 +111,13 @@ settings.Label = new();
 
         await using var again = await StartAsync(settings);
         Assert.True(Assert.Single(await again.StatusAsync(TestContext.Current.CancellationToken)).IsLearnable);
-        Assert.Equal<float[]>([3f, 4f, 5f, 6f], (await again.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray());
+        Assert.Equal<float[]>([3f, 4f, 5f, 6f], (await again.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray());
     }
 
     // Five answers; the last one is held aside.
     private async Task<PeoplesRows> AnswerAsync(TelemetrySettings settings)
     {
-        var people = new PeoplesRows(state, "rows", RowForm.Of(settings));
+        var people = new PeoplesRows(_state, "rows", RowForm.Of(settings));
         for (var value = 3; value < 8; value++)
         {
             var at = DateTimeOffset.UnixEpoch.AddHours(value);
@@ -137,7 +137,7 @@ settings.Label = new();
         Say("plant/a/x", """{"x":[2,2],"load":[2.2,3.9]}""");
         await collector.UntilAsync(status => status.Rows == 2);
 
-        var rows = await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
+        var rows = await collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
 
         Assert.Equal([0, 1], rows.Labels.ToArray());
     }
@@ -156,7 +156,7 @@ settings.Label = new();
         var status = Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken));
 
         Assert.Equal((2, 1), (status.Dropped["malformed"], status.Dropped["unknown label"]));
-        Assert.Equal(2, told.Count);
+        Assert.Equal(2, _told.Count);
         Assert.Equal(1, status.RowsByClass["good"]);
     }
 
@@ -182,9 +182,9 @@ settings.Label = new();
     public async Task Rows_survive_a_restart_and_the_choice_goes_on_as_if_there_had_been_none()
     {
         var whole = await KeptAsync(new MemoryStateStore(), [.. Enumerable.Range(0, 60)]);
-        await KeptAsync(state, [.. Enumerable.Range(0, 30)]);
+        await KeptAsync(_state, [.. Enumerable.Range(0, 30)]);
 
-        Assert.Equal(whole, await KeptAsync(state, [.. Enumerable.Range(30, 30)]));
+        Assert.Equal(whole, await KeptAsync(_state, [.. Enumerable.Range(30, 30)]));
     }
 
     [Theory]
@@ -199,18 +199,18 @@ settings.Label = new();
         await (isKilled ? Task.CompletedTask : first.DisposeAsync().AsTask());
         await Eventually.HoldsAsync(async () =>
         {
-            time.Advance(TimeSpan.FromMinutes(1));
-            return (await state.ListAsync(PacedDocument.Collection, TestContext.Current.CancellationToken)).Count > 0;
+            _time.Advance(TimeSpan.FromMinutes(1));
+            return (await _state.ListAsync(PacedDocument.Collection, TestContext.Current.CancellationToken)).Count > 0;
         });
 
         var later = new TestFeed();
-        await using var second = new TelemetryCollector(later, state, time, told.Add);
+        await using var second = new TelemetryCollector(later, _state, _time, _told.Add);
         await second.ApplyAsync([Settings()], TestContext.Current.CancellationToken);
         later.Publish("plant/a/label", "good");
         later.Publish("plant/a/x", """{"x":5}""");
         await second.UntilAsync(static status => status.Messages == 1);
 
-        var rows = await second.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
+        var rows = await second.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
         Assert.Equal([3f], rows.Features.ToArray());
     }
 
@@ -224,13 +224,13 @@ settings.Label = new();
             await collector.UntilAsync(static status => status.Messages == 1);
         }
 
-        Assert.Equal(["telemetry 'rows': its open windows are not stored: the disk is full."], told);
+        Assert.Equal(["telemetry 'rows': its open windows are not stored: the disk is full."], _told);
     }
 
     [Fact]
     public async Task The_newest_rows_are_held_out_and_none_of_them_was_ever_learned()
     {
-        var dataset = Rows with { HoldOut = 0.25 };
+        var dataset = s_rows with { HoldOut = 0.25 };
 var learned = new HashSet<float>();
         for (var start = 0; start < 60; start += 6)
         {
@@ -261,7 +261,7 @@ var learned = new HashSet<float>();
         Measure("a", 3, 3);
         await collector.UntilAsync(status => status.Windows == 2);
         var datasets = new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new()));
-        var dataset = Rows with { Standardize = new() { Kind = "pooled" }, ReportsSums = true };
+        var dataset = s_rows with { Standardize = new() { Kind = "pooled" }, ReportsSums = true };
         var own = await datasets.SurveyAsync(dataset, TestContext.Current.CancellationToken);
         var other = own! with { Columns = [own.Columns[0] with { Moments = [.. own.Columns[0].Moments!.Select(sums => sums.Plus(sums))] }] };
 
@@ -275,20 +275,20 @@ var learned = new HashSet<float>();
     [Fact]
     public async Task Rows_of_other_features_are_deleted_rather_than_mixed()
     {
-        await KeptAsync(state, [1, 2, 3]);
+        await KeptAsync(_state, [1, 2, 3]);
         var settings = Settings();
         settings.Features = ["max"];
 
         await using var collector = await StartAsync(settings);
 
-        Assert.Contains("3 rows of other settings were deleted", Assert.Single(told), StringComparison.Ordinal);
-        Assert.Empty(await state.ListAsync("telemetry", TestContext.Current.CancellationToken));
+        Assert.Contains("3 rows of other settings were deleted", Assert.Single(_told), StringComparison.Ordinal);
+        Assert.Empty(await _state.ListAsync("telemetry", TestContext.Current.CancellationToken));
     }
 
     [Fact]
     public async Task Rows_outlive_an_added_statistic_and_the_removal_of_another()
     {
-        await KeptAsync(state, [1, 2, 3]);
+        await KeptAsync(_state, [1, 2, 3]);
         var settings = Settings();
         settings.Features = ["max", "mean"];
         await using (var collector = await StartAsync(settings))
@@ -298,14 +298,14 @@ var learned = new HashSet<float>();
             await collector.UntilAsync(status => status.Rows == 4);
 
             // Of the largest values only the last is known, and the mean of those known stands for the others.
-            var standardized = await collector.LoadAsync(Rows with { Standardize = new() { Kind = "local" } }, TimeSpan.Zero, TestContext.Current.CancellationToken);
+            var standardized = await collector.LoadAsync(s_rows with { Standardize = new() { Kind = "local" } }, TimeSpan.Zero, TestContext.Current.CancellationToken);
             Assert.Equal([0f, 0f, 0f, 0f], standardized.Features.ToArray().Where((_, index) => index % 2 == 0));
         }
 
         settings.Features = ["mean"];
         await using var again = await StartAsync(settings);
-        Assert.Empty(told);
-        var kept = await again.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
+        Assert.Empty(_told);
+        var kept = await again.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
         Assert.Equal([1f, 2f, 3f, 6f], kept.Features.ToArray());
     }
 
@@ -330,14 +330,14 @@ var learned = new HashSet<float>();
         settings.Classes = ["worn", "bad", "good"];
         await using (var collector = await StartAsync(settings))
         {
-            Assert.Empty(told);
+            Assert.Empty(_told);
             Assert.Equal([("bad", 2), ("good", 1)], await CountsAsync(collector));
         }
 
         settings.Classes = ["worn", "bad"];
         await using (var collector = await StartAsync(settings))
         {
-            Assert.Contains("1 rows of other settings were deleted; 2 are kept", Assert.Single(told), StringComparison.Ordinal);
+            Assert.Contains("1 rows of other settings were deleted; 2 are kept", Assert.Single(_told), StringComparison.Ordinal);
             Say("plant/a/label", "worn");
             Measure("a", 4, 4);
             await collector.UntilAsync(status => status.Rows == 3);
@@ -345,19 +345,19 @@ var learned = new HashSet<float>();
 
         await using var last = await StartAsync(settings);
         Assert.Equal([("bad", 2), ("worn", 1)], await CountsAsync(last));
-        Assert.Equal([2f, 3f, 4f], (await last.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray().Order());
+        Assert.Equal([2f, 3f, 4f], (await last.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray().Order());
     }
 
     [Fact]
     public async Task Rows_of_another_window_are_deleted()
     {
-        await KeptAsync(state, [1, 2, 3]);
+        await KeptAsync(_state, [1, 2, 3]);
         var settings = Settings();
         settings.Window.Samples = 3;
 
         await using var collector = await StartAsync(settings);
 
-        Assert.Contains("3 rows of other settings were deleted; it starts afresh", Assert.Single(told), StringComparison.Ordinal);
+        Assert.Contains("3 rows of other settings were deleted; it starts afresh", Assert.Single(_told), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -367,7 +367,7 @@ var learned = new HashSet<float>();
         settings.Reservoir.Least = 2;
         await using var collector = await StartAsync(settings);
 
-        var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken));
 
         Assert.Contains("'rows' has 0 rows of telemetry after 0 s and needs 2", error.Message, StringComparison.Ordinal);
         Assert.False(collector.Has(new("others")));
@@ -402,7 +402,7 @@ var learned = new HashSet<float>();
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings, IStateStore? store = null)
     {
-        var collector = new TelemetryCollector(feed, store ?? state, time, told.Add);
+        var collector = new TelemetryCollector(_feed, store ?? _state, _time, _told.Add);
         await collector.ApplyAsync([settings], TestContext.Current.CancellationToken);
         return collector;
     }
@@ -417,10 +417,10 @@ var learned = new HashSet<float>();
         }
 
         await collector.UntilAsync(status => status.Windows == values.Length);
-        return (await collector.LoadAsync(Rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray();
+        return (await collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray();
     }
 
     private void Measure(string device, params double[] x) => Say($"plant/{device}/x", $$"""{"x":[{{string.Join(',', x)}}]}""");
 
-    private void Say(string topic, string text) => feed.Publish(topic, text);
+    private void Say(string topic, string text) => _feed.Publish(topic, text);
 }

@@ -5,10 +5,10 @@ namespace FlameEdge.Tests.Layering;
 /// <summary>A feature of federated learning is a folder: nothing outside names it but <c>Features.cs</c>, and the few places below.</summary>
 public partial class FeatureFolderTests
 {
-    private static readonly string Federated = Path.Combine(SourceTree.Root, "src", "FlameEdge", "Federated");
+    private static readonly string s_federated = Path.Combine(SourceTree.Root, "src", "FlameEdge", "Federated");
 
     // A folder uses those of the lines above it. Those of the first line know each other, all others are strangers.
-    private static readonly string[][] Order =
+    private static readonly string[][] s_order =
     [
         ["Aggregation", "Exchange", "HeldOut", "Agreement"],
         ["Training"],
@@ -18,10 +18,10 @@ public partial class FeatureFolderTests
         ["Hybrid"],
     ];
 
-    private static readonly string[] Features = ["Privacy", .. Order[4], .. Order[5]];
+    private static readonly string[] s_features = ["Privacy", .. s_order[4], .. s_order[5]];
 
     // File, feature, and why it has to be so.
-    private static readonly Dictionary<(string File, string Feature), string> Exceptions = new()
+    private static readonly Dictionary<(string File, string Feature), string> s_exceptions = new()
     {
         [("TopAggregator", "Privacy")] = "a budget ends the job and stands in each round's result",
         [("ServerStep", "Privacy")] = "adds the noise where the mean is made",
@@ -39,19 +39,19 @@ public partial class FeatureFolderTests
     };
 
     private static IEnumerable<(string File, string Folder, string Used, string Place)> Uses =>
-        from path in SourceTree.Files(Federated, "*.cs")
+        from path in SourceTree.Files(s_federated, "*.cs")
         let folder = Path.GetFileName(Path.GetDirectoryName(path)!)
         let file = Path.GetFileNameWithoutExtension(path)
         from line in File.ReadLines(path).Select((text, index) => (Text: text, Number: index + 1))
         from Match match in Name().Matches(line.Text)
         let used = match.Groups["folder"].Value
-        where used != folder && Order.Any(level => level.Contains(used))
-        select (file, folder, used, $"{Path.GetRelativePath(Federated, path)}:{line.Number}: {line.Text.Trim()}");
+        where used != folder && s_order.Any(level => level.Contains(used))
+        select (file, folder, used, $"{Path.GetRelativePath(s_federated, path)}:{line.Number}: {line.Text.Trim()}");
 
     [Fact]
     public void Only_the_file_of_all_features_names_a_feature_outside_its_folder()
     {
-        var broken = Uses.Where(use => Features.Contains(use.Used) && !Features.Contains(use.Folder) && use.File != nameof(Features) && !Exceptions.ContainsKey((use.File, use.Used)));
+        var broken = Uses.Where(use => s_features.Contains(use.Used) && !s_features.Contains(use.Folder) && use.File != nameof(s_features) && !s_exceptions.ContainsKey((use.File, use.Used)));
 
         Assert.Empty(broken.Select(use => use.Place));
     }
@@ -59,7 +59,7 @@ public partial class FeatureFolderTests
     [Fact]
     public void A_folder_uses_those_below_it()
     {
-        var broken = Uses.Where(use => LevelOf(use.Folder) is { } level && LevelOf(use.Used) >= level && !(level == 0 && LevelOf(use.Used) == 0) && !Exceptions.ContainsKey((use.File, use.Used)));
+        var broken = Uses.Where(use => LevelOf(use.Folder) is { } level && LevelOf(use.Used) >= level && !(level == 0 && LevelOf(use.Used) == 0) && !s_exceptions.ContainsKey((use.File, use.Used)));
 
         Assert.Empty(broken.Select(use => use.Place));
     }
@@ -69,15 +69,15 @@ public partial class FeatureFolderTests
     {
         var used = Uses.Select(use => (use.File, use.Used)).ToHashSet();
 
-        Assert.Empty(Exceptions.Keys.Except(used));
+        Assert.Empty(s_exceptions.Keys.Except(used));
     }
 
     [Fact]
     public void Every_folder_has_its_place() =>
-        Assert.Empty(Directory.EnumerateDirectories(Federated).Select(path => Path.GetFileName(path)).Except(Order.SelectMany(level => level)));
+        Assert.Empty(Directory.EnumerateDirectories(s_federated).Select(path => Path.GetFileName(path)).Except(s_order.SelectMany(level => level)));
 
     // Corrections and rules are part of the mathematics that they stand in.
-    private static int? LevelOf(string folder) => folder is "Corrections" or "Robust" ? 0 : Array.FindIndex(Order, level => level.Contains(folder)) is >= 0 and var index ? index : null;
+    private static int? LevelOf(string folder) => folder is "Corrections" or "Robust" ? 0 : Array.FindIndex(s_order, level => level.Contains(folder)) is >= 0 and var index ? index : null;
 
     [GeneratedRegex(@"(^\s*using FlameEdge\.Federated\.(Aggregation\.)?|(?<![\w.""])(?=[A-Z]\w+\.[A-Z]))(?<folder>[A-Z]\w+)", RegexOptions.ExplicitCapture, SourceTree.RegexBoundMilliseconds)]
     private static partial Regex Name();

@@ -7,7 +7,7 @@ namespace FlameEdge.Tests.Layering;
 public partial class FolderOrderTests
 {
     // "." is what lies in the large folder itself.
-    private static readonly Dictionary<string, string> Orders = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_orders = new(StringComparer.Ordinal)
     {
         ["Channels"] = ". | Presence | InMemory, Transfer",
         ["Control"] = "., Content, Fleet | Gates, Jobs, Profiles",
@@ -24,11 +24,11 @@ public partial class FolderOrderTests
     };
 
     // Where a type lies, by its full name: a few public ones keep the namespace of their first release in another folder.
-    private static readonly Dictionary<string, string> Folders = SourceTree.Files(Path.Combine(SourceTree.Root, "src", "FlameEdge"), "*.cs")
+    private static readonly Dictionary<string, string> s_folders = SourceTree.Files(Path.Combine(SourceTree.Root, "src", "FlameEdge"), "*.cs")
         .SelectMany(path => TypesOf(File.ReadAllText(path)).Select(name => (Name: name, Folder: Path.GetRelativePath(Path.Combine(SourceTree.Root, "src", "FlameEdge"), Path.GetDirectoryName(path)!))))
         .DistinctBy(type => type.Name).ToDictionary(type => type.Name, type => type.Folder, StringComparer.Ordinal);
 
-    public static TheoryData<string> Large => [.. Orders.Keys];
+    public static TheoryData<string> Large => [.. s_orders.Keys];
 
     private static IEnumerable<Type> CoreTypes => typeof(ParameterSet).Assembly.GetTypes().Where(type => !type.IsNested);
 
@@ -36,9 +36,9 @@ public partial class FolderOrderTests
     [Fact]
     public void Every_folder_with_folders_inside_has_an_order()
     {
-        var large = Folders.Values.Select(folder => folder.Split(Path.DirectorySeparatorChar)).Where(parts => parts.Length > 1);
+        var large = s_folders.Values.Select(folder => folder.Split(Path.DirectorySeparatorChar)).Where(parts => parts.Length > 1);
 
-        Assert.Equal(["Federated"], large.Select(parts => parts[0]).Except(Orders.Keys));
+        Assert.Equal(["Federated"], large.Select(parts => parts[0]).Except(s_orders.Keys));
     }
 
     [Fact]
@@ -89,14 +89,14 @@ public partial class FolderOrderTests
     }
 
     private static Dictionary<string, int> Ranks(string large) =>
-        Orders[large].Split('|').SelectMany((bar, rank) => bar.Split(',').Select(folder => (Folder: folder.Trim(), rank))).ToDictionary(place => place.Folder, place => place.rank, StringComparer.Ordinal);
+        s_orders[large].Split('|').SelectMany((bar, rank) => bar.Split(',').Select(folder => (Folder: folder.Trim(), rank))).ToDictionary(place => place.Folder, place => place.rank, StringComparer.Ordinal);
 
     private static string? TopOf(Type type) =>
-        Folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar)[0];
+        s_folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar)[0];
 
     /// <summary>The folder inside the large one, null for a type from elsewhere. Folders further inside belong to it.</summary>
     private static string? PlaceIn(string large, Type type) =>
-        Folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar) is [var first, .. var rest] && first == large
+        s_folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar) is [var first, .. var rest] && first == large
             ? rest is [var inside, ..] ? inside : "."
             : null;
 

@@ -8,12 +8,12 @@ namespace FlameEdge.Tests.Layering;
 public partial class LayeringTests
 {
     private const int Bound = SourceTree.RegexBoundMilliseconds;
-    private static readonly string[] Adapters = ["FlameEdge.Mqtt", "FlameEdge.LiteDb", "FlameEdge.Onnx", "FlameEdge.Torch"];
+    private static readonly string[] s_adapters = ["FlameEdge.Mqtt", "FlameEdge.LiteDb", "FlameEdge.Onnx", "FlameEdge.Torch"];
 
     // Hosts by what they build on; a host takes the technologies of the one below with it.
-    private static readonly Dictionary<string, string[]> Hosts = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string[]> s_hosts = new(StringComparer.Ordinal)
     {
-        ["FlameEdge.Sdk"] = ["FlameEdge", .. Adapters],
+        ["FlameEdge.Sdk"] = ["FlameEdge", .. s_adapters],
         ["FlameEdge.Agent"] = ["FlameEdge.Sdk"],
         ["FlameEdge.Agent.Torch"] = ["FlameEdge.Agent", "FlameEdge.Torch"],
         ["FlameEdge.View"] = ["FlameEdge.Sdk"],
@@ -22,7 +22,7 @@ public partial class LayeringTests
     };
 
     // What a technology's package and its namespaces start with, and the one project that may name them.
-    private static readonly Dictionary<string, string> Owners = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_owners = new(StringComparer.Ordinal)
     {
         ["MQTTnet"] = "FlameEdge.Mqtt",
         ["LiteDB"] = "FlameEdge.LiteDb",
@@ -39,7 +39,7 @@ public partial class LayeringTests
     };
 
     // Public types that lie in the folder that owns them and keep the namespace of their first release.
-    private static readonly Dictionary<string, string> OtherNamespaces = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_otherNamespaces = new(StringComparer.Ordinal)
     {
         ["Collaborative/DemandBook.cs"] = "Collaborative.Drift",
         ["Collaborative/Intake.cs"] = "Collaborative.Boosting",
@@ -72,7 +72,7 @@ public partial class LayeringTests
         ["Topology/SpecProblems.cs"] = "Topology.Reading",
     };
 
-    private static readonly HashSet<(string Folder, string Type)> CoreTypes = [.. typeof(ParameterSet).Assembly.GetTypes()
+    private static readonly HashSet<(string Folder, string Type)> s_coreTypes = [.. typeof(ParameterSet).Assembly.GetTypes()
         .Where(type => type is { IsNested: false, Namespace: not null } && type.Namespace.StartsWith("FlameEdge.", StringComparison.Ordinal))
         .SelectMany(type => (IEnumerable<(string, string)>)[(type.Namespace!.Split('.')[1], type.Name.Split('`')[0]), (type.Namespace.Split('.')[1], type.Namespace.Split('.')[^1])])];
 
@@ -84,7 +84,7 @@ public partial class LayeringTests
     {
         var references = References(project, "ProjectReference").Select(path => Path.GetFileNameWithoutExtension(path)).ToArray();
 
-        string[] allowed = project == "FlameEdge" ? [] : Adapters.Contains(project) ? ["FlameEdge"] : Hosts[project];
+        string[] allowed = project == "FlameEdge" ? [] : s_adapters.Contains(project) ? ["FlameEdge"] : s_hosts[project];
         Assert.Empty(references.Except(allowed));
     }
 
@@ -92,7 +92,7 @@ public partial class LayeringTests
     [MemberData(nameof(Projects))]
     public void A_technology_is_named_by_one_project(string project)
     {
-        var foreign = Owners.Where(owner => owner.Value != project && !(project == "FlameEdge.Cli" && owner.Value == "FlameEdge.Agent")).Select(owner => owner.Key).ToArray();
+        var foreign = s_owners.Where(owner => owner.Value != project && !(project == "FlameEdge.Cli" && owner.Value == "FlameEdge.Agent")).Select(owner => owner.Key).ToArray();
 
         Assert.DoesNotContain(References(project, "PackageReference"), package => foreign.Any(name => IsOf(package, name)));
         Assert.DoesNotContain(SourceTree.Lines(project), line => foreign.Any(name => Names(line.Text, name)));
@@ -179,7 +179,7 @@ public partial class LayeringTests
         Assert.Equal(
             project switch
             {
-                "FlameEdge" => OtherNamespaces.Select(file => $"{file.Key}: FlameEdge.{file.Value}"),
+                "FlameEdge" => s_otherNamespaces.Select(file => $"{file.Key}: FlameEdge.{file.Value}"),
                 "FlameEdge.Sdk" => ["Services/FlameEdgeServices.cs: Microsoft.Extensions.DependencyInjection"], // Where .NET programs find it without a using.
                 _ => [],
             },
@@ -217,7 +217,7 @@ public partial class LayeringTests
     private static IEnumerable<string> Used(string line) =>
         Using().Match(line) is { Success: true } match
             ? [match.Groups["folder"].Value]
-            : Qualified().Matches(line).Where(one => one.Groups["root"].Success || CoreTypes.Contains((one.Groups["folder"].Value, one.Groups["type"].Value))).Select(one => one.Groups["folder"].Value);
+            : Qualified().Matches(line).Where(one => one.Groups["root"].Success || s_coreTypes.Contains((one.Groups["folder"].Value, one.Groups["type"].Value))).Select(one => one.Groups["folder"].Value);
 
     private static bool IsBinary(string path)
     {

@@ -8,10 +8,10 @@ namespace FlameEdge.Tests.Layering;
 public class PublicSurfaceTests
 {
     private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
-    private static readonly string List = Path.Combine(SourceTree.Root, "docs", "api", "FlameEdge.txt");
+    private static readonly string s_list = Path.Combine(SourceTree.Root, "docs", "api", "FlameEdge.txt");
 
     // What the compiler adds to every record says nothing about it.
-    private static readonly string[] OfRecords = ["Equals", "GetHashCode", "ToString", "Deconstruct", "PrintMembers", "<Clone>$", "op_Equality", "op_Inequality", "EqualityContract"];
+    private static readonly string[] s_ofRecords = ["Equals", "GetHashCode", "ToString", "Deconstruct", "PrintMembers", "<Clone>$", "op_Equality", "op_Inequality", "EqualityContract"];
 
     [Fact]
     public void The_public_surface_is_the_one_that_is_listed()
@@ -19,14 +19,14 @@ public class PublicSurfaceTests
         string[] surface = [.. typeof(ParameterSet).Assembly.GetExportedTypes().SelectMany(Lines).Order(StringComparer.Ordinal)];
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_APPROVE") == "1")
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(List)!);
-            File.WriteAllLines(List, surface);
+            Directory.CreateDirectory(Path.GetDirectoryName(s_list)!);
+            File.WriteAllLines(s_list, surface);
         }
 
-        var listed = File.Exists(List) ? File.ReadAllLines(List) : [];
+        var listed = File.Exists(s_list) ? File.ReadAllLines(s_list) : [];
         string[] diff = [.. listed.Except(surface).Select(line => "- " + line), .. surface.Except(listed).Select(line => "+ " + line)];
 
-        Assert.True(diff.Length == 0, $"the public surface changed; where that is wanted, run with FLAMEEDGE_APPROVE=1 and commit {Path.GetRelativePath(SourceTree.Root, List)}:\n{string.Join('\n', diff)}");
+        Assert.True(diff.Length == 0, $"the public surface changed; where that is wanted, run with FLAMEEDGE_APPROVE=1 and commit {Path.GetRelativePath(SourceTree.Root, s_list)}:\n{string.Join('\n', diff)}");
     }
 
     private static IEnumerable<string> Lines(Type type)
@@ -38,7 +38,7 @@ public class PublicSurfaceTests
             yield break;
         }
 
-        foreach (var member in type.GetMembers(Declared).Where(member => !OfRecords.Contains(member.Name) && Text(member) is not null))
+        foreach (var member in type.GetMembers(Declared).Where(member => !s_ofRecords.Contains(member.Name) && Text(member) is not null))
         {
             yield return $"{name}.{Text(member)}";
         }

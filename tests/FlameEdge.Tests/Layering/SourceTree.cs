@@ -14,7 +14,7 @@ internal static class SourceTree
 
     public static readonly TimeSpan RegexBound = TimeSpan.FromMilliseconds(RegexBoundMilliseconds);
 
-    private static readonly string[] Skipped = [".git", "bin", "obj", "out", "artifacts", ".vs", "BenchmarkDotNet.Artifacts"];
+    private static readonly string[] s_skipped = [".git", "bin", "obj", "out", "artifacts", ".vs", "BenchmarkDotNet.Artifacts"];
 
     public static string Root => SharedData.RepositoryRoot;
 
@@ -25,8 +25,8 @@ internal static class SourceTree
 
     /// <summary>All files below a folder of the repository.</summary>
     public static IEnumerable<string> Files(string folder, string pattern = "*") =>
-        Directory.EnumerateFiles(folder, pattern).Where(path => !Skipped.Contains(Path.GetFileName(path)))
-            .Concat(Directory.EnumerateDirectories(folder).Where(child => !Skipped.Contains(Path.GetFileName(child))).SelectMany(child => Files(child, pattern)))
+        Directory.EnumerateFiles(folder, pattern).Where(path => !s_skipped.Contains(Path.GetFileName(path)))
+            .Concat(Directory.EnumerateDirectories(folder).Where(child => !s_skipped.Contains(Path.GetFileName(child))).SelectMany(child => Files(child, pattern)))
             .Order(StringComparer.Ordinal);
 
     /// <summary>The C# lines of a project, or of a folder of it.</summary>

@@ -9,7 +9,7 @@ internal static class TypeUses
 {
     private const BindingFlags Own = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
-    private static readonly Dictionary<short, OpCode> Codes = typeof(OpCodes).GetFields().Select(field => (OpCode)field.GetValue(null)!).ToDictionary(code => code.Value);
+    private static readonly Dictionary<short, OpCode> s_codes = typeof(OpCodes).GetFields().Select(field => (OpCode)field.GetValue(null)!).ToDictionary(code => code.Value);
 
     /// <summary>Top-level types of the same assembly; those that are nested in <paramref name="type"/> count as part of it.</summary>
     public static IReadOnlySet<Type> Of(Type type)
@@ -59,7 +59,7 @@ internal static class TypeUses
         ReadOnlySpan<byte> code = body.GetILAsByteArray();
         while (!code.IsEmpty)
         {
-            var opCode = Codes[code[0] == 0xFE ? BinaryPrimitives.ReadInt16BigEndian(code) : code[0]];
+            var opCode = s_codes[code[0] == 0xFE ? BinaryPrimitives.ReadInt16BigEndian(code) : code[0]];
             code = code[opCode.Size..];
             if (opCode.OperandType is OperandType.InlineField or OperandType.InlineMethod or OperandType.InlineTok or OperandType.InlineType)
             {

@@ -6,8 +6,8 @@ namespace FlameEdge.Tests.Live;
 /// <summary>Devices, their alarms and pauses, and what people have called usual survive the loss of the database.</summary>
 public sealed class DamagedDatabaseTests
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
     private readonly PlayedAgent _agent = PlayedRoom.Of("1h", new() { RaiseAfter = "5m", ClearAfter = "5m" });
     private int _count;
 
@@ -17,19 +17,19 @@ public sealed class DamagedDatabaseTests
     [InlineData(new string[0], "unusual")]
     public async Task Behaviour_stays_what_people_have_called_it(string[] answers, string? kind)
     {
-        await SendAsync(48 * Hour, 4);
-        await SendAsync(20 * Minute, 12);
+        await SendAsync(48 * s_hour, 4);
+        await SendAsync(20 * s_minute, 12);
         foreach (var answer in answers)
         {
             Assert.Null(_agent.Monitor.Requests.Answer("a", answer));
-            await SendAsync(20 * Minute, 12);
+            await SendAsync(20 * s_minute, 12);
         }
 
-        await SendAsync(Hour, 4);
+        await SendAsync(s_hour, 4);
         await LoseDatabaseAsync();
-        await SendAsync(Hour, 4);
+        await SendAsync(s_hour, 4);
         Assert.Null(_agent.Alarm("a"));
-        await SendAsync(Hour, 12);
+        await SendAsync(s_hour, 12);
 
         Assert.Equal(kind, _agent.Alarm("a")?.Kind);
     }
@@ -37,14 +37,14 @@ public sealed class DamagedDatabaseTests
     [Fact]
     public async Task A_device_that_never_sends_again_gets_an_alarm_and_keeps_it()
     {
-        await SendAsync(Minute, 4);
+        await SendAsync(s_minute, 4);
 
         await LoseDatabaseAsync();
-        await _agent.PlayAsync(59 * Minute, Minute);
+        await _agent.PlayAsync(59 * s_minute, s_minute);
         Assert.Empty(_agent.Raised);
-        await _agent.PlayAsync(2 * Minute, Minute);
+        await _agent.PlayAsync(2 * s_minute, s_minute);
         await LoseDatabaseAsync();
-        await _agent.PlayAsync(10 * Minute, Minute);
+        await _agent.PlayAsync(10 * s_minute, s_minute);
 
         Assert.Equal("silent", Assert.Single(_agent.Raised).Alarm.Kind);
         Assert.Empty(_agent.Ended);
@@ -53,14 +53,14 @@ public sealed class DamagedDatabaseTests
     [Fact]
     public async Task An_alarm_for_unusual_behaviour_goes_on_until_the_device_is_as_usual()
     {
-        await SendAsync(48 * Hour, 4);
-        await SendAsync(20 * Minute, 12);
+        await SendAsync(48 * s_hour, 4);
+        await SendAsync(20 * s_minute, 12);
 
         await LoseDatabaseAsync();
-        await SendAsync(2 * Hour, 12);
+        await SendAsync(2 * s_hour, 12);
         Assert.Equal("unusual", Assert.Single(_agent.Raised).Alarm.Kind);
         Assert.Empty(_agent.Ended);
-        await SendAsync(20 * Minute, 4);
+        await SendAsync(20 * s_minute, 4);
 
         Assert.Null(_agent.Alarm("a"));
     }
@@ -80,7 +80,7 @@ public sealed class DamagedDatabaseTests
         }
 
         await LoseDatabaseAsync();
-        await _agent.PlayAsync(7 * Hour, Hour);
+        await _agent.PlayAsync(7 * s_hour, s_hour);
 
         Assert.Equal([KeyValuePair.Create("paused", 39)], _agent.Monitor.Overview.Count().Devices);
     }
@@ -88,12 +88,12 @@ public sealed class DamagedDatabaseTests
     [Fact]
     public async Task The_file_of_a_device_that_sends_as_usual_is_written_once_a_day()
     {
-        await SendAsync(36 * Hour, 4);
+        await SendAsync(36 * s_hour, 4);
         var versions = new HashSet<string>(StringComparer.Ordinal);
 
         for (var hour = 0; hour < 48; hour++)
         {
-            await SendAsync(Hour, 4);
+            await SendAsync(s_hour, 4);
             versions.Add(Convert.ToHexString(Assert.Single(await _agent.State.ListAsync("live_devices", CancellationToken.None)).Value));
         }
 
@@ -101,7 +101,7 @@ public sealed class DamagedDatabaseTests
     }
 
     private Task SendAsync(TimeSpan length, float celsius) =>
-        _agent.PlayAsync(length, Minute, () => _agent.Measure(celsius + (_count++ % 7 * 0.05f)));
+        _agent.PlayAsync(length, s_minute, () => _agent.Measure(celsius + (_count++ % 7 * 0.05f)));
 
     // These collections have no files.
     private async Task LoseDatabaseAsync()

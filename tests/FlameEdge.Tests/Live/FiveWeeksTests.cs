@@ -9,7 +9,7 @@ public sealed class FiveWeeksTests
 {
     private const int Weeks = 5;
     private const int Replaced = 1, Stopped = 2, Worn = 3;
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     /// <summary>A few machines: what every run of the tests plays.</summary>
     [Fact]
@@ -34,7 +34,7 @@ var wasSilent = false;
         var alarmed = new HashSet<string>();
         for (var minute = 0; minute < Weeks * 7 * 24 * 60; minute++)
         {
-            played.Time.Advance(Minute);
+            played.Time.Advance(s_minute);
             for (var machine = 0; machine < machines; machine++)
             {
                 if (machine == Stopped && minute == Day(23, 6))

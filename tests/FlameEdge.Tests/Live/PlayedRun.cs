@@ -14,18 +14,18 @@ namespace FlameEdge.Tests.Live;
 /// <summary>A monitor with its disk and its broker, on a clock of the test's own.</summary>
 internal sealed class PlayedRun
 {
-    private readonly MonitorSettings settings;
-    private readonly OpenClassifier open;
-    private MonitorRun run;
-    private AddedClasses? added;
+    private readonly MonitorSettings _settings;
+    private readonly OpenClassifier _open;
+    private MonitorRun _run;
+    private AddedClasses? _added;
 
     public PlayedRun(MonitorSettings? settings = null, TelemetrySettings? dataset = null, IStateStore? state = null, OpenClassifier? open = null)
     {
         State = state ?? new MemoryStateStore();
-        this.open = open ?? (static (_, name, _, _) => throw new ModelMismatchException($"no {name}"));
-        this.settings = settings ?? new() { Dataset = "presses", SilentAfter = "1h" };
+        _open = open ?? (static (_, name, _, _) => throw new ModelMismatchException($"no {name}"));
+        _settings = settings ?? new() { Dataset = "presses", SilentAfter = "1h" };
         Dataset = dataset ?? new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1 };
-        run = Start();
+        _run = Start();
     }
 
     public FakeTimeProvider Time { get; } = new(new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero));
@@ -45,7 +45,7 @@ internal sealed class PlayedRun
     /// <summary>The live site that learns from the dataset; null for none.</summary>
     public IWindowLearner? Learner { get; set; }
 
-    public DatasetMonitor Monitor => run.Monitor;
+    public DatasetMonitor Monitor => _run.Monitor;
 
     /// <summary>Models of jobs, as the agent brings them.</summary>
     public JobModels Models { get; private set; } = null!; // Set by the first start.
@@ -53,8 +53,8 @@ internal sealed class PlayedRun
     /// <summary>The program is killed, and starts again. From then on classes can be added.</summary>
     public async Task RestartAsync()
     {
-        added = await AddedClasses.LoadAsync(State, Dataset.Name, CancellationToken.None);
-        run = Start();
+        _added = await AddedClasses.LoadAsync(State, Dataset.Name, CancellationToken.None);
+        _run = Start();
         Monitor.Restore(await new MonitorStore(State).LoadAsync(CancellationToken.None));
     }
 
@@ -64,25 +64,25 @@ internal sealed class PlayedRun
         for (var passed = TimeSpan.Zero; passed < length; passed += step)
         {
             Time.Advance(step);
-            await run.TurnAsync(CancellationToken.None);
+            await _run.TurnAsync(CancellationToken.None);
             foreach (var (device, window) in windows)
             {
                 Monitor.Hear(device);
                 Monitor.Take(device, window());
             }
 
-            await run.TurnAsync(CancellationToken.None);
+            await _run.TurnAsync(CancellationToken.None);
         }
     }
 
-    private MonitorRun Start() => new(new(MonitorTerms.Of(settings, Dataset) with { Added = added }, Time), new()
+    private MonitorRun Start() => new(new(MonitorTerms.Of(_settings, Dataset) with { Added = _added }, Time), new()
     {
         Models = Models = new(State),
         Agent = new("line-3"),
         Board = Board,
         State = State,
         DataFolder = ".",
-        Open = open,
+        Open = _open,
         LearnerOf = _ => Learner,
         IsListening = static () => true,
         Refuse = (topic, why, _) =>

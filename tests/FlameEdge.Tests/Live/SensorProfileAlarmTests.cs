@@ -11,15 +11,15 @@ namespace FlameEdge.Tests.Live;
 public sealed class SensorProfileAlarmTests
 {
     private const string Device = "device-1";
-    private static readonly string Profiles = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
-    private static readonly TimeSpan FaultBegins = TimeSpan.FromDays(2.1);
+    private static readonly string s_profiles = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
+    private static readonly TimeSpan s_faultBegins = TimeSpan.FromDays(2.1);
 
     // Days of samples at 512 Hz would take minutes. So such a sensor sends one second of them every five minutes.
-    private static readonly TimeSpan BetweenBursts = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_betweenBursts = TimeSpan.FromMinutes(5);
 
     public static TheoryData<string> Sensors =>
     [
-        .. Directory.EnumerateDirectories(Profiles).Select(static folder => Path.GetFileName(folder)).Where(IsSensor),
+        .. Directory.EnumerateDirectories(s_profiles).Select(static folder => Path.GetFileName(folder)).Where(IsSensor),
     ];
 
     [Theory]
@@ -31,7 +31,7 @@ public sealed class SensorProfileAlarmTests
         var states = new[] { SensorSimulator.StatesOf(profile)[0] };
         var sensor = new SensorSimulator(profile, Device, seed: 1, states, dwellSeconds: 0);
 
-        await PlayAsync(agent, sensor, FaultBegins);
+        await PlayAsync(agent, sensor, s_faultBegins);
         Assert.Empty(agent.Raised.Select(static one => $"{one.At}: {one.Alarm.Text}"));
 
         states[0] = SensorSimulator.StatesOf(profile)[1];
@@ -39,7 +39,7 @@ public sealed class SensorProfileAlarmTests
 
         var (at, level, alarm) = Assert.Single(agent.Raised);
         Assert.Equal((Device, "unusual"), (level, alarm.Kind));
-        Assert.InRange(at - FaultBegins, TimeSpan.Zero, TimeSpan.FromHours(2));
+        Assert.InRange(at - s_faultBegins, TimeSpan.Zero, TimeSpan.FromHours(2));
         Assert.Empty(agent.Ended);
         Assert.Empty(agent.Log);
     }
@@ -91,7 +91,7 @@ public sealed class SensorProfileAlarmTests
     private static bool IsSensor(string name) =>
         File.ReadAllText(FileOf(name, "profile.json")).Contains("\"kind\": \"sensor\"", StringComparison.Ordinal);
 
-    private static string FileOf(string profile, string name) => Path.Combine(Profiles, profile, name);
+    private static string FileOf(string profile, string name) => Path.Combine(s_profiles, profile, name);
 
     private static PlayedAgent Pasted(string name)
     {
@@ -109,7 +109,7 @@ public sealed class SensorProfileAlarmTests
     {
         var isFast = sensor.Period < TimeSpan.FromSeconds(1);
         var periods = isFast ? (int)(TimeSpan.FromSeconds(1) / sensor.Period) : 1;
-        return agent.PlayAsync(length, isFast ? BetweenBursts : sensor.Period, () =>
+        return agent.PlayAsync(length, isFast ? s_betweenBursts : sensor.Period, () =>
         {
             foreach (var message in Enumerable.Range(0, periods).SelectMany(_ => sensor.Next()))
             {

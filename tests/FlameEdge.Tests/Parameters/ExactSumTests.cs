@@ -8,7 +8,7 @@ namespace FlameEdge.Tests.Parameters;
 
 public class ExactSumTests
 {
-    private static readonly Gen<float> Value = Gen.Float[-1000f, 1000f];
+    private static readonly Gen<float> s_value = Gen.Float[-1000f, 1000f];
 
     [Fact]
     public void A_weighted_mean_worked_by_hand()
@@ -24,7 +24,7 @@ public class ExactSumTests
     [Fact]
     public void Any_order_and_any_grouping_give_the_same_bits() =>
         Gen.Select(Gen.Int[1, 40], Gen.Int[1, 12], Gen.Int).SelectMany((length, clients, seed) =>
-                Gen.Select(Value.Array[length].Array[clients], Gen.Long[1, 5000].Array[clients], Gen.Shuffle(Enumerable.Range(0, clients).ToArray())))
+                Gen.Select(s_value.Array[length].Array[clients], Gen.Long[1, 5000].Array[clients], Gen.Shuffle(Enumerable.Range(0, clients).ToArray())))
             .Sample((vectors, weights, order) =>
             {
                 var step = SumStep.For(weights.Sum(), 1000);
@@ -43,7 +43,7 @@ var right = new ExactSum(vectors[0].Length, step);
 
     [Fact]
     public void Every_vector_path_gives_the_bits_of_the_scalar_one() =>
-        Gen.Select(Value.Array[0, 70], Gen.Int[-60, 40]).Sample((values, exponent) =>
+        Gen.Select(s_value.Array[0, 70], Gen.Int[-60, 40]).Sample((values, exponent) =>
         {
             var factor = Math.ScaleB(1.0, -exponent) * 3;
             var limit = Math.ScaleB(1.0, 61) / 1000;
@@ -119,7 +119,7 @@ var right = new ExactSum(vectors[0].Length, step);
 
     [Fact]
     public void The_mean_of_many_values_is_that_of_each_alone() =>
-        Gen.Select(Gen.Int[1, 60].SelectMany(length => Gen.OneOf(Value, Gen.Float[-1e-38f, 1e-38f], Gen.Const(0f), Gen.Int[-9, 9].Select(whole => whole / 8f)).Array[length]), Gen.Long[1, 1_000_000]).Sample((values, weight) =>
+        Gen.Select(Gen.Int[1, 60].SelectMany(length => Gen.OneOf(s_value, Gen.Float[-1e-38f, 1e-38f], Gen.Const(0f), Gen.Int[-9, 9].Select(whole => whole / 8f)).Array[length]), Gen.Long[1, 1_000_000]).Sample((values, weight) =>
         {
             var step = SumStep.For(weight * 4, 1000);
             var whole = new ExactSum(values.Length, step);

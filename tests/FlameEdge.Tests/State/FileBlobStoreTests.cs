@@ -13,14 +13,14 @@ public sealed class FileBlobStoreTests : IDisposable
     // Three parts of a mapped body, the last of them short.
     private const int Length = (2 * 4 * 1024 * 1024) + 12_345;
 
-    private readonly TemporaryFolder folder = new();
-    private readonly byte[] content = new byte[Length];
+    private readonly TemporaryFolder _folder = new();
+    private readonly byte[] _content = new byte[Length];
 
-    public FileBlobStoreTests() => new Random(3).NextBytes(content);
+    public FileBlobStoreTests() => new Random(3).NextBytes(_content);
 
     private static CancellationToken Never => TestContext.Current.CancellationToken;
 
-    private string Blobs => Path.Combine(folder.Path, "blobs");
+    private string Blobs => Path.Combine(_folder.Path, "blobs");
 
     [Theory]
     [InlineData(false)]
@@ -31,18 +31,18 @@ public sealed class FileBlobStoreTests : IDisposable
         string name;
         using (var assembly = Assemble())
         {
-            name = await IChecksumBlobStore.PutAsync(store, isAssembled ? assembly.ToSequence() : new(content), Never);
+            name = await IChecksumBlobStore.PutAsync(store, isAssembled ? assembly.ToSequence() : new(_content), Never);
         }
 
         using (var opened = await store.OpenAsync(name, Never))
         {
-            Assert.Equal(content, opened?.Bytes.ToArray());
+            Assert.Equal(_content, opened?.Bytes.ToArray());
         }
 
-        Assert.Equal(content, await store.ReadAsync(name, Never));
+        Assert.Equal(_content, await store.ReadAsync(name, Never));
         Assert.Equal([name], await store.ListAsync(Never));
-        content[Length / 2] ^= 1;
-        await File.WriteAllBytesAsync(Path.Combine(Blobs, name), content, Never);
+        _content[Length / 2] ^= 1;
+        await File.WriteAllBytesAsync(Path.Combine(Blobs, name), _content, Never);
         Assert.Null(isAssembled ? await store.OpenAsync(name, Never) : await store.ReadAsync(name, Never));
     }
 
@@ -51,8 +51,8 @@ public sealed class FileBlobStoreTests : IDisposable
     {
         var store = new FileBlobStore(Blobs);
 
-        await IChecksumBlobStore.PutAsync(store, new(content, 0, 100), Never);
-        await IChecksumBlobStore.PutAsync(store, new(content, 0, 100), Never);
+        await IChecksumBlobStore.PutAsync(store, new(_content, 0, 100), Never);
+        await IChecksumBlobStore.PutAsync(store, new(_content, 0, 100), Never);
 
         Assert.Equal(2, (await store.ListAsync(Never)).Count);
     }
@@ -66,12 +66,12 @@ public sealed class FileBlobStoreTests : IDisposable
 
         var name = await store.PutAsync(assembly.ToSequence(), Never);
 
-        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(content)), name);
-        Assert.Equal(content, await store.ReadAsync(name, Never));
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(_content)), name);
+        Assert.Equal(_content, await store.ReadAsync(name, Never));
 
         // The same file, not a copy: what is written to one is read from the other.
-        assembly.Write(0, [(byte)~content[0]]);
-        Assert.Equal((byte)~content[0], File.ReadAllBytes(Path.Combine(Blobs, name))[0]);
+        assembly.Write(0, [(byte)~_content[0]]);
+        Assert.Equal((byte)~_content[0], File.ReadAllBytes(Path.Combine(Blobs, name))[0]);
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class FileBlobStoreTests : IDisposable
             Assert.Equal(name, await store.PutAsync(assembly.ToSequence(), Never));
         }
 
-        Assert.Equal(content, await store.ReadAsync(name, Never));
+        Assert.Equal(_content, await store.ReadAsync(name, Never));
         Assert.Equal([name], await store.ListAsync(Never));
     }
 
@@ -97,7 +97,7 @@ public sealed class FileBlobStoreTests : IDisposable
 
         var name = await store.PutAsync(assembly.ToSequence().Slice(7), Never);
 
-        Assert.Equal(content[7..], await store.ReadAsync(name, Never));
+        Assert.Equal(_content[7..], await store.ReadAsync(name, Never));
     }
 
     [Fact]
@@ -108,18 +108,18 @@ public sealed class FileBlobStoreTests : IDisposable
 
         var read = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => body.ToArray())));
 
-        Assert.All(read, bytes => Assert.Equal(content, bytes));
+        Assert.All(read, bytes => Assert.Equal(_content, bytes));
     }
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     private FileAssembly Assemble()
     {
         var offer = new PacketHeader { Kind = PacketKind.Offer, Incarnation = 1, MessageId = 1, BodyBytes = Length, ChunkBytes = 1_000_000, ChunkCount = 9 };
-        var assembly = new FileAssembly(Path.Combine(folder.Path, "incoming"), new Fleet(1).AggregatorEnd(), Fleet.Trainer(0), offer, new ChunkMap(9));
+        var assembly = new FileAssembly(Path.Combine(_folder.Path, "incoming"), new Fleet(1).AggregatorEnd(), Fleet.Trainer(0), offer, new ChunkMap(9));
         for (var offset = 0; offset < Length; offset += 1_000_000)
         {
-            assembly.Write(offset, content.AsSpan(offset, Math.Min(1_000_000, Length - offset)));
+            assembly.Write(offset, _content.AsSpan(offset, Math.Min(1_000_000, Length - offset)));
         }
 
         return assembly;

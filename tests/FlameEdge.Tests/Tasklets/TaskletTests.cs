@@ -4,7 +4,7 @@ namespace FlameEdge.Tests.Tasklets;
 
 public class TaskletTests
 {
-    private readonly List<string> log = [];
+    private readonly List<string> _log = [];
 
     [Fact]
     public async Task A_chain_runs_its_steps_in_order_and_a_loop_until_its_exit_holds()
@@ -14,7 +14,7 @@ public class TaskletTests
 
         await role.RunAsync(default);
 
-        Assert.Equal("a b c b c d", string.Join(' ', log));
+        Assert.Equal("a b c b c d", string.Join(' ', _log));
     }
 
     [Fact]
@@ -25,7 +25,7 @@ public class TaskletTests
 
         await (Note("a") >> inner >> Note("d")).RunAsync(default);
 
-        Assert.Equal("a b b c b d", string.Join(' ', log));
+        Assert.Equal("a b b c b d", string.Join(' ', _log));
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public class TaskletTests
         var changed = role.InsertAfter("train", Note("clip")).InsertBefore("fetch", Note("look")).Remove("initialize").Replace("train", Note("learn"));
         await changed.RunAsync(default);
 
-        Assert.Equal("look fetch learn clip", string.Join(' ', log));
+        Assert.Equal("look fetch learn clip", string.Join(' ', _log));
         Assert.Equal("initialize >> (fetch >> train >> upload)*", role.Name);
     }
 
@@ -58,12 +58,12 @@ public class TaskletTests
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => role.RunAsync(stop.Token));
 
-        Assert.Equal(["a"], log);
+        Assert.Equal(["a"], _log);
     }
 
     private Tasklet Note(string name) => new(name, _ =>
     {
-        log.Add(name);
+        _log.Add(name);
         return Task.CompletedTask;
     });
 }

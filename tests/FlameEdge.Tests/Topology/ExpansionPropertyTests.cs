@@ -6,14 +6,14 @@ namespace FlameEdge.Tests.Topology;
 
 public class ExpansionPropertyTests
 {
-    private static readonly Gen<(int Groups, int Replica, int[] Sizes)> Shapes =
+    private static readonly Gen<(int Groups, int Replica, int[] Sizes)> s_shapes =
         from groups in Gen.Int[1, 12]
         from replica in Gen.Int[1, 4]
         from sizes in Gen.Int[1, 20].Array[groups]
         select (groups, replica, sizes);
 
     [Fact]
-    public void Workers_count_up_to_datasets_plus_replicas_times_associations() => Shapes.Sample(shape =>
+    public void Workers_count_up_to_datasets_plus_replicas_times_associations() => s_shapes.Sample(shape =>
     {
         var plan = Expansion.Expand(Job(shape));
 
@@ -22,7 +22,7 @@ public class ExpansionPropertyTests
     }, iter: 200);
 
     [Fact]
-    public void Expansion_is_the_same_every_time_and_shares_the_groups_of_an_association() => Shapes.Sample(shape =>
+    public void Expansion_is_the_same_every_time_and_shares_the_groups_of_an_association() => s_shapes.Sample(shape =>
     {
         var first = Expansion.Expand(Job(shape));
         var second = Expansion.Expand(Job(shape));
@@ -32,7 +32,7 @@ public class ExpansionPropertyTests
     }, iter: 50);
 
     [Fact]
-    public void Members_are_those_who_joined() => Shapes.Sample(shape =>
+    public void Members_are_those_who_joined() => s_shapes.Sample(shape =>
     {
         var plan = Expansion.Expand(Job(shape));
 

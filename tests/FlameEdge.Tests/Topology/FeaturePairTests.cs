@@ -6,10 +6,10 @@ namespace FlameEdge.Tests.Topology;
 /// <summary>Which features of a job can stand beside each other, for every pair of them on four topologies. A change of the list is a decision: run with FLAMEEDGE_APPROVE=1 and read the difference.</summary>
 public class FeaturePairTests
 {
-    private static readonly string List = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Tests", "Topology", "feature-pairs.txt");
+    private static readonly string s_list = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Tests", "Topology", "feature-pairs.txt");
 
     // Two of one slot cannot be written into one job.
-    private static readonly Feature[] Features =
+    private static readonly Feature[] s_features =
     [
         .. new[] { "fedavgm", "fedadagrad", "fedadam", "fedyogi", "feddyn", "scaffold", "fednova" }.Select(kind => new Feature(kind, "optimizer", Job: $"\"optimizer\": \"{kind}\"")),
         new("fedprox", "optimizer", Job: "\"optimizer\": { \"kind\": \"fedprox\", \"mu\": 0.1 }"),
@@ -40,7 +40,7 @@ public class FeaturePairTests
         new("predict: number", "predict", Job: "\"predict\": \"number\""),
     ];
 
-    private static readonly Dictionary<string, Func<Feature, string>> Topologies = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<Feature, string>> s_topologies = new(StringComparer.Ordinal)
     {
         ["one aggregator"] = feature => JobOf(feature, $$"""{ "name": "a"{{After(feature.Top)}} }""", $$"""{ "name": "p", "pair": [ "t", "a" ]{{After(feature.Lower)}} }"""),
         ["two tiers"] = feature => JobOf(feature, $$"""{ "name": "m"{{After(feature.Middle)}} }, { "name": "a"{{After(feature.Top)}} }""", $$"""{ "name": "p", "pair": [ "t", "m" ]{{After(feature.Lower)}} }, { "name": "g", "pair": [ "m", "a" ]{{After(feature.Upper)}} }"""),
@@ -51,13 +51,13 @@ public class FeaturePairTests
     [Fact]
     public void Each_pair_has_the_verdict_that_is_listed()
     {
-        string[] verdicts = [.. Topologies.SelectMany(topology => Verdicts(topology.Key, topology.Value))];
+        string[] verdicts = [.. s_topologies.SelectMany(topology => Verdicts(topology.Key, topology.Value))];
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_APPROVE") == "1")
         {
-            File.WriteAllLines(List, verdicts);
+            File.WriteAllLines(s_list, verdicts);
         }
 
-        var listed = File.ReadAllLines(List);
+        var listed = File.ReadAllLines(s_list);
         string[] difference = [.. listed.Except(verdicts).Select(line => "- " + line), .. verdicts.Except(listed).Select(line => "+ " + line)];
 
         Assert.True(difference.Length == 0, string.Join('\n', difference));
@@ -65,7 +65,7 @@ public class FeaturePairTests
 
     private static IEnumerable<string> Verdicts(string topology, Func<Feature, string> jobOf)
     {
-        Feature[] possible = [.. Features.Where(feature => feature.Fits(topology) && IsSound(jobOf(feature)))];
+        Feature[] possible = [.. s_features.Where(feature => feature.Fits(topology) && IsSound(jobOf(feature)))];
         yield return $"{topology}: {string.Join(", ", possible.Select(feature => feature.Name))}";
         for (var first = 0; first < possible.Length; first++)
         {

@@ -5,13 +5,13 @@ namespace FlameEdge.Tests.Topology;
 
 public class HomeFolderTests
 {
-    private static readonly string Home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
+    private static readonly string s_home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
 
     [Fact]
     public void A_tilde_is_the_user_s_folder()
     {
-        Assert.Equal(Path.Combine(Home, "data/x.csv"), HomeFolder.Resolve("~/data/x.csv"));
-        Assert.Equal(Home.TrimEnd('/'), HomeFolder.Resolve("~").TrimEnd('/'));
+        Assert.Equal(Path.Combine(s_home, "data/x.csv"), HomeFolder.Resolve("~/data/x.csv"));
+        Assert.Equal(s_home.TrimEnd('/'), HomeFolder.Resolve("~").TrimEnd('/'));
     }
 
     [Theory]
@@ -35,6 +35,6 @@ public class HomeFolderTests
     {
         var job = JobTexts.Sound(JobTexts.ThreeTiers.Replace("\"d-0\", \"d-1\", \"d-2\", \"d-3\" ],", "{ \"name\": \"d-0\", \"path\": \"~/x.csv\" }, \"d-1\", \"d-2\", \"d-3\" ],", StringComparison.Ordinal));
 
-        Assert.Equal([Path.Combine(Home, "x.csv")], job.Datasets[new("d-0")].Source!.Paths);
+        Assert.Equal([Path.Combine(s_home, "x.csv")], job.Datasets[new("d-0")].Source!.Paths);
     }
 }

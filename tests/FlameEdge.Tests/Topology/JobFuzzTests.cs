@@ -8,7 +8,7 @@ namespace FlameEdge.Tests.Topology;
 /// <summary>Whatever a file holds, reading it answers with a job or with problems.</summary>
 public class JobFuzzTests
 {
-    private static readonly string[] Pieces =
+    private static readonly string[] s_pieces =
         ["null", "[]", "{}", "-1", "1e999", "\"\"", "\"${x}\"", "true", "[null]", "{\"a\":{}}", "\"#\"", "0", "\"t\"", "[[]]", "9999999999999999999", "\"\\u0000\""];
 
     [Fact]
@@ -28,14 +28,14 @@ public class JobFuzzTests
 
     [Fact]
     public void A_file_with_other_values_never_throws() =>
-        Gen.Select(Gen.Int[0, 10_000], Gen.Int[0, Pieces.Length - 1]).Array[1, 3].Sample(edits =>
+        Gen.Select(Gen.Int[0, 10_000], Gen.Int[0, s_pieces.Length - 1]).Array[1, 3].Sample(edits =>
         {
             var text = Rich;
             foreach (var (which, piece) in edits)
             {
                 var ends = Ends(text);
                 var (from, to) = ends[which % ends.Count];
-                text = text[..from] + Pieces[piece] + text[to..];
+                text = text[..from] + s_pieces[piece] + text[to..];
             }
 
             Try(Encoding.UTF8.GetBytes(text));

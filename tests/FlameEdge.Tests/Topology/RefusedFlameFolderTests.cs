@@ -6,7 +6,7 @@ namespace FlameEdge.Tests.Topology;
 /// <summary>Flame folders that cannot work, most of which Flame accepts in silence. Each row changes one text in one file; § marks the place named.</summary>
 public sealed class RefusedFlameFolderTests : IDisposable
 {
-    private static readonly Dictionary<string, string> Files = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_files = new(StringComparer.Ordinal)
     {
         ["schema.json"] = """
             { "name": "two tiers", "//": "a comment", "//": "another",
@@ -26,7 +26,7 @@ public sealed class RefusedFlameFolderTests : IDisposable
         ["datasets.json"] = """{ "d1": { "id": "d1", "url": "file://1", "realm": "default/us", "computeId": "GW1.plant.local" }, "d2": { "url": "file://2", "//": "comment" } }""",
     };
 
-    private readonly string folder = Directory.CreateTempSubdirectory("flame-").FullName;
+    private readonly string _folder = Directory.CreateTempSubdirectory("flame-").FullName;
 
     public static TheoryData<string, string, string, string, string> Rows => new()
     {
@@ -64,7 +64,7 @@ public sealed class RefusedFlameFolderTests : IDisposable
     [MemberData(nameof(Rows))]
     public void Names_the_element_its_place_and_the_remedy(string file, string text, string change, string fault, string remedy)
     {
-        var original = Files[file].ReplaceLineEndings("\n");
+        var original = s_files[file].ReplaceLineEndings("\n");
         var at = original.IndexOf(text, StringComparison.Ordinal);
         Assert.True(at >= 0, text);
         var marked = original[..at] + change + original[(at + text.Length)..];
@@ -72,7 +72,7 @@ public sealed class RefusedFlameFolderTests : IDisposable
         Write(file, marked.Replace("§", "", StringComparison.Ordinal));
         var found = new SpecProblems();
 
-        var job = FlameFolder.Read(folder, [], null, found);
+        var job = FlameFolder.Read(_folder, [], null, found);
 
         Assert.Null(job);
         var problem = found.All.First(problem => problem.Message.Contains(fault, StringComparison.Ordinal));
@@ -80,7 +80,7 @@ public sealed class RefusedFlameFolderTests : IDisposable
         if (mark >= 0 && !fault.StartsWith("malformed", StringComparison.Ordinal))
         {
             var line = marked[..mark].Count(letter => letter == '\n') + 1;
-            Assert.Equal($"{Path.Combine(folder, file)}:{line}:{mark - marked.LastIndexOf('\n', mark)}", problem.Position.ToString());
+            Assert.Equal($"{Path.Combine(_folder, file)}:{line}:{mark - marked.LastIndexOf('\n', mark)}", problem.Position.ToString());
         }
     }
 
@@ -90,7 +90,7 @@ public sealed class RefusedFlameFolderTests : IDisposable
         Write("", "");
         var found = new SpecProblems();
 
-        var job = FlameFolder.Read(folder, [JobTexts.Set("modelSpec.hyperparameters.rounds", "9"), JobTexts.Set("schema.roles.aggregator.replica", "2")], null, found);
+        var job = FlameFolder.Read(_folder, [JobTexts.Set("modelSpec.hyperparameters.rounds", "9"), JobTexts.Set("schema.roles.aggregator.replica", "2")], null, found);
 
         Assert.NotNull(job);
         Assert.Equal("two-tiers", job.Name.Value);
@@ -108,11 +108,11 @@ public sealed class RefusedFlameFolderTests : IDisposable
     public void A_missing_file_is_named(string file)
     {
         Write("", "");
-        File.Delete(Path.Combine(folder, file));
+        File.Delete(Path.Combine(_folder, file));
         var found = new SpecProblems();
 
-        Assert.Null(FlameFolder.Read(folder, [], null, found));
-        Assert.Contains(found.All, problem => problem.ToString().StartsWith($"{Path.Combine(folder, file)}: the file does not exist", StringComparison.Ordinal));
+        Assert.Null(FlameFolder.Read(_folder, [], null, found));
+        Assert.Contains(found.All, problem => problem.ToString().StartsWith($"{Path.Combine(_folder, file)}: the file does not exist", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -123,21 +123,21 @@ public sealed class RefusedFlameFolderTests : IDisposable
     [InlineData("datasets.json")]
     public void A_broken_file_is_the_only_one_that_is_named(string file)
     {
-        Write(file, Files[file][..^1]);
+        Write(file, s_files[file][..^1]);
         var found = new SpecProblems();
 
-        Assert.Null(FlameFolder.Read(folder, [], null, found));
-        Assert.StartsWith($"{Path.Combine(folder, file)}:", Assert.Single(found.All).ToString(), StringComparison.Ordinal);
+        Assert.Null(FlameFolder.Read(_folder, [], null, found));
+        Assert.StartsWith($"{Path.Combine(_folder, file)}:", Assert.Single(found.All).ToString(), StringComparison.Ordinal);
     }
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private void Write(string changed, string text)
     {
-        Directory.CreateDirectory(Path.Combine(folder, "data"));
-        foreach (var (file, original) in Files)
+        Directory.CreateDirectory(Path.Combine(_folder, "data"));
+        foreach (var (file, original) in s_files)
         {
-            File.WriteAllText(Path.Combine(folder, file), file == changed ? text : original.ReplaceLineEndings("\n"));
+            File.WriteAllText(Path.Combine(_folder, file), file == changed ? text : original.ReplaceLineEndings("\n"));
         }
     }
 }

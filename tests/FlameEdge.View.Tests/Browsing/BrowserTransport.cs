@@ -10,11 +10,11 @@ namespace FlameEdge.View.Tests.Browsing;
 /// </remarks>
 internal sealed class BrowserTransport : IConnectionTransport
 {
-    private readonly IConnectionTransport inner;
+    private readonly IConnectionTransport _inner;
 
     private BrowserTransport(IConnectionTransport inner)
     {
-        this.inner = inner;
+        _inner = inner;
         inner.Closed += (_, reason) => Closed?.Invoke(this, reason);
         inner.MessageReceived += Forward;
     }
@@ -23,18 +23,18 @@ internal sealed class BrowserTransport : IConnectionTransport
 
     public event EventHandler<MessageReceivedEventArgs>? MessageReceived;
 
-    public bool IsClosed => inner.IsClosed;
+    public bool IsClosed => _inner.IsClosed;
 
     private static ReadOnlySpan<byte> UnknownTab => "\"message\":\"Session with given id not found"u8;
 
     public static async Task<IConnectionTransport> OpenAsync(Uri url, IConnectionOptions options, CancellationToken cancellationToken) =>
         new BrowserTransport(await WebSocketTransport.DefaultTransportFactory(url, options, cancellationToken));
 
-    public Task SendAsync(byte[] message) => inner.SendAsync(message);
+    public Task SendAsync(byte[] message) => _inner.SendAsync(message);
 
-    public void StopReading() => inner.StopReading();
+    public void StopReading() => _inner.StopReading();
 
-    public void Dispose() => inner.Dispose();
+    public void Dispose() => _inner.Dispose();
 
     private void Forward(object? sender, MessageReceivedEventArgs received)
     {

@@ -10,8 +10,8 @@ public sealed class Chromium : IAsyncDisposable
 {
     private const string Absent = "chromium is not installed (apt-get install -y chromium)";
 
-    private static readonly string[] Programs = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
-    private readonly Lazy<Task<IBrowser>> browser = new(LaunchAsync);
+    private static readonly string[] s_programs = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+    private readonly Lazy<Task<IBrowser>> _browser = new(LaunchAsync);
 
     /// <summary>Opens an address in a window of its own.</summary>
     /// <param name="address">What to open.</param>
@@ -20,7 +20,7 @@ public sealed class Chromium : IAsyncDisposable
     /// <param name="height">Height of the window.</param>
     public async Task<Tab> OpenAsync(Uri address, int width = 1280, bool isDark = false, int height = 860)
     {
-        var window = await (await browser.Value).CreateBrowserContextAsync();
+        var window = await (await _browser.Value).CreateBrowserContextAsync();
         var page = await window.NewPageAsync();
         await page.SetViewportAsync(new() { Width = width, Height = height });
         await page.EmulateMediaFeaturesAsync([new() { MediaFeature = MediaFeature.PrefersColorScheme, Value = isDark ? "dark" : "light" }]);
@@ -32,7 +32,7 @@ public sealed class Chromium : IAsyncDisposable
     /// <summary>The processes that draw pages: their ids and the seconds that each has computed.</summary>
     public async Task<IReadOnlyDictionary<int, double>> RenderersAsync()
     {
-        var session = await (await browser.Value).Target.CreateCDPSessionAsync();
+        var session = await (await _browser.Value).Target.CreateCDPSessionAsync();
         var processes = await session.SendAsync("SystemInfo.getProcessInfo");
         return processes!.Value.GetProperty("processInfo").EnumerateArray()
             .Where(static one => one.GetProperty("type").GetString() == "renderer")
@@ -41,7 +41,7 @@ public sealed class Chromium : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (browser is { IsValueCreated: true, Value: { IsCompletedSuccessfully: true } launched })
+        if (_browser is { IsValueCreated: true, Value: { IsCompletedSuccessfully: true } launched })
         {
             await (await launched).DisposeAsync();
         }
@@ -49,7 +49,7 @@ public sealed class Chromium : IAsyncDisposable
 
     private static Task<IBrowser> LaunchAsync()
     {
-        var program = Programs.FirstOrDefault(File.Exists);
+        var program = s_programs.FirstOrDefault(File.Exists);
         if (program is null && Environment.GetEnvironmentVariable("CI") == "true")
         {
             throw new InvalidOperationException(Absent);

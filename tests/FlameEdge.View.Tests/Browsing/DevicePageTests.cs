@@ -12,7 +12,7 @@ public class DevicePageTests(Chromium chromium)
 {
     private const string Signal = "=heat, mean";
     private const string Plot = "document.querySelector('#device-view .plot')";
-    private static readonly DateTimeOffset Start = TimeProvider.System.GetUtcNow().AddMinutes(-60);
+    private static readonly DateTimeOffset s_start = TimeProvider.System.GetUtcNow().AddMinutes(-60);
 
     [Fact]
     public async Task A_keyboard_alone_marks_a_time_and_labels_it()
@@ -105,7 +105,7 @@ public class DevicePageTests(Chromium chromium)
         await tab.UntilAsync("document.querySelector('#device-view .note')?.textContent.startsWith(\"The agent 'line-1' is lost\")");
     }
 
-    private static string TextOf(int minute, string end = "Z") => $"{Start.AddMinutes(minute):yyyy-MM-ddTHH:mm:ss}{end}";
+    private static string TextOf(int minute, string end = "Z") => $"{s_start.AddMinutes(minute):yyyy-MM-ddTHH:mm:ss}{end}";
 
     private async Task<Tab> OpenAsync(WatchedFleet fleet, int width = 1280)
     {

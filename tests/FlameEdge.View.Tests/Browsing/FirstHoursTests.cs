@@ -11,7 +11,7 @@ public sealed class FirstHoursTests(Chromium chromium)
 {
     private const string Opened = "open=line-1/presses/press-1";
     private const string Answers = "[...document.querySelectorAll('.alarm [data-answer]')].map(one => one.dataset.answer).join()";
-    private static readonly LiveState Press = new() { Device = "press-1", Heard = OpenPage.Noon, Since = OpenPage.Noon };
+    private static readonly LiveState s_press = new() { Device = "press-1", Heard = OpenPage.Noon, Since = OpenPage.Noon };
 
     [Fact]
     public async Task A_new_device_learns_and_its_last_message_is_the_sensors()
@@ -23,13 +23,13 @@ public sealed class FirstHoursTests(Chromium chromium)
         var agent = await fleet.AddAgentAsync("line-1");
         var now = TimeProvider.System.GetUtcNow();
 
-        await PostAsync(agent, "press-1", Press with { LearningUntil = now.AddHours(23.9), Time = now });
+        await PostAsync(agent, "press-1", s_press with { LearningUntil = now.AddHours(23.9), Time = now });
 
         await tab.UntilTextAsync(".device[data-state=learning] .why", "learns what is usual, 23 h left");
         await tab.UntilAsync("document.querySelector('.pairs')?.textContent.includes('Last message2026-03-01 12:00')");
-        await PostAsync(agent, "press-1", Press with { LearningUntil = OpenPage.Noon });
+        await PostAsync(agent, "press-1", s_press with { LearningUntil = OpenPage.Noon });
         await tab.UntilTextAsync(".device[data-state=learning] .why", "learns what is usual");
-        await PostAsync(agent, "press-1", Press);
+        await PostAsync(agent, "press-1", s_press);
         await tab.UntilTextAsync(".device .state", "OK");
     }
 
@@ -39,7 +39,7 @@ public sealed class FirstHoursTests(Chromium chromium)
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
         var question = new LiveQuestion("c7", OpenPage.Noon, "unusual", 0, ["ok"], []) { Text = "heat went from 18 to 40 at 12:00" };
-        await PostAsync(agent, "press-1", Press);
+        await PostAsync(agent, "press-1", s_press);
         await AskAsync(agent, "press-1", question);
         var posted = await NextMessage.ListenAsync(agent, "press-1", LiveKind.Answer);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
@@ -54,7 +54,7 @@ public sealed class FirstHoursTests(Chromium chromium)
         await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
         Assert.Equal("""{"id":"c7","class":"bearing","add":true,"before":"ok"}""", await posted);
-        await PostAsync(agent, "press-1", Press with { Answer = new("bearing", 58, OpenPage.Noon) { Before = "ok", BeforeRows = 57 } });
+        await PostAsync(agent, "press-1", s_press with { Answer = new("bearing", 58, OpenPage.Noon) { Before = "ok", BeforeRows = 57 } });
         await tab.UntilTextAsync(".details > .report", "Kept: 58 rows of bearing, 57 of ok.");
     }
 
@@ -72,7 +72,7 @@ public sealed class FirstHoursTests(Chromium chromium)
 var other = await fleet.AddAgentAsync("line-2");
         await NameClassesAsync("pumps", "dry");
         await NameClassesAsync("presses", first, "Worn", "coolant");
-        await PostAsync(agent, "press-1", Press with { Alarm = true });
+        await PostAsync(agent, "press-1", s_press with { Alarm = true });
         await RaiseAsync(agent, "press-1", new("worn", "major", OpenPage.Noon, "class", []) { Id = "a7", Classes = [first, "worn"] });
         var posted = await NextMessage.ListenAsync(agent, "press-1", LiveKind.Answer);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
@@ -99,7 +99,7 @@ var other = await fleet.AddAgentAsync("line-2");
         await using var fleet = await StartAsync();
         await using var agent = new RememberingAgent(
             await fleet.AddAgentAsync("line-1"), """ "values":["heat"],"usual":[],"rows":[["2026-03-01T12:00:00Z",1]],"classes":["ok"] """);
-        await PostAsync(agent.Session, "press-1", Press);
+        await PostAsync(agent.Session, "press-1", s_press);
         var posted = await NextMessage.ListenAsync(agent.Session, "press-1", LiveKind.Answer);
         await using var tab = await chromium.OpenAsync(
             fleet.AddressOf("device=line-1/presses/press-1&from=2026-03-01T11:58:00Z&to=2026-03-01T12:00:00Z"));

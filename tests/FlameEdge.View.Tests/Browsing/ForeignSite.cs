@@ -8,11 +8,11 @@ namespace FlameEdge.View.Tests.Browsing;
 /// <summary>A page of somebody else on another port of this machine, which a browser counts as the same site.</summary>
 internal sealed class ForeignSite : IAsyncDisposable
 {
-    private readonly WebApplication app;
+    private readonly WebApplication _app;
 
-    private ForeignSite(WebApplication app) => this.app = app;
+    private ForeignSite(WebApplication app) => _app = app;
 
-    public Uri Address => new(app.Urls.Single());
+    public Uri Address => new(_app.Urls.Single());
 
     public static async Task<ForeignSite> StartAsync()
     {
@@ -28,5 +28,5 @@ internal sealed class ForeignSite : IAsyncDisposable
         return new(app);
     }
 
-    public ValueTask DisposeAsync() => app.DisposeAsync();
+    public ValueTask DisposeAsync() => _app.DisposeAsync();
 }

@@ -13,7 +13,7 @@ public class PageFigures(Chromium chromium)
 {
     private const int Devices = 1000;
     private const int Agents = 10;
-    private static readonly TimeSpan Watched = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_watched = TimeSpan.FromSeconds(20);
 
     [Fact(Explicit = true)]
     public async Task A_thousand_devices_in_one_page()
@@ -50,7 +50,7 @@ public class PageFigures(Chromium chromium)
         // Each device changes once in ten seconds.
         var before = await chromium.RenderersAsync();
 var begun = Stopwatch.GetTimestamp();
-        for (var turn = 1; Stopwatch.GetElapsedTime(begun) < Watched; turn++)
+        for (var turn = 1; Stopwatch.GetElapsedTime(begun) < s_watched; turn++)
         {
             await PostAllAsync(turn);
             await Task.Delay(TimeSpan.FromSeconds(8), TimeProvider.System); // The browser's load is measured at this pace.

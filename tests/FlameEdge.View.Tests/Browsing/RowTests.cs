@@ -10,7 +10,7 @@ public sealed class RowTests(Chromium chromium)
 {
     private const string Opened = "open=line-1/presses/press-1";
     private const string Commands = "[...document.querySelectorAll('.details .commands button strong')].map(one => one.textContent).join()";
-    private static readonly LiveState Press = new() { Device = "press-1", Since = OpenPage.Noon };
+    private static readonly LiveState s_press = new() { Device = "press-1", Since = OpenPage.Noon };
 
     [Fact]
     public async Task A_row_shows_the_first_value_with_a_curve_from_the_agents_history()
@@ -23,7 +23,7 @@ public sealed class RowTests(Chromium chromium)
             return """ "values":["1","heat mean"],"usual":[],"rows":[["2026-03-01T11:58:00Z",7,10],["2026-03-01T11:59:00Z",7,10]] """;
         });
         var values = new Dictionary<string, double>(StringComparer.Ordinal) { ["heat mean"] = 40, ["1"] = 7 };
-        await PostAsync(agent.Session, "press-1", Press with { Heard = OpenPage.Noon, Values = values });
+        await PostAsync(agent.Session, "press-1", s_press with { Heard = OpenPage.Noon, Values = values });
         await using var tab = await chromium.OpenAsync(fleet.Address);
 
         // Two windows of the history, then the newer value of the state. The drawing has 104 by 28 points, with an edge of 3.
@@ -42,7 +42,7 @@ public sealed class RowTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-        await PostAsync(agent, "press-1", Press with { Alarm = true, Text = text, From = "line-2" });
+        await PostAsync(agent, "press-1", s_press with { Alarm = true, Text = text, From = "line-2" });
         await RaiseAsync(agent, "press-1", new($"press-1: {text}", "major", TimeProvider.System.GetUtcNow().AddHours(-3.1), kind, []));
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
 
@@ -93,11 +93,11 @@ public sealed class RowTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-        await PostAsync(agent, "press-1", Press);
+        await PostAsync(agent, "press-1", s_press);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
 
         await tab.UntilAsync($"{Commands} === 'Pause for 8 hours,Test alarm'");
-        await PostAsync(agent, "press-1", Press with { Paused = OpenPage.Noon.AddHours(8) });
+        await PostAsync(agent, "press-1", s_press with { Paused = OpenPage.Noon.AddHours(8) });
         await tab.UntilAsync($"{Commands} === 'Resume,Test alarm'");
     }
 
@@ -106,13 +106,13 @@ public sealed class RowTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-        await PostAsync(agent, "all", Press with { Device = "all" });
+        await PostAsync(agent, "all", s_press with { Device = "all" });
         await using var tab = await chromium.OpenAsync(fleet.Address);
         await tab.UntilTextAsync(".device .name", "presses");
         await tab.UntilTextAsync("#conditions strong", "1");
 
-        await PostAsync(agent, "press-1", Press);
-        await PostAsync(agent, "press-2", Press with { Device = "press-2" });
+        await PostAsync(agent, "press-1", s_press);
+        await PostAsync(agent, "press-2", s_press with { Device = "press-2" });
 
         await tab.UntilTextAsync(".device[data-state=group]:nth-child(3) .name", "All devices of presses");
         await tab.UntilTextAsync("#shown", "2 of 2 shown, the most urgent first");

@@ -11,7 +11,7 @@ namespace FlameEdge.View.Tests.Browsing;
 /// <param name="page">Chromium's page.</param>
 public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
 {
-    private readonly ConcurrentQueue<string> faults = new();
+    private readonly ConcurrentQueue<string> _faults = new();
 
     /// <summary>Chromium's own view of it, for what this class lacks.</summary>
     public IPage Page => page;
@@ -38,7 +38,7 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
         }
         catch (WaitTaskTimeoutException error)
         {
-            throw new TimeoutException($"Not so after {Seat.Bound.TotalSeconds:0} s: {condition}. Faults: {string.Join("; ", faults)}. The page shows: {await ReadAsync("document.body.innerText")}", error);
+            throw new TimeoutException($"Not so after {Seat.Bound.TotalSeconds:0} s: {condition}. Faults: {string.Join("; ", _faults)}. The page shows: {await ReadAsync("document.body.innerText")}", error);
         }
     }
 
@@ -72,8 +72,8 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await window.CloseAsync();
-        Assert.Empty(faults);
+        Assert.Empty(_faults);
     }
 
-    private void Note(object? sender, PageErrorEventArgs error) => faults.Enqueue(error.Message);
+    private void Note(object? sender, PageErrorEventArgs error) => _faults.Enqueue(error.Message);
 }

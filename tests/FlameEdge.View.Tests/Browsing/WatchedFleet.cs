@@ -10,18 +10,18 @@ namespace FlameEdge.View.Tests.Browsing;
 /// <summary>A real mosquitto with simulated agents and their devices, and the page's server.</summary>
 internal sealed class WatchedFleet : IAsyncDisposable
 {
-    private readonly List<MqttSession> agents = [];
-    private readonly ViewServer server;
+    private readonly List<MqttSession> _agents = [];
+    private readonly ViewServer _server;
 
     private WatchedFleet(Mosquitto broker, ViewServer server) {
 Broker = broker;
-this.server = server;
+_server = server;
 }
 
     public Mosquitto Broker { get; }
 
     /// <summary>The printed address.</summary>
-    public Uri Address => server.Address;
+    public Uri Address => _server.Address;
 
     public static async Task<WatchedFleet> StartAsync(MosquittoSetup? setup = null)
     {
@@ -37,7 +37,7 @@ this.server = server;
     public async Task<MqttSession> AddAgentAsync(string name)
     {
         var agent = await MqttSession.ConnectAsync(new MqttOptions { Broker = new($"mqtt://127.0.0.1:{Broker.Port}") }, new(name));
-        agents.Add(agent);
+        _agents.Add(agent);
         return agent;
     }
 
@@ -57,8 +57,8 @@ this.server = server;
 
     public async ValueTask DisposeAsync()
     {
-        await server.DisposeAsync();
-        foreach (var agent in agents)
+        await _server.DisposeAsync();
+        foreach (var agent in _agents)
         {
             await agent.DisposeAsync();
         }

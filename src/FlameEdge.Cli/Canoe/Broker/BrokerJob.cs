@@ -8,13 +8,13 @@ namespace FlameEdge.Cli.Canoe.Broker;
 /// <summary>Runs a job as one process per worker over a broker, as it would run on devices.</summary>
 internal static class BrokerJob
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_longest = TimeSpan.FromMinutes(10);
 
     /// <summary>Runs every worker to its end; each leaves its results in FOLDER/WORKER.</summary>
     /// <exception cref="JobFailedException">A worker ended with an error, or they took longer than ten minutes.</exception>
     public static async Task RunAsync(string job, Uri broker, string folder, IReadOnlyList<string> workers, CancellationToken cancellationToken)
     {
-        using var bound = new Deadline(Longest, TimeProvider.System, cancellationToken);
+        using var bound = new Deadline(s_longest, TimeProvider.System, cancellationToken);
         var processes = workers.Select(worker => Start(["run", job, "--broker", broker.ToString().TrimEnd('/'), "--worker", worker, "--out", Path.Combine(folder, worker)])).ToList();
         try
         {
@@ -32,7 +32,7 @@ internal static class BrokerJob
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new JobFailedException(string.Create(CultureInfo.InvariantCulture, $"{job} was not over after {Longest.TotalMinutes:0} minutes; look at {folder}")) { IsTimeout = true };
+            throw new JobFailedException(string.Create(CultureInfo.InvariantCulture, $"{job} was not over after {s_longest.TotalMinutes:0} minutes; look at {folder}")) { IsTimeout = true };
         }
         finally
         {

@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Canoe.Broker;
 internal static class WireWindow
 {
     // A fifth of a batch at the pace of a counted run, so that neither end is off by one.
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
 
     /// <summary>From the moment at which a site's warm-up is over to that at which so many batches after it are learned; null where the job ended before.</summary>
     /// <param name="relay">Before the broker.</param>
@@ -69,7 +69,7 @@ end = seen;
         end.ToDictionary(pair => pair.Key, pair => pair.Value - start.GetValueOrDefault(pair.Key));
 
     private static Task PauseAsync(CancellationToken cancellationToken) =>
-        Task.Delay(Glance, TimeProvider.System, cancellationToken).IgnoreCancellationAsync();
+        Task.Delay(s_glance, TimeProvider.System, cancellationToken).IgnoreCancellationAsync();
 
     // The last line may be half written: it is read whole at the next glance.
     private static CanoeEvent[] Read(string events)

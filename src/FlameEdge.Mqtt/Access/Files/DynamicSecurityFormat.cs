@@ -7,7 +7,7 @@ namespace FlameEdge.Mqtt.Access.Files;
 internal sealed class DynamicSecurityFormat : IRightsFormat
 {
     private const string List = "commands";
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+    private static readonly JsonSerializerOptions s_indented = new() { WriteIndented = true };
 
     public IReadOnlyList<UserPart> Read(string text)
     {
@@ -39,7 +39,7 @@ internal sealed class DynamicSecurityFormat : IRightsFormat
             commands.Add(JsonNode.Parse(part.Text));
         }
 
-        return $"{file.ToJsonString(Indented)}\n";
+        return $"{file.ToJsonString(s_indented)}\n";
     }
 
     private static JsonArray Commands(JsonNode? file) =>

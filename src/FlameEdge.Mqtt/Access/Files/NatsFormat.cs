@@ -6,10 +6,10 @@ namespace FlameEdge.Mqtt.Access.Files;
 internal sealed partial class NatsFormat : IRightsFormat
 {
     private const string EndOfUsers = "  ]\n}\n";
-    private static readonly string[] Comments = ["#", "//"];
+    private static readonly string[] s_comments = ["#", "//"];
 
     public IReadOnlyList<UserPart> Read(string text) =>
-        [.. BracedEntries.Of(text, Comments).SelectMany(static block => BracedEntries.Of(block[1..^1], Comments)).Select(PartOf)];
+        [.. BracedEntries.Of(text, s_comments).SelectMany(static block => BracedEntries.Of(block[1..^1], s_comments)).Select(PartOf)];
 
     public string Merge(string fresh, IReadOnlyList<UserPart> former, IReadOnlyList<UserPart> kept)
     {

@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Access.Files;
 /// <param name="Losses">What the new text lacks, one line each.</param>
 internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, IReadOnlyList<string> Losses)
 {
-    private static readonly Dictionary<string, IRightsFormat> Formats = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, IRightsFormat> s_formats = new(StringComparer.Ordinal)
     {
         ["embedded"] = new EmbeddedFormat(),
         ["emqx"] = new EmqxFormat(),
@@ -25,7 +25,7 @@ internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, I
     /// <param name="removesOthers">Whether all other users lose them too.</param>
     public static RightsRewrite Of(IAccessWriter writer, AccessList list, string former, string prefix, bool removesOthers)
     {
-        var format = Formats[writer.Product];
+        var format = s_formats[writer.Product];
 var fresh = writer.Write(list);
         if (string.IsNullOrWhiteSpace(former))
         {

@@ -6,16 +6,16 @@ namespace FlameEdge.Agent.Configuration;
 /// <summary>An agent's configuration: layers, the later above the earlier, and the settings they make.</summary>
 internal sealed class AgentConfiguration
 {
-    private readonly IReadOnlyList<ConfigLayer> layers;
-    private readonly HostTerms? host;
+    private readonly IReadOnlyList<ConfigLayer> _layers;
+    private readonly HostTerms? _host;
 
     /// <param name="layers">The layers, the lowest first.</param>
     /// <param name="kinds">Kinds of the program's own, for its datasets.</param>
     /// <param name="host">What the program that contains the agent decides itself; null for the agent as a program of its own.</param>
     public AgentConfiguration(IReadOnlyList<ConfigLayer> layers, KindCatalog kinds, HostTerms? host = null)
     {
-        this.layers = layers;
-this.host = host;
+        _layers = layers;
+_host = host;
         Settings = new() { Kinds = kinds };
         var problems = layers.SelectMany(layer => layer.Problems).ToList();
         Values = LayeredValues.Of(layers, kinds, problems);
@@ -59,8 +59,8 @@ this.host = host;
     public IReadOnlyList<string> Faults => [.. Problems.Select(problem => problem.Message), .. ItemFaults.Of(Settings, Values)];
 
     /// <summary>The same with a layer above.</summary>
-    public AgentConfiguration With(ConfigLayer above) => new([.. layers, above], Settings.Kinds, host);
+    public AgentConfiguration With(ConfigLayer above) => new([.. _layers, above], Settings.Kinds, _host);
 
     /// <summary>Why the program that contains the agent does not let others set a key; null where it does.</summary>
-    public string? RefusalOfHost(string path) => host is null ? null : HostTerms.RefusalOf(path);
+    public string? RefusalOfHost(string path) => _host is null ? null : HostTerms.RefusalOf(path);
 }

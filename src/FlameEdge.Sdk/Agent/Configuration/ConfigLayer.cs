@@ -10,8 +10,8 @@ internal sealed class ConfigLayer
 {
     private const string VariablePrefix = "FLAMEEDGE_AGENT_";
 
-    private readonly Dictionary<string, ConfigValue> values = new(StringComparer.Ordinal);
-    private readonly List<ConfigProblem> problems = [];
+    private readonly Dictionary<string, ConfigValue> _values = new(StringComparer.Ordinal);
+    private readonly List<ConfigProblem> _problems = [];
 
     private ConfigLayer(string name) => Name = name;
 
@@ -19,10 +19,10 @@ internal sealed class ConfigLayer
     public string Name { get; }
 
     /// <summary>The values.</summary>
-    public IReadOnlyDictionary<string, ConfigValue> Values => values;
+    public IReadOnlyDictionary<string, ConfigValue> Values => _values;
 
     /// <summary>What cannot be.</summary>
-    public IReadOnlyList<ConfigProblem> Problems => problems;
+    public IReadOnlyList<ConfigProblem> Problems => _problems;
 
     /// <summary>A layer that sets nothing.</summary>
     public static ConfigLayer Empty(string name) => new(name);
@@ -38,7 +38,7 @@ internal sealed class ConfigLayer
         var root = JsonSpecReader.Read(utf8, place, found);
         foreach (var problem in found.All)
         {
-            layer.problems.Add(new("", problem.ToString()));
+            layer._problems.Add(new("", problem.ToString()));
         }
 
         if (root is SpecMapping mapping)
@@ -47,7 +47,7 @@ internal sealed class ConfigLayer
         }
         else if (root is not null)
         {
-            layer.problems.Add(new("", $"{place}: a configuration is a mapping, but this is {root.Kind}"));
+            layer._problems.Add(new("", $"{place}: a configuration is a mapping, but this is {root.Kind}"));
         }
 
         return layer;
@@ -57,7 +57,7 @@ internal sealed class ConfigLayer
     public static ConfigLayer Unreadable(string name, string why)
     {
         var layer = new ConfigLayer(name);
-        layer.problems.Add(new("", why));
+        layer._problems.Add(new("", why));
         return layer;
     }
 
@@ -106,9 +106,9 @@ internal sealed class ConfigLayer
     public ConfigLayer Without(IEnumerable<string> keys)
     {
         var layer = new ConfigLayer(Name);
-        foreach (var (path, value) in values.ExceptBy(keys, value => value.Key, StringComparer.Ordinal))
+        foreach (var (path, value) in _values.ExceptBy(keys, value => value.Key, StringComparer.Ordinal))
         {
-            layer.values[path] = value;
+            layer._values[path] = value;
         }
 
         return layer;
@@ -120,7 +120,7 @@ internal sealed class ConfigLayer
         var layer = Without([]);
         foreach (var (path, value) in others)
         {
-            layer.values[path] = value;
+            layer._values[path] = value;
         }
 
         return layer;
@@ -128,7 +128,7 @@ internal sealed class ConfigLayer
 
     /// <summary>The values as JSON that <see cref="OfJson"/> reads: one member a key, with dots in its name.</summary>
     public byte[] ToJson() =>
-        Encoding.UTF8.GetBytes(ConfigText.Json(new SpecMapping(default, values.OrderBy(value => value.Key, StringComparer.Ordinal).Select(value => new SpecEntry(new SpecScalar(default, value.Key), value.Value.Node)))));
+        Encoding.UTF8.GetBytes(ConfigText.Json(new SpecMapping(default, _values.OrderBy(value => value.Key, StringComparer.Ordinal).Select(value => new SpecEntry(new SpecScalar(default, value.Key), value.Value.Node)))));
 
     private void Take(SpecMapping mapping, string above)
     {
@@ -137,7 +137,7 @@ internal sealed class ConfigLayer
             var path = above.Length == 0 ? entry.Key.Text : $"{above}.{entry.Key.Text}";
             if (ConfigKeys.Find(path) is not null || ItemKey.Of(path) is not null)
             {
-                values[path] = new(entry.Value, Name, entry.Value.Position.ToString());
+                _values[path] = new(entry.Value, Name, entry.Value.Position.ToString());
             }
             else if (entry.Value is SpecMapping inner && ConfigKeys.All.Any(key => key.Path.StartsWith(path + ".", StringComparison.Ordinal)))
             {
@@ -163,17 +163,17 @@ internal sealed class ConfigLayer
         var node = key is null ? ItemKey.ValueOf(text, place, found)
             : key.IsTree ? JsonSpecReader.Read(Encoding.UTF8.GetBytes(text), place, found)
             : new SpecScalar(new SpecPosition(place), text, isQuoted: true);
-        problems.AddRange(found.All.Select(problem => new ConfigProblem(path, problem.ToString())));
+        _problems.AddRange(found.All.Select(problem => new ConfigProblem(path, problem.ToString())));
         if (node is not null)
         {
-            values[path] = new(node, Name, place);
+            _values[path] = new(node, Name, place);
         }
     }
 
     private void Unknown(string path, string place)
     {
         string[] inner = [.. ConfigKeys.All.Select(key => key.Path).Where(key => key.StartsWith(path + ".", StringComparison.Ordinal)).Select(key => key[(path.Length + 1)..])];
-        problems.Add(new(path, inner.Length > 0 ? $"{place}: '{path}' must be a mapping with {string.Join(", ", inner)}, such as {{ \"{path}\": {{ \"{inner[0]}\": … }} }}" : $"{place}: there is no key '{path}'{ConfigKeys.Hint(path)}"));
+        _problems.Add(new(path, inner.Length > 0 ? $"{place}: '{path}' must be a mapping with {string.Join(", ", inner)}, such as {{ \"{path}\": {{ \"{inner[0]}\": … }} }}" : $"{place}: there is no key '{path}'{ConfigKeys.Hint(path)}"));
     }
 }
 

@@ -5,11 +5,11 @@ namespace FlameEdge.Agent.Configuration;
 /// <summary>What a program that contains the agent decides itself.</summary>
 internal sealed record HostTerms
 {
-    private static readonly string[] Kept = ["logLevel"];
+    private static readonly string[] s_kept = ["logLevel"];
 
     /// <summary>Datasets that the program's code brings, written as in a job file.</summary>
     public required SpecSequence Datasets { get; init; }
 
     /// <summary>Why a key cannot be set; null for one that can.</summary>
-    public static string? RefusalOf(string path) => Kept.Contains(path) ? "the program that contains the agent sets this, under Logging:LogLevel:FlameEdge" : null;
+    public static string? RefusalOf(string path) => s_kept.Contains(path) ? "the program that contains the agent sets this, under Logging:LogLevel:FlameEdge" : null;
 }

@@ -7,14 +7,14 @@ namespace FlameEdge.Agent.Configuration;
 /// <summary>Who may be what by the owner's policy file, which may change while the program runs. A file that cannot be read leaves the last rules in force.</summary>
 internal sealed partial class PolicyWatch
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
-    private readonly string? path;
-    private readonly TimeProvider time;
-    private readonly ILogger logger;
-    private readonly Lock gate = new();
-    private SenderRules present;
-    private DateTime changed;
-    private long looked;
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
+    private readonly string? _path;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly Lock _gate = new();
+    private SenderRules _present;
+    private DateTime _changed;
+    private long _looked;
 
     /// <param name="path">The policy file; null for none.</param>
     /// <param name="policy">What it says at the start.</param>
@@ -22,9 +22,9 @@ internal sealed partial class PolicyWatch
     /// <param name="logger">Gets a line when the rules change or the file cannot be read.</param>
     public PolicyWatch(string? path, AgentPolicy policy, TimeProvider time, ILogger logger)
     {
-        (this.path, this.time, this.logger, present) = (path, time, logger, policy.Senders);
-        looked = time.GetTimestamp();
-changed = path is null ? default : File.GetLastWriteTimeUtc(path);
+        (_path, _time, _logger, _present) = (path, time, logger, policy.Senders);
+        _looked = time.GetTimestamp();
+_changed = path is null ? default : File.GetLastWriteTimeUtc(path);
     }
 
     /// <summary>The rules, at most five seconds old.</summary>
@@ -32,15 +32,15 @@ changed = path is null ? default : File.GetLastWriteTimeUtc(path);
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                if (path is not null && time.GetElapsedTime(looked) >= Pause)
+                if (_path is not null && _time.GetElapsedTime(_looked) >= s_pause)
                 {
-                    looked = time.GetTimestamp();
-                    Look(path);
+                    _looked = _time.GetTimestamp();
+                    Look(_path);
                 }
 
-                return present;
+                return _present;
             }
         }
     }
@@ -48,15 +48,15 @@ changed = path is null ? default : File.GetLastWriteTimeUtc(path);
     private void Look(string file)
     {
         var last = File.GetLastWriteTimeUtc(file);
-        if (last == changed)
+        if (last == _changed)
         {
             return;
         }
 
-        changed = last;
+        _changed = last;
         try
         {
-            present = AgentPolicy.Read(file).Senders;
+            _present = AgentPolicy.Read(file).Senders;
             LogRead(file);
         }
         catch (TopologyException exception)

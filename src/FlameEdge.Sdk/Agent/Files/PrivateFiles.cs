@@ -12,7 +12,7 @@ internal static partial class PrivateFiles
     private const UnixFileMode Passing = UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     // What agents and controllers write into their state folders, up to the first dot. A person may have named a folder that holds other things too.
-    private static readonly HashSet<string> Own =
+    private static readonly HashSet<string> s_own =
         ["certificates", "agent", "jobs", "results", "incoming", "config", "blobs", "manifests", "lock", "state", "state-log", "former"];
 
     /// <summary>From here on this process creates files that only their owner can read, whatever umask it was started with; and a state folder that is there already is tightened.</summary>
@@ -49,7 +49,7 @@ internal static partial class PrivateFiles
 
     private static void TightenState(DirectoryInfo folder, string? data)
     {
-        var entries = EntriesOf(folder).ToLookup(entry => entry.FullName == data || Own.Contains(entry.Name.Split('.')[0]));
+        var entries = EntriesOf(folder).ToLookup(entry => entry.FullName == data || s_own.Contains(entry.Name.Split('.')[0]));
         var isShared = Tighten(entries[true], data);
         if (!entries[false].Any() && !FileOwner.IsAnother(folder.FullName))
         {

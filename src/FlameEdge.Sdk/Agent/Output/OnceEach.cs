@@ -7,17 +7,17 @@ namespace FlameEdge.Agent.Output;
 internal sealed class OnceEach(Action<string> tell)
 {
     private const int MostRemembered = 1000;
-    private readonly ConcurrentDictionary<string, bool> told = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _told = new(StringComparer.Ordinal);
 
     /// <summary>Says a line, unless it was said before.</summary>
     public void Say(string line)
     {
-        if (told.Count >= MostRemembered)
+        if (_told.Count >= MostRemembered)
         {
-            told.Clear();
+            _told.Clear();
         }
 
-        if (told.TryAdd(line, true))
+        if (_told.TryAdd(line, true))
         {
             tell(line);
         }

@@ -16,7 +16,7 @@ public sealed record JobReading(JobPlan? Plan, SpecProblems Found, SpecNode? Tex
 /// <param name="kinds">The program's own kinds.</param>
 public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yaml, KindCatalog kinds)
 {
-    private readonly string[] names = yaml is null ? ["job.json"] : ["job.yaml", "job.yml", "job.json"];
+    private readonly string[] _names = yaml is null ? ["job.json"] : ["job.yaml", "job.yml", "job.json"];
 
     /// <summary>The same for a program without kinds of its own.</summary>
     /// <param name="yaml">Reads YAML (text, file, problems); null on a device, which reads JSON only.</param>
@@ -70,7 +70,7 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
             return (FlameFolder.Read(path, overrides, programs, found, rolesHere), null);
         }
 
-        if (names.Select(name => Path.Combine(path, name)).FirstOrDefault(File.Exists) is { } file)
+        if (_names.Select(name => Path.Combine(path, name)).FirstOrDefault(File.Exists) is { } file)
         {
             return ReadFile(file, overrides, programs, rolesHere, found);
         }
@@ -81,7 +81,7 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
             return ReadFile(unread, overrides, programs, rolesHere, found);
         }
 
-        found.Add(new SpecPosition(path), $"this folder contains no job; put {names[0]} there, or Flame's {FlameFolder.SchemaFile} with job.json");
+        found.Add(new SpecPosition(path), $"this folder contains no job; put {_names[0]} there, or Flame's {FlameFolder.SchemaFile} with job.json");
         return default;
     }
 

@@ -25,16 +25,16 @@ namespace FlameEdge.Agent.Serving;
 internal sealed class AgentDatasets : IAsyncDisposable
 {
     // A worker whose sensors have just begun waits for its first rows; its job goes on with those who have some.
-    private static readonly TimeSpan Patience = TimeSpan.FromHours(1);
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_patience = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
     private const int MostNames = 20;
-    private readonly DatasetLoader loader = new();
-    private readonly TelemetryCollector collector;
-    private readonly LiveMonitors monitors;
-    private readonly TelemetryReporter reporter;
-    private readonly TimeProvider time;
-    private readonly Notifier? notifier;
-    private volatile string? alert;
+    private readonly DatasetLoader _loader = new();
+    private readonly TelemetryCollector _collector;
+    private readonly LiveMonitors _monitors;
+    private readonly TelemetryReporter _reporter;
+    private readonly TimeProvider _time;
+    private readonly Notifier? _notifier;
+    private volatile string? _alert;
 
     /// <param name="session">Brings the sensors' messages, and takes what monitors have to say.</param>
     /// <param name="state">Where rows are kept.</param>
@@ -54,13 +54,13 @@ internal sealed class AgentDatasets : IAsyncDisposable
         bool sendsHistory = true,
         Notifier? notifier = null)
     {
-        this.time = time;
-        this.notifier = notifier;
+        _time = time;
+        _notifier = notifier;
         Models = new(state);
-        reporter = new(time);
-        collector = new TelemetryCollector(session.Feed, state, time, tell);
+        _reporter = new(time);
+        _collector = new TelemetryCollector(session.Feed, state, time, tell);
         var events = BulletinTopic.OfFleet(session.Agent, BulletinKind.Event);
-        monitors = new LiveMonitors(collector, new()
+        _monitors = new LiveMonitors(_collector, new()
         {
             Agent = session.Agent,
             Board = session.Live,
@@ -80,7 +80,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Tell = new OnceEach(tell).Say,
             Time = time,
         });
-        Datasets = new TelemetryDatasets(collector, Patience, new FileDatasets(loader));
+        Datasets = new TelemetryDatasets(_collector, s_patience, new FileDatasets(_loader));
     }
 
     /// <summary>The same datasets, to be described and loaded by a common description.</summary>
@@ -90,19 +90,19 @@ internal sealed class AgentDatasets : IAsyncDisposable
     public JobModels Models { get; }
 
     /// <summary>What is collected, as the agent's birth reports it.</summary>
-    public IReadOnlyDictionary<string, TelemetryFigures> Figures => reporter.Announced;
+    public IReadOnlyDictionary<string, TelemetryFigures> Figures => _reporter.Announced;
 
     /// <summary>The rows of each dataset in <see cref="Figures"/> that jobs can learn from.</summary>
     public IReadOnlyDictionary<DatasetId, int> Collected => Figures.Where(static dataset => dataset.Value.Windows is null).ToDictionary(dataset => new DatasetId(dataset.Key), dataset => dataset.Value.Rows.Values.Sum());
 
     /// <summary>The figures for the agent's metrics; null where none are due.</summary>
-    public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => reporter.TakeDue();
+    public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => _reporter.TakeDue();
 
     /// <summary>Names a dataset that drops devices, and the remedy; null if there is none.</summary>
-    public string? Alert => alert;
+    public string? Alert => _alert;
 
     /// <summary>What the monitors watch; null without any.</summary>
-    public LiveFigures? Live => monitors.Figures;
+    public LiveFigures? Live => _monitors.Figures;
 
     /// <summary>Collects and watches by these settings from now on.</summary>
     /// <exception cref="Diagnostics.StateException">The state cannot be read or written.</exception>
@@ -112,23 +112,23 @@ internal sealed class AgentDatasets : IAsyncDisposable
         [
             .. settings.Telemetry.Sources.Select(one => one.WithMaxDevices(one.MaxDevices ?? DeviceLimit.Within(limits.MemoryBytes, one))),
         ];
-        await collector.ApplyAsync(sources, cancellationToken);
-        await monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
-        notifier?.KeepOnly([.. settings.Watched.Monitors.Select(static monitor => monitor.Dataset)]);
-        reporter.Announce(await CountAsync(cancellationToken));
+        await _collector.ApplyAsync(sources, cancellationToken);
+        await _monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
+        _notifier?.KeepOnly([.. settings.Watched.Monitors.Select(static monitor => monitor.Dataset)]);
+        _reporter.Announce(await CountAsync(cancellationToken));
     }
 
     /// <summary>Watches and counts until cancelled, and reports where the agent's birth is to be posted anew.</summary>
     public Task RunAsync(Action changed, CancellationToken cancellationToken) =>
-        TaskGroup.RunAsync(cancellationToken, monitors.RunAsync, token => CountAsync(changed, token));
+        TaskGroup.RunAsync(cancellationToken, _monitors.RunAsync, token => CountAsync(changed, token));
 
     private async Task CountAsync(Action changed, CancellationToken cancellationToken)
     {
         while (true)
         {
-            await Task.Delay(Look, time, cancellationToken);
-            var before = alert;
-            if (reporter.Update(await CountAsync(cancellationToken)) || alert != before)
+            await Task.Delay(s_look, _time, cancellationToken);
+            var before = _alert;
+            if (_reporter.Update(await CountAsync(cancellationToken)) || _alert != before)
             {
                 changed();
             }
@@ -137,21 +137,21 @@ internal sealed class AgentDatasets : IAsyncDisposable
 
     /// <summary>A dataset's rows, from a file or as collected so far.</summary>
     public Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) => dataset.Source is null
-        ? collector.LoadAsync(dataset, Patience, cancellationToken)
-        : loader.ReadAsync(dataset, ready => ready.Load(dataset), cancellationToken);
+        ? _collector.LoadAsync(dataset, s_patience, cancellationToken)
+        : _loader.ReadAsync(dataset, ready => ready.Load(dataset), cancellationToken);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await monitors.DisposeAsync();
-        await collector.DisposeAsync();
+        await _monitors.DisposeAsync();
+        await _collector.DisposeAsync();
     }
 
     private async Task<IReadOnlyDictionary<string, TelemetryFigures>> CountAsync(CancellationToken cancellationToken)
     {
-        var blind = monitors.Figures?.Blind;
-        var statuses = await collector.StatusAsync(cancellationToken);
-        alert = statuses.Where(static one => one.Overflow is not null)
+        var blind = _monitors.Figures?.Blind;
+        var statuses = await _collector.StatusAsync(cancellationToken);
+        _alert = statuses.Where(static one => one.Overflow is not null)
             .Select(static one => $"telemetry '{one.Name}': {one.Overflow}").FirstOrDefault();
         return statuses.ToDictionary(
             status => status.Name,

@@ -11,11 +11,11 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="time">The clock.</param>
 internal sealed class AgentGates(AgentPolicy policy, ByteBudget budget, GateSources sources, TimeProvider time)
 {
-    private volatile IReadOnlyList<IWorkGate> present = [new PolicyGate(policy)];
+    private volatile IReadOnlyList<IWorkGate> _present = [new PolicyGate(policy)];
 
     /// <summary>The gates now.</summary>
-    public IReadOnlyList<IWorkGate> Present => present;
+    public IReadOnlyList<IWorkGate> Present => _present;
 
     /// <summary>Keeps to these limits from now on.</summary>
-    public void Keep(AgentLimits limits) => present = [new PolicyGate(policy), .. WorkGates.Of(limits, budget, sources, time)];
+    public void Keep(AgentLimits limits) => _present = [new PolicyGate(policy), .. WorkGates.Of(limits, budget, sources, time)];
 }

@@ -19,7 +19,7 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="hardware">The device as measured.</param>
 internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwareProfile? profile, HardwareFacts hardware)
 {
-    private readonly Dictionary<string, string> runtimes = host.Engines.ToDictionary(engine => engine.Name, engine => engine.PackageVersion, StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _runtimes = host.Engines.ToDictionary(engine => engine.Name, engine => engine.PackageVersion, StringComparer.Ordinal);
 
     /// <summary>What a damaged database has lost; null for nothing.</summary>
     public string? LostState { get; init; }
@@ -48,7 +48,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             IsCluster = settings.Broker.IsCluster ? true : null,
             Hardware = hardware,
             Limits = LimitsOf(settings),
-            Runtimes = runtimes,
+            Runtimes = _runtimes,
             Kinds = host.Roles.Kinds.All is { Count: > 0 } kinds ? kinds : null,
             Programs = [.. host.Roles.Names.Where(program => AgentPolicy.Allows(policy.Programs, program))],
             Datasets =

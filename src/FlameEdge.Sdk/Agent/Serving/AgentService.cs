@@ -28,15 +28,15 @@ namespace FlameEdge.Agent.Serving;
 internal sealed partial class AgentService(HostParts host, AgentConfiguration local, ILoggerFactory loggers, Action<LogLevel>? setLogLevel, IServiceSigns notifier, TimeProvider time) : BackgroundService
 {
     // Well below the service manager's patience.
-    private static readonly TimeSpan BetweenSigns = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan DiskPause = TimeSpan.FromSeconds(30);
-    private readonly ILogger logger = loggers.CreateLogger<AgentService>();
-    private readonly RecentLog recent = new(time);
-    private readonly Channel<AgentConfiguration> locals =
+    private static readonly TimeSpan s_betweenSigns = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(30);
+    private readonly ILogger _logger = loggers.CreateLogger<AgentService>();
+    private readonly RecentLog _recent = new(time);
+    private readonly Channel<AgentConfiguration> _locals =
         Channel.CreateBounded<AgentConfiguration>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
 
     /// <summary>Replaces the local configuration while the agent runs. Only keys that the broker could set too take effect.</summary>
-    public void Change(AgentConfiguration configuration) => locals.Writer.TryWrite(configuration);
+    public void Change(AgentConfiguration configuration) => _locals.Writer.TryWrite(configuration);
 
     /// <inheritdoc/>
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => RunAsync(stoppingToken);
@@ -48,11 +48,11 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         var policy = settings.Policy is { } path ? AgentPolicy.Read(path) : new AgentPolicy();
         var folder = Path.Combine(settings.State, "agent");
         var lastActive = LiteDbStateStore.LastWriteIn(folder);
-        await using var database = LiteDbStateStore.Open(folder, logger);
+        await using var database = LiteDbStateStore.Open(folder, _logger);
         await using var state = new WatchedStateStore(database, time);
         Directory.CreateDirectory(settings.DataFolder);
         policy.RequireAuthority(settings.Broker.CaFile);
-        var rules = new PolicyWatch(settings.Policy, policy, time, logger);
+        var rules = new PolicyWatch(settings.Policy, policy, time, _logger);
         var config = new RemoteConfiguration(local, policy, rules);
         var present = config.Present.Configuration.Settings;
         setLogLevel?.Invoke(present.LogLevel);
@@ -65,7 +65,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             LostState = LiteDbStateStore.LossIn(folder),
             StateFault = () => state.Fault,
             Webhooks = () => WebhookReports.Of(webhooks),
-            Log = recent,
+            Log = _recent,
         };
         try
         {
@@ -103,7 +103,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             stoppingToken,
             agent.RunAsync,
             token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
-            token => config.FollowAsync(locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
+            token => config.FollowAsync(_locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
             token => ReportFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
             token => WatchAsync(agent, session, watch, token));
@@ -112,7 +112,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
     private PatientStateStore PatientOf(WatchedStateStore state, MqttSession session, Func<bool> hasJoined)
     {
         var alert = new StartAlert(session, time);
-        return new(state, time, logger, notifier.Alive)
+        return new(state, time, _logger, notifier.Alive)
         {
             ReportAsync = (error, token) =>
             {
@@ -125,7 +125,7 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
     private void ReportTelemetry(string line)
     {
         LogTelemetry(line);
-        recent.Add(line);
+        _recent.Add(line);
     }
 
     private async Task ReportFaultsAsync(AgentParts parts, Action changed, CancellationToken cancellationToken)
@@ -134,10 +134,10 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         IReadOnlyList<WebhookReport>? webhooks = null;
         while (true)
         {
-            await Task.Delay(BetweenSigns, time, cancellationToken);
+            await Task.Delay(s_betweenSigns, time, cancellationToken);
             var fault = parts.StateFault();
 var reports = parts.Webhooks();
-            if (recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
+            if (_recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
             {
                 reported = fault;
 webhooks = reports;
@@ -183,7 +183,7 @@ webhooks = reports;
     // Rows that were collected before are read first, and a full disk may have room later.
     private async Task ApplyAsync(AgentDatasets datasets, AgentSettings settings, AgentLimits limits, CancellationToken cancellationToken)
     {
-        var retry = Retry.While<StateException>(static _ => true, DiskPause, time, ReportAsync);
+        var retry = Retry.While<StateException>(static _ => true, s_diskPause, time, ReportAsync);
         await retry.ExecuteAsync(async token => await datasets.ApplyAsync(settings, limits, token), cancellationToken);
 
         Task ReportAsync(StateException error)
@@ -231,10 +231,10 @@ webhooks = reports;
                 }
 
                 notifier.Status($"waiting for the broker: {said}");
-                for (var left = pause.After(isRefused: exception.InnerException is MqttRefusedException); left > TimeSpan.Zero; left -= BetweenSigns)
+                for (var left = pause.After(isRefused: exception.InnerException is MqttRefusedException); left > TimeSpan.Zero; left -= s_betweenSigns)
                 {
                     notifier.Alive(); // This loop is the one that turns now.
-                    await Task.Delay(BetweenSigns, time, cancellationToken);
+                    await Task.Delay(s_betweenSigns, time, cancellationToken);
                 }
             }
         }
@@ -252,7 +252,7 @@ webhooks = reports;
             Contact = session,
             OpenBackends = () => [new MqttChannelBackend(session), new MqttChannelBackend(session, isDirect: true)],
             State = state,
-            Folders = new JobFolders(Path.Combine(settings.State, "jobs"), logger),
+            Folders = new JobFolders(Path.Combine(settings.State, "jobs"), _logger),
             Roles = host.Roles,
             Engines = host.Engines,
             LoadAsync = datasets.LoadAsync,

@@ -11,11 +11,11 @@ namespace FlameEdge.Agent.Serving;
 internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
 {
     // Files that a job names are looked for in the data folder, unless their path is a full one.
-    private readonly string root = Path.GetFullPath(path);
+    private readonly string _root = Path.GetFullPath(path);
 
-    public IReadOnlyList<JobKey> List() => !Directory.Exists(root) ? [] :
+    public IReadOnlyList<JobKey> List() => !Directory.Exists(_root) ? [] :
     [
-        .. Directory.EnumerateDirectories(root)
+        .. Directory.EnumerateDirectories(_root)
             .Select(path => Path.GetFileName(path).Split('.'))
             .Where(parts => parts.Length == 2)
             .Select(parts => new JobKey(new JobId(parts[0]), parts[1])),
@@ -53,5 +53,5 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
         }
     }
 
-    private string FolderOf(JobKey job) => Path.Combine(root, job.ToString());
+    private string FolderOf(JobKey job) => Path.Combine(_root, job.ToString());
 }

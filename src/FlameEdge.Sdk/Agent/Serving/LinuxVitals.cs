@@ -6,8 +6,8 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>Figures from <c>/proc</c> and <c>/sys</c>. Not thread-safe: one asks.</summary>
 internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
 {
-    private long asked = time.GetTimestamp();
-    private TimeSpan used = Environment.CpuUsage.TotalTime;
+    private long _asked = time.GetTimestamp();
+    private TimeSpan _used = Environment.CpuUsage.TotalTime;
 
     public DeviceVitals Measure() => new(Resident(), Processor(), Temperature());
 
@@ -18,10 +18,10 @@ internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
     {
         var now = time.GetTimestamp();
 var total = Environment.CpuUsage.TotalTime;
-        var passed = time.GetElapsedTime(asked, now);
-        var share = passed > TimeSpan.Zero ? Math.Clamp((total - used) / passed / Environment.ProcessorCount, 0, 1) : (double?)null;
-        asked = now;
-used = total;
+        var passed = time.GetElapsedTime(_asked, now);
+        var share = passed > TimeSpan.Zero ? Math.Clamp((total - _used) / passed / Environment.ProcessorCount, 0, 1) : (double?)null;
+        _asked = now;
+_used = total;
         return share;
     }
 

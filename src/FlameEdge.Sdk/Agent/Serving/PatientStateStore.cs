@@ -13,7 +13,7 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="isWaiting">Told before each further attempt, for a watchdog.</param>
 internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider time, ILogger logger, Action? isWaiting = null) : IStateStore
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
 
     /// <summary>Gets each failure, before the next attempt.</summary>
     public Func<StateException, CancellationToken, Task> ReportAsync { get; init; } = static (_, _) => Task.CompletedTask;
@@ -55,14 +55,14 @@ internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider 
             {
                 if (isFirst)
                 {
-                    LogWaits(exception.Message, Pause.TotalSeconds);
+                    LogWaits(exception.Message, s_pause.TotalSeconds);
                 }
 
                 await ReportAsync(exception, cancellationToken);
             }
 
             isWaiting?.Invoke();
-            await Task.Delay(Pause, time, cancellationToken);
+            await Task.Delay(s_pause, time, cancellationToken);
         }
     }
 

@@ -10,7 +10,7 @@ internal sealed class RecentLog(TimeProvider time)
     private const int MostLines = 10;
 
     // Each renewal costs a birth of up to 4 KiB.
-    private static readonly TimeSpan BetweenRenewals = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_betweenRenewals = TimeSpan.FromSeconds(30);
     private readonly Lock _gate = new();
     private AgentLogLine[]? _newest;
     private long? _renewed;
@@ -33,7 +33,7 @@ internal sealed class RecentLog(TimeProvider time)
     {
         lock (_gate)
         {
-            if (ReferenceEquals(_newest, Lines) || (_renewed is { } last && time.GetElapsedTime(last) < BetweenRenewals))
+            if (ReferenceEquals(_newest, Lines) || (_renewed is { } last && time.GetElapsedTime(last) < s_betweenRenewals))
             {
                 return false;
             }

@@ -11,13 +11,13 @@ namespace FlameEdge.Agent.Serving;
 internal sealed class RefusalEvents(Func<byte[], CancellationToken, Task> post, TimeProvider time)
 {
     private const int MostPerSecond = 20;
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
     private readonly Queue<long> _sentAt = new();
     private int _leftOut;
 
     public async Task ReportAsync(string topic, string why, CancellationToken cancellationToken)
     {
-        while (_sentAt.TryPeek(out var oldest) && time.GetElapsedTime(oldest) >= Second)
+        while (_sentAt.TryPeek(out var oldest) && time.GetElapsedTime(oldest) >= s_second)
         {
             _sentAt.Dequeue();
         }

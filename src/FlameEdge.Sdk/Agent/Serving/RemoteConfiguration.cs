@@ -17,29 +17,29 @@ internal sealed class RemoteConfiguration
     // Their names must fit into the agent's state.
     private const int MostRemoved = 32;
 
-    private readonly AsyncLock changing = new();
-    private readonly AgentConfiguration started;
-    private readonly AgentPolicy policy;
-    private readonly PolicyWatch rules;
-    private readonly string file;
-    private readonly string numberFile;
-    private readonly string signatureFile;
-    private AgentConfiguration local;
+    private readonly AsyncLock _changing = new();
+    private readonly AgentConfiguration _started;
+    private readonly AgentPolicy _policy;
+    private readonly PolicyWatch _rules;
+    private readonly string _file;
+    private readonly string _numberFile;
+    private readonly string _signatureFile;
+    private AgentConfiguration _local;
 
     /// <param name="local">The local configuration.</param>
     /// <param name="policy">What the device's owner allows.</param>
     /// <param name="rules">Whose configuration counts.</param>
     public RemoteConfiguration(AgentConfiguration local, AgentPolicy policy, PolicyWatch rules)
     {
-        this.local = local;
-        this.policy = policy;
-        this.rules = rules;
-        file = FileOf(local.Settings);
-        numberFile = Path.Combine(local.Settings.State, "config.number");
-        signatureFile = Path.Combine(local.Settings.State, "config.signed");
+        _local = local;
+        _policy = policy;
+        _rules = rules;
+        _file = FileOf(local.Settings);
+        _numberFile = Path.Combine(local.Settings.State, "config.number");
+        _signatureFile = Path.Combine(local.Settings.State, "config.signed");
         var kept = Kept(local.Settings);
-        started = TopicConfiguration.Of(local, local, policy, kept).Configuration;
-        Present = TopicConfiguration.Of(local, started, policy, kept);
+        _started = TopicConfiguration.Of(local, local, policy, kept).Configuration;
+        Present = TopicConfiguration.Of(local, _started, policy, kept);
     }
 
     /// <summary>What holds now.</summary>
@@ -58,9 +58,9 @@ internal sealed class RemoteConfiguration
     /// <param name="cancellationToken">Ends it.</param>
     public async Task RunAsync(IBulletin bulletin, Func<TopicConfiguration, Task> changed, CancellationToken cancellationToken)
     {
-        await foreach (var notice in bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(local.Settings.Name), BulletinKind.Config), cancellationToken))
+        await foreach (var notice in bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(_local.Settings.Name), BulletinKind.Config), cancellationToken))
         {
-            using var held = await changing.EnterAsync(cancellationToken);
+            using var held = await _changing.EnterAsync(cancellationToken);
             await changed(Take(notice));
         }
     }
@@ -74,9 +74,9 @@ internal sealed class RemoteConfiguration
     {
         await foreach (var next in locals.ReadAllAsync(cancellationToken))
         {
-            using var held = await changing.EnterAsync(cancellationToken);
-            local = next;
-            Present = Present with { Configuration = TopicConfiguration.Of(local, started, policy, Present.Text).Configuration };
+            using var held = await _changing.EnterAsync(cancellationToken);
+            _local = next;
+            Present = Present with { Configuration = TopicConfiguration.Of(_local, _started, _policy, Present.Text).Configuration };
             await changed(Present);
         }
     }
@@ -93,7 +93,7 @@ internal sealed class RemoteConfiguration
         }
         else
         {
-            var next = TopicConfiguration.Of(local, started, policy, notice.Json, Present.Text);
+            var next = TopicConfiguration.Of(_local, _started, _policy, notice.Json, Present.Text);
             string[] removed = [.. Present.Configuration.Items.Except(next.Configuration.Items).Take(MostRemoved)];
             Present = next with { Report = next.Report with { Removed = removed.Length > 0 ? removed : null } };
             KeepOnDisk(notice.Signature);
@@ -110,7 +110,7 @@ internal sealed class RemoteConfiguration
             return $"it has {notice.Json.Length} bytes, and an agent reads at most {BulletinTopic.MaximumConfigBytes}";
         }
 
-        var senders = rules.Present;
+        var senders = _rules.Present;
         if (!senders.RequireSigned)
         {
             return null;
@@ -124,24 +124,24 @@ internal sealed class RemoteConfiguration
             : null;
     }
 
-    private long KeptNumber() => File.Exists(numberFile) && long.TryParse(File.ReadAllText(numberFile), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private long KeptNumber() => File.Exists(_numberFile) && long.TryParse(File.ReadAllText(_numberFile), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     private AcceptedSignature? KeptSignature() =>
-        File.Exists(signatureFile) && File.ReadAllText(signatureFile).Split(' ', 2) is [var hash, var signer] ? new(signer, hash) : null;
+        File.Exists(_signatureFile) && File.ReadAllText(_signatureFile).Split(' ', 2) is [var hash, var signer] ? new(signer, hash) : null;
 
     private void KeepSignature(NoticeSignature? signature)
     {
-        if (signature is { Signer: { } signer } && rules.Present.MayOperate(signer) && signature.Hash != KeptSignature()?.Hash)
+        if (signature is { Signer: { } signer } && _rules.Present.MayOperate(signer) && signature.Hash != KeptSignature()?.Hash)
         {
-            DurableFile.Write(signatureFile, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes($"{signature.Hash} {signer}")));
+            DurableFile.Write(_signatureFile, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes($"{signature.Hash} {signer}")));
         }
     }
 
     private void KeepNumber(NoticeSignature? signature)
     {
-        if (signature is { Signer: { } signer, Number: var number } && rules.Present.MayOperate(signer) && number > KeptNumber())
+        if (signature is { Signer: { } signer, Number: var number } && _rules.Present.MayOperate(signer) && number > KeptNumber())
         {
-            DurableFile.Write(numberFile, new ReadOnlySequence<byte>(Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture))));
+            DurableFile.Write(_numberFile, new ReadOnlySequence<byte>(Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture))));
         }
     }
 
@@ -166,11 +166,11 @@ internal sealed class RemoteConfiguration
     {
         if (json.IsEmpty)
         {
-            DurableFile.TryDelete(file);
+            DurableFile.TryDelete(_file);
         }
         else
         {
-            DurableFile.Write(file, new ReadOnlySequence<byte>(json));
+            DurableFile.Write(_file, new ReadOnlySequence<byte>(json));
         }
     }
 }

@@ -10,7 +10,7 @@ namespace FlameEdge.Agent.Serving;
 /// <remarks>Without this, the state of its last run would stay at the broker. Like the will, it has the run 0.</remarks>
 internal sealed class StartAlert(MqttSession session, TimeProvider time)
 {
-    private static readonly TimeSpan PostLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_postLimit = TimeSpan.FromSeconds(5);
     private bool _isPosted;
     private ConnectionLoss? _postedAfter;
 
@@ -28,7 +28,7 @@ internal sealed class StartAlert(MqttSession session, TimeProvider time)
         try
         {
             _isPosted = await Deadline.TryAsync(
-                PostLimit, time, token => session.Bulletin.PostAsync(topic, NoticeSize.Fit(state), token), cancellationToken);
+                s_postLimit, time, token => session.Bulletin.PostAsync(topic, NoticeSize.Fit(state), token), cancellationToken);
         }
         catch (Diagnostics.ChannelException)
         {

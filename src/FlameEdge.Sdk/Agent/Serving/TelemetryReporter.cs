@@ -7,23 +7,23 @@ internal sealed class TelemetryReporter(TimeProvider time)
 {
     private const int ChangedShare = 10;
     private const int ManyMessages = 100;
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
-    private readonly Lock gate = new();
-    private readonly long started = time.GetTimestamp();
-    private IReadOnlyDictionary<string, TelemetryFigures> latest = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal);
-    private IReadOnlyDictionary<string, TelemetryFigures> announced = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal);
-    private long? announcedAt;
-    private long? sentAt;
-    private bool hasBegun;
+    private static readonly TimeSpan s_interval = TimeSpan.FromMinutes(1);
+    private readonly Lock _gate = new();
+    private readonly long _started = time.GetTimestamp();
+    private IReadOnlyDictionary<string, TelemetryFigures> _latest = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal);
+    private IReadOnlyDictionary<string, TelemetryFigures> _announced = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal);
+    private long? _announcedAt;
+    private long? _sentAt;
+    private bool _hasBegun;
 
     /// <summary>The figures in the agent's birth.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures> Announced
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return announced;
+                return _announced;
             }
         }
     }
@@ -31,36 +31,36 @@ internal sealed class TelemetryReporter(TimeProvider time)
     /// <summary>Puts figures into the birth that is posted for another reason.</summary>
     public void Announce(IReadOnlyDictionary<string, TelemetryFigures> figures)
     {
-        lock (gate)
+        lock (_gate)
         {
-            latest = announced = figures;
+            _latest = _announced = figures;
         }
     }
 
     /// <summary>Takes the figures as they are now; true where the birth is to be posted for them: a tenth has changed, or something new is dropped.</summary>
     public bool Update(IReadOnlyDictionary<string, TelemetryFigures> figures)
     {
-        lock (gate)
+        lock (_gate)
         {
             // The first messages are reported at the next update: half a burst would be shown for a minute.
-            hasBegun = latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null)
-                || announced.Values.Any(static dataset => dataset.Blind is not null);
-            latest = figures;
+            _hasBegun = _latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null)
+                || _announced.Values.Any(static dataset => dataset.Blind is not null);
+            _latest = figures;
 
             // A monitor that goes blind is reported at once. Its recovery waits, so a device that comes and goes causes few messages.
-            var isUrgent = figures.Any(one => one.Value.Blind is not null && announced.GetValueOrDefault(one.Key)?.Blind is null);
+            var isUrgent = figures.Any(one => one.Value.Blind is not null && _announced.GetValueOrDefault(one.Key)?.Blind is null);
 
             // A job may wait for a dataset's first labels.
-            isUrgent |= figures.Any(one => one.Value.Windows is null && announced.GetValueOrDefault(one.Key)?.Windows is not null);
-            var isEarly = announcedAt is { } last && time.GetElapsedTime(last) < Interval;
-            var hasNews = figures.Any(dataset => IsWorthReporting(announced.GetValueOrDefault(dataset.Key), dataset.Value));
-            if (!isUrgent && (!hasBegun || isEarly || !hasNews))
+            isUrgent |= figures.Any(one => one.Value.Windows is null && _announced.GetValueOrDefault(one.Key)?.Windows is not null);
+            var isEarly = _announcedAt is { } last && time.GetElapsedTime(last) < s_interval;
+            var hasNews = figures.Any(dataset => IsWorthReporting(_announced.GetValueOrDefault(dataset.Key), dataset.Value));
+            if (!isUrgent && (!_hasBegun || isEarly || !hasNews))
             {
                 return false;
             }
 
-            announced = figures;
-announcedAt = time.GetTimestamp();
+            _announced = figures;
+_announcedAt = time.GetTimestamp();
             return true;
         }
     }
@@ -68,15 +68,15 @@ announcedAt = time.GetTimestamp();
     /// <summary>The figures for the agent's metrics; null where none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (latest.Count == 0 || (sentAt is { } last ? time.GetElapsedTime(last) < Interval : !hasBegun && time.GetElapsedTime(started) < Interval))
+            if (_latest.Count == 0 || (_sentAt is { } last ? time.GetElapsedTime(last) < s_interval : !_hasBegun && time.GetElapsedTime(_started) < s_interval))
             {
                 return null;
             }
 
-            sentAt = time.GetTimestamp();
-            return latest;
+            _sentAt = time.GetTimestamp();
+            return _latest;
         }
     }
 

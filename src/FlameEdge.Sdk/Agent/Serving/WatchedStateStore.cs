@@ -10,7 +10,7 @@ namespace FlameEdge.Agent.Serving;
 internal sealed class WatchedStateStore(IStateStore inner, TimeProvider time) : IStateStore
 {
     // On a full disk small changes succeed between failures. Monitors write at least once a minute.
-    private static readonly TimeSpan Remembered = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_remembered = TimeSpan.FromMinutes(2);
     private const int LongestFault = 300;
     private readonly Lock _gate = new();
     private string? _fault;
@@ -29,7 +29,7 @@ internal sealed class WatchedStateStore(IStateStore inner, TimeProvider time) : 
         }
     }
 
-    private bool IsOver => _hasWrittenSince && time.GetElapsedTime(_failedAt) >= Remembered;
+    private bool IsOver => _hasWrittenSince && time.GetElapsedTime(_failedAt) >= s_remembered;
 
     /// <summary>Notes a failure. The first reason stays, because each new one would cause a message.</summary>
     public void Note(StateException error)

@@ -10,10 +10,10 @@ namespace FlameEdge.Agent.Systemd;
 /// <param name="time">The clock.</param>
 internal sealed class ProgressWatch(IServiceSigns notifier, Func<TimeSpan> sinceTurn, Func<TimeSpan?> silence, Func<string> status, TimeProvider time)
 {
-    private static readonly TimeSpan Unwatched = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_unwatched = TimeSpan.FromSeconds(10);
 
     // The heartbeat speaks every 10 s at most, and each of its words is waited for 5 s.
-    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(60);
 
     /// <summary>Looks and tells until cancelled, twice in every bound of the manager.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -31,7 +31,7 @@ internal sealed class ProgressWatch(IServiceSigns notifier, Func<TimeSpan> since
                 notifier.Alive();
             }
 
-            await Task.Delay(notifier.Watchdog is { } bound ? bound / 3 : Unwatched, time, cancellationToken);
+            await Task.Delay(notifier.Watchdog is { } bound ? bound / 3 : s_unwatched, time, cancellationToken);
         }
     }
 
@@ -40,8 +40,8 @@ internal sealed class ProgressWatch(IServiceSigns notifier, Func<TimeSpan> since
     {
         get
         {
-            var bound = notifier.Watchdog ?? Unwatched;
-            return sinceTurn() < bound && (silence() is not { } quiet || quiet < (bound > LongestSilence ? bound : LongestSilence));
+            var bound = notifier.Watchdog ?? s_unwatched;
+            return sinceTurn() < bound && (silence() is not { } quiet || quiet < (bound > s_longestSilence ? bound : s_longestSilence));
         }
     }
 }

@@ -10,8 +10,8 @@ namespace FlameEdge.Agent.Systemd;
 /// <seealso href="https://www.freedesktop.org/software/systemd/man/latest/sd_notify.html">sd_notify(3)</seealso>
 internal sealed class SystemdNotifier : IServiceSigns, IDisposable
 {
-    private readonly Socket? socket;
-    private readonly EndPoint? manager;
+    private readonly Socket? _socket;
+    private readonly EndPoint? _manager;
 
     /// <param name="address">A path, or <c>@name</c> for an abstract socket; null or empty for no manager.</param>
     /// <param name="watchdogMicroseconds">The manager's bound for a sign of life (<c>WATCHDOG_USEC</c>); null for none.</param>
@@ -22,8 +22,8 @@ internal sealed class SystemdNotifier : IServiceSigns, IDisposable
             return;
         }
 
-        manager = new UnixDomainSocketEndPoint(address[0] == '@' ? "\0" + address[1..] : address);
-        socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+        _manager = new UnixDomainSocketEndPoint(address[0] == '@' ? "\0" + address[1..] : address);
+        _socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
         Watchdog = long.TryParse(watchdogMicroseconds, NumberStyles.None, CultureInfo.InvariantCulture, out var bound) && bound > 0 ? TimeSpan.FromMicroseconds(bound) : null;
     }
 
@@ -52,18 +52,18 @@ internal sealed class SystemdNotifier : IServiceSigns, IDisposable
     public void Status(string line) => Send($"STATUS={line.ReplaceLineEndings(" ")}");
 
     /// <inheritdoc/>
-    public void Dispose() => socket?.Dispose();
+    public void Dispose() => _socket?.Dispose();
 
     private void Send(string state)
     {
-        if (socket is null || manager is null)
+        if (_socket is null || _manager is null)
         {
             return;
         }
 
         try
         {
-            socket.SendTo(Encoding.UTF8.GetBytes(state), manager);
+            _socket.SendTo(Encoding.UTF8.GetBytes(state), _manager);
         }
         catch (SocketException)
         {

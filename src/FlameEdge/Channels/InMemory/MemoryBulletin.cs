@@ -12,19 +12,19 @@ namespace FlameEdge.Channels.InMemory;
 /// <param name="isRecording">Keeps every notice in <see cref="Posted"/>; for tests, it grows.</param>
 public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRecording = false) : IBulletin
 {
-    private readonly Lock gate = new();
-    private readonly Dictionary<BulletinTopic, Bulletin> retained = [];
-    private readonly List<(BulletinTopic Topic, Channel<Bulletin> Notices)> watchers = [];
-    private readonly List<Bulletin> posted = [];
+    private readonly Lock _gate = new();
+    private readonly Dictionary<BulletinTopic, Bulletin> _retained = [];
+    private readonly List<(BulletinTopic Topic, Channel<Bulletin> Notices)> _watchers = [];
+    private readonly List<Bulletin> _posted = [];
 
     /// <summary>Everything posted so far, in order; empty unless recording.</summary>
     public IReadOnlyList<Bulletin> Posted
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. posted];
+                return [.. _posted];
             }
         }
     }
@@ -34,11 +34,11 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     {
         topic.RequirePostable(json);
         var notice = new Bulletin(topic, json.ToArray());
-        lock (gate)
+        lock (_gate)
         {
             if (topic.IsRetained)
             {
-                retained[topic] = notice;
+                _retained[topic] = notice;
             }
 
             Tell(notice);
@@ -51,18 +51,18 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     public void Alive(AgentId agent, AliveNote note)
     {
         var topic = BulletinTopic.OfFleet(agent, BulletinKind.Alive);
-        lock (gate)
+        lock (_gate)
         {
-            Tell(retained[topic] = new Bulletin(topic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.AliveNote)));
+            Tell(_retained[topic] = new Bulletin(topic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.AliveNote)));
         }
     }
 
     /// <inheritdoc/>
     public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (retained.Remove(topic))
+            if (_retained.Remove(topic))
             {
                 Tell(new Bulletin(topic, default));
             }
@@ -75,14 +75,14 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var notices = Queues.DropOldest<Bulletin>(topic.MostWaiting, "notices");
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var notice in retained.Values.Where(notice => topic.Covers(notice.Topic)))
+            foreach (var notice in _retained.Values.Where(notice => topic.Covers(notice.Topic)))
             {
                 notices.Writer.TryWrite(notice);
             }
 
-            watchers.Add((topic, notices));
+            _watchers.Add((topic, notices));
         }
 
         try
@@ -94,9 +94,9 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
         }
         finally
         {
-            lock (gate)
+            lock (_gate)
             {
-                watchers.RemoveAll(watcher => watcher.Notices == notices);
+                _watchers.RemoveAll(watcher => watcher.Notices == notices);
             }
         }
     }
@@ -109,10 +109,10 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     {
         if (isRecording)
         {
-            posted.Add(notice);
+            _posted.Add(notice);
         }
 
-        foreach (var (topic, notices) in watchers)
+        foreach (var (topic, notices) in _watchers)
         {
             if (topic.Covers(notice.Topic))
             {

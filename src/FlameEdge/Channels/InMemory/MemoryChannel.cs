@@ -7,27 +7,27 @@ namespace FlameEdge.Channels.InMemory;
 /// <summary>A worker's end of an in-memory channel. Messages are copied, as a network would, so a sender may reuse its buffers at once.</summary>
 internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
 {
-    private readonly MemoryHub hub;
-    private readonly PlacementDictionary placement;
-    private readonly Mailbox mailbox;
-    private readonly Lock gate = new();
-    private readonly SortedDictionary<WorkerId, Presence> peers = new(Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value)));
-    private readonly Dictionary<MessageKind, CancellationTokenSource> repairs = [];
-    private readonly List<Task> laggards = [];
-    private CancellationTokenSource joined = new();
-    private PeerCard card = new(0);
-    private bool isHere;
-    private bool isFenced;
-    private bool isDisposed;
-    private long sent;
-    private long received;
+    private readonly MemoryHub _hub;
+    private readonly PlacementDictionary _placement;
+    private readonly Mailbox _mailbox;
+    private readonly Lock _gate = new();
+    private readonly SortedDictionary<WorkerId, Presence> _peers = new(Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value)));
+    private readonly Dictionary<MessageKind, CancellationTokenSource> _repairs = [];
+    private readonly List<Task> _laggards = [];
+    private CancellationTokenSource _joined = new();
+    private PeerCard _card = new(0);
+    private bool _isHere;
+    private bool _isFenced;
+    private bool _isDisposed;
+    private long _sent;
+    private long _received;
 
     public MemoryChannel(MemoryHub hub, ChannelEndpoint endpoint, int capacity)
     {
-        this.hub = hub;
-        mailbox = new Mailbox(capacity);
-        placement = new PlacementDictionary(endpoint.Placement);
-        Endpoint = endpoint with { Placement = placement };
+        _hub = hub;
+        _mailbox = new Mailbox(capacity);
+        _placement = new PlacementDictionary(endpoint.Placement);
+        Endpoint = endpoint with { Placement = _placement };
     }
 
     public ChannelEndpoint Endpoint { get; }
@@ -36,43 +36,43 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. peers.Values.Select(presence => presence.Peer)];
+                return [.. _peers.Values.Select(presence => presence.Peer)];
             }
         }
     }
 
-    public ChannelTraffic Traffic => new(Interlocked.Read(ref sent), Interlocked.Read(ref received));
+    public ChannelTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     public Task JoinAsync(PeerCard card, CancellationToken cancellationToken)
     {
-        lock (gate)
+        lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(isDisposed, this);
-            this.card = card;
-            isHere = true;
-            if (joined.IsCancellationRequested)
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            _card = card;
+            _isHere = true;
+            if (_joined.IsCancellationRequested)
             {
-                joined = new CancellationTokenSource();
+                _joined = new CancellationTokenSource();
             }
         }
 
-        hub.Join(this);
+        _hub.Join(this);
         return Task.CompletedTask;
     }
 
     public Task PlaceAsync(IReadOnlyDictionary<WorkerId, AgentId> placement, CancellationToken cancellationToken)
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var worker in this.placement.Replace(placement).Where(peers.Remove))
+            foreach (var worker in _placement.Replace(placement).Where(_peers.Remove))
             {
-                mailbox.Announce(new PeerLeft(worker));
+                _mailbox.Announce(new PeerLeft(worker));
             }
         }
 
-        hub.Introduce(this);
+        _hub.Introduce(this);
         return Task.CompletedTask;
     }
 
@@ -88,7 +88,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         await (message.Until ?? Task.CompletedTask).WaitAsync(cancellationToken);
         var presence = Find(to);
         await HandAsync(presence, new SharedCopy(message, holders: 1), cancellationToken);
-        Interlocked.Add(ref sent, SizeOf(message));
+        Interlocked.Add(ref _sent, SizeOf(message));
     }
 
     public async Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken)
@@ -101,13 +101,13 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
             return;
         }
 
-        Interlocked.Add(ref sent, SizeOf(message));
+        Interlocked.Add(ref _sent, SizeOf(message));
         var copy = new SharedCopy(message, present.Length);
         var pending = present.Select(presence => HandOrGiveUpAsync(presence, copy, repair)).ToList();
-        lock (gate)
+        lock (_gate)
         {
-            laggards.RemoveAll(task => task.IsCompleted);
-            laggards.AddRange(pending);
+            _laggards.RemoveAll(task => task.IsCompleted);
+            _laggards.AddRange(pending);
         }
 
         var holding = 0;
@@ -118,40 +118,40 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         }
     }
 
-    public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => mailbox.ReadAsync(cancellationToken);
+    public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => _mailbox.ReadAsync(cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
         Task[] unfinished;
-        lock (gate)
+        lock (_gate)
         {
-            if (isDisposed)
+            if (_isDisposed)
             {
                 return;
             }
 
-            isDisposed = true;
-            foreach (var repair in repairs.Values)
+            _isDisposed = true;
+            foreach (var repair in _repairs.Values)
             {
                 repair.Cancel();
             }
 
-            unfinished = [.. laggards];
+            unfinished = [.. _laggards];
         }
 
         Depart();
         await Task.WhenAll(unfinished);
-        mailbox.Dispose();
+        _mailbox.Dispose();
     }
 
     /// <summary>Another run of this worker has taken over: nothing more is sent or received here, and nobody is told that it left.</summary>
     internal void Fence()
     {
-        lock (gate)
+        lock (_gate)
         {
-            isFenced = true;
-            isHere = false;
-            peers.Clear();
+            _isFenced = true;
+            _isHere = false;
+            _peers.Clear();
             EndPresence();
         }
     }
@@ -159,89 +159,89 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     /// <summary>Learns that a worker is there, if the plan lets the two meet.</summary>
     internal void Meet(MemoryChannel other)
     {
-        lock (gate)
+        lock (_gate)
         {
             if (!Endpoint.Placement.TryGetValue(other.Endpoint.Self, out var agent) || agent != other.Endpoint.Agent)
             {
                 return;
             }
 
-            var peer = new Peer(other.Endpoint.Self, other.Endpoint.Incarnation, other.card);
-            if (peers.TryGetValue(peer.Worker, out var known) && known.Peer == peer && known.Channel == other)
+            var peer = new Peer(other.Endpoint.Self, other.Endpoint.Incarnation, other._card);
+            if (_peers.TryGetValue(peer.Worker, out var known) && known.Peer == peer && known.Channel == other)
             {
                 return;
             }
 
-            peers[peer.Worker] = new Presence(peer, other, other.joined.Token);
-            mailbox.Announce(new PeerJoined(peer));
+            _peers[peer.Worker] = new Presence(peer, other, other._joined.Token);
+            _mailbox.Announce(new PeerJoined(peer));
         }
     }
 
     /// <summary>Learns that a worker has left.</summary>
     internal void Part(MemoryChannel other)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (peers.TryGetValue(other.Endpoint.Self, out var known) && known.Channel == other)
+            if (_peers.TryGetValue(other.Endpoint.Self, out var known) && known.Channel == other)
             {
-                peers.Remove(other.Endpoint.Self);
-                mailbox.Announce(new PeerLeft(other.Endpoint.Self));
+                _peers.Remove(other.Endpoint.Self);
+                _mailbox.Announce(new PeerLeft(other.Endpoint.Self));
             }
         }
     }
 
     // This runs under locks, so waiting senders continue on other threads.
     // The task is not awaited: its callbacks only cancel waits, which cannot fail.
-    private void EndPresence() => _ = joined.CancelAsync();
+    private void EndPresence() => _ = _joined.CancelAsync();
 
     private static long SizeOf(Message message) => message.Head.Length + message.Body.Length;
 
     private void Depart()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (!isHere)
+            if (!_isHere)
             {
                 return;
             }
 
-            isHere = false;
-            peers.Clear();
+            _isHere = false;
+            _peers.Clear();
             EndPresence();
         }
 
-        hub.Leave(this);
+        _hub.Leave(this);
     }
 
     private Presence Find(WorkerId to)
     {
-        lock (gate)
+        lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(isDisposed, this);
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
             RequireUnfenced();
-            return peers.TryGetValue(to, out var presence) ? presence : throw Gone(to);
+            return _peers.TryGetValue(to, out var presence) ? presence : throw Gone(to);
         }
     }
 
     private (Presence[] Present, CancellationToken Repair) BeginBroadcast(MessageKind kind)
     {
-        lock (gate)
+        lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(isDisposed, this);
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
             RequireUnfenced();
-            if (repairs.Remove(kind, out var former))
+            if (_repairs.Remove(kind, out var former))
             {
                 former.Cancel();
             }
 
-            var repair = repairs[kind] = new CancellationTokenSource();
-            return ([.. peers.Values], repair.Token);
+            var repair = _repairs[kind] = new CancellationTokenSource();
+            return ([.. _peers.Values], repair.Token);
         }
     }
 
     private void RequireUnfenced()
     {
-        if (isFenced)
+        if (_isFenced)
         {
             throw new ChannelException($"a newer run of worker {Endpoint.Self} has joined {Endpoint.Channel}; stop this one") { Fault = ChannelFault.Fenced };
         }
@@ -252,7 +252,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         using var present = CancellationTokenSource.CreateLinkedTokenSource(presence.Present, cancellationToken);
         try
         {
-            await presence.Channel.mailbox.ReserveAsync(present.Token);
+            await presence.Channel._mailbox.ReserveAsync(present.Token);
         }
         catch (OperationCanceledException)
         {
@@ -279,8 +279,8 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
 
     private void Accept(MessageArrived message)
     {
-        Interlocked.Add(ref received, SizeOf(message.Message));
-        mailbox.Deliver(message);
+        Interlocked.Add(ref _received, SizeOf(message.Message));
+        _mailbox.Deliver(message);
     }
 
     private ChannelException Gone(WorkerId worker) =>
@@ -291,25 +291,25 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     /// <summary>One copy of a message for all who get it; the last to dispose gives the buffer back.</summary>
     private sealed class SharedCopy
     {
-        private readonly byte[] buffer;
-        private int holders;
+        private readonly byte[] _buffer;
+        private int _holders;
 
         public SharedCopy(Message message, int holders)
         {
-            this.holders = holders;
+            _holders = holders;
             var length = checked((int)message.Body.Length);
-            buffer = ArrayPool<byte>.Shared.Rent(length);
-            message.Body.CopyTo(buffer);
-            Message = message with { Head = message.Head.ToArray(), Body = new ReadOnlySequence<byte>(buffer, 0, length) };
+            _buffer = ArrayPool<byte>.Shared.Rent(length);
+            message.Body.CopyTo(_buffer);
+            Message = message with { Head = message.Head.ToArray(), Body = new ReadOnlySequence<byte>(_buffer, 0, length) };
         }
 
         public Message Message { get; }
 
         public void Release()
         {
-            if (Interlocked.Decrement(ref holders) == 0)
+            if (Interlocked.Decrement(ref _holders) == 0)
             {
-                ArrayPool<byte>.Shared.Return(buffer);
+                ArrayPool<byte>.Shared.Return(_buffer);
             }
         }
     }

@@ -5,8 +5,8 @@ namespace FlameEdge.Channels.InMemory;
 /// <param name="mailboxCapacity">Messages a role may leave unread before its senders wait.</param>
 public sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 4096) : IChannelBackend
 {
-    private readonly Lock gate = new();
-    private readonly List<MemoryChannel> opened = [];
+    private readonly Lock _gate = new();
+    private readonly List<MemoryChannel> _opened = [];
 
     /// <inheritdoc/>
     public string Name => "memory";
@@ -15,9 +15,9 @@ public sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 40
     public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken)
     {
         var channel = new MemoryChannel(hub, endpoint, mailboxCapacity);
-        lock (gate)
+        lock (_gate)
         {
-            opened.Add(channel);
+            _opened.Add(channel);
         }
 
         return ValueTask.FromResult<IChannel>(channel);
@@ -27,10 +27,10 @@ public sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 40
     public async ValueTask DisposeAsync()
     {
         MemoryChannel[] channels;
-        lock (gate)
+        lock (_gate)
         {
-            channels = [.. opened];
-            opened.Clear();
+            channels = [.. _opened];
+            _opened.Clear();
         }
 
         foreach (var channel in channels)

@@ -6,13 +6,13 @@ namespace FlameEdge.Channels.InMemory;
 /// <summary>Where the in-memory channels of a process meet. Thread-safe.</summary>
 public sealed class MemoryHub
 {
-    private readonly Lock gate = new();
-    private readonly Dictionary<(JobId Job, ChannelName Channel, GroupName Group), MemoryGroup> groups = [];
+    private readonly Lock _gate = new();
+    private readonly Dictionary<(JobId Job, ChannelName Channel, GroupName Group), MemoryGroup> _groups = [];
 
     /// <summary>Puts a worker into its group, in place of an older run of it, and introduces everybody.</summary>
     internal void Join(MemoryChannel newcomer)
     {
-        lock (gate)
+        lock (_gate)
         {
             var members = MembersOf(newcomer.Endpoint);
             if (members.Find(newcomer.Endpoint.Self) is { } former && former != newcomer)
@@ -40,7 +40,7 @@ public sealed class MemoryHub
     /// <summary>Shows a member of its group, whose placement has changed, who is there.</summary>
     internal void Introduce(MemoryChannel member)
     {
-        lock (gate)
+        lock (_gate)
         {
             var members = MembersOf(member.Endpoint);
             if (members.Find(member.Endpoint.Self) != member)
@@ -58,7 +58,7 @@ public sealed class MemoryHub
     /// <summary>Takes a worker out of its group, unless a newer run of it stands there.</summary>
     internal void Leave(MemoryChannel leaver)
     {
-        lock (gate)
+        lock (_gate)
         {
             var members = MembersOf(leaver.Endpoint);
             if (members.Find(leaver.Endpoint.Self) != leaver)
@@ -77,9 +77,9 @@ public sealed class MemoryHub
     private MemoryGroup MembersOf(ChannelEndpoint endpoint)
     {
         var key = (endpoint.Job, endpoint.Channel, endpoint.Group);
-        if (!groups.TryGetValue(key, out var members))
+        if (!_groups.TryGetValue(key, out var members))
         {
-            groups[key] = members = new();
+            _groups[key] = members = new();
         }
 
         return members;

@@ -9,17 +9,17 @@ namespace FlameEdge.Channels.Presence;
 public sealed class PresenceTable(
     ChannelEndpoint endpoint, PresenceOptions options, TimeProvider time, Action<Peer> arrived, Action<WorkerId> departed) : IDisposable
 {
-    private readonly Lock gate = new();
-    private readonly Dictionary<AgentId, AliveNote> alive = [];
-    private readonly Dictionary<WorkerId, Entry> workers = [];
-    private bool isClosed;
+    private readonly Lock _gate = new();
+    private readonly Dictionary<AgentId, AliveNote> _alive = [];
+    private readonly Dictionary<WorkerId, Entry> _workers = [];
+    private bool _isClosed;
 
     /// <summary>A worker's note, or null where it was cleared. Ignored where the plan does not put this worker on this agent.</summary>
     public void Here(AgentId agent, WorkerId worker, HereNote? note)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (isClosed || !endpoint.Placement.TryGetValue(worker, out var placed) || placed != agent)
+            if (_isClosed || !endpoint.Placement.TryGetValue(worker, out var placed) || placed != agent)
             {
                 return;
             }
@@ -42,15 +42,15 @@ public sealed class PresenceTable(
     /// <summary>An agent's note.</summary>
     public void Alive(AgentId agent, AliveNote note)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (isClosed || (alive.TryGetValue(agent, out var known) && !note.IsNewsAfter(known)))
+            if (_isClosed || (_alive.TryGetValue(agent, out var known) && !note.IsNewsAfter(known)))
             {
                 return;
             }
 
-            alive[agent] = note;
-            foreach (var (worker, entry) in workers)
+            _alive[agent] = note;
+            foreach (var (worker, entry) in _workers)
             {
                 if (entry.Agent == agent)
                 {
@@ -64,9 +64,9 @@ public sealed class PresenceTable(
     /// <summary>This process has a new connection: who is not seen again in time has left meanwhile.</summary>
     public void Reconnected()
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var (worker, entry) in workers)
+            foreach (var (worker, entry) in _workers)
             {
                 if (entry.Present is not null)
                 {
@@ -80,11 +80,11 @@ public sealed class PresenceTable(
     /// <summary>These workers are no longer where they were, or not in the plan any more: whoever of them is present has left.</summary>
     public void Moved(IEnumerable<WorkerId> gone)
     {
-        lock (gate)
+        lock (_gate)
         {
             foreach (var worker in gone)
             {
-                if (!workers.Remove(worker, out var entry))
+                if (!_workers.Remove(worker, out var entry))
                 {
                     continue;
                 }
@@ -101,59 +101,59 @@ public sealed class PresenceTable(
     /// <summary>What a worker that is present has posted; null for one that is not.</summary>
     public HereNote? NoteOf(WorkerId worker)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return workers.TryGetValue(worker, out var entry) && entry.Present is not null ? entry.Note : null;
+            return _workers.TryGetValue(worker, out var entry) && entry.Present is not null ? entry.Note : null;
         }
     }
 
     /// <summary>What the workers of an agent that are present have posted.</summary>
     public IReadOnlyList<HereNote> NotesOf(AgentId agent)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return [.. workers.Values.Where(entry => entry.Agent == agent && entry.Present is not null).Select(entry => entry.Note).OfType<HereNote>()];
+            return [.. _workers.Values.Where(entry => entry.Agent == agent && entry.Present is not null).Select(entry => entry.Note).OfType<HereNote>()];
         }
     }
 
     /// <summary>Forgets everybody; this worker leaves. Departures are not told.</summary>
     public void Clear()
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var entry in workers.Values)
+            foreach (var entry in _workers.Values)
             {
                 entry.EndDoubt();
             }
 
-            workers.Clear();
-            alive.Clear();
+            _workers.Clear();
+            _alive.Clear();
         }
     }
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        lock (gate)
+        lock (_gate)
         {
             Clear();
-            isClosed = true;
+            _isClosed = true;
         }
     }
 
     private Entry EntryOf(WorkerId worker, AgentId agent)
     {
-        if (!workers.TryGetValue(worker, out var entry))
+        if (!_workers.TryGetValue(worker, out var entry))
         {
-            workers[worker] = entry = new Entry(agent);
-            entry.IsAliveConfirmed = alive.ContainsKey(agent);
+            _workers[worker] = entry = new Entry(agent);
+            entry.IsAliveConfirmed = _alive.ContainsKey(agent);
         }
 
         return entry;
     }
 
     private bool IsUp(Entry entry) =>
-        entry.Note is not null && alive.TryGetValue(entry.Agent, out var agent) && agent.State == AliveNote.Online && agent.Session == entry.Note.Session;
+        entry.Note is not null && _alive.TryGetValue(entry.Agent, out var agent) && agent.State == AliveNote.Online && agent.Session == entry.Note.Session;
 
     private void Review(WorkerId worker, Entry entry)
     {
@@ -193,7 +193,7 @@ public sealed class PresenceTable(
 
     private void EndOfGrace(WorkerId worker, Entry entry, int doubt)
     {
-        lock (gate)
+        lock (_gate)
         {
             if (entry.DoubtCount != doubt)
             {

@@ -18,14 +18,14 @@ internal sealed class AssemblyJournal : IDisposable
     private const int HeadBytes = 48;
     private const int RecordBytes = 8;
 
-    private readonly SafeFileHandle file;
-    private readonly PacketHeader offer;
-    private long end = HeadBytes;
+    private readonly SafeFileHandle _file;
+    private readonly PacketHeader _offer;
+    private long _end = HeadBytes;
 
     private AssemblyJournal(SafeFileHandle file, PacketHeader offer)
     {
-        this.file = file;
-        this.offer = offer;
+        _file = file;
+        _offer = offer;
     }
 
     /// <summary>Opens or begins the journal of an offer. What is torn, or about another content, is thrown away, and <paramref name="here"/> stays empty.</summary>
@@ -48,31 +48,31 @@ internal sealed class AssemblyJournal : IDisposable
         Span<byte> record = stackalloc byte[RecordBytes];
         BinaryPrimitives.WriteInt32LittleEndian(record, index);
         BinaryPrimitives.WriteUInt32LittleEndian(record[4..], MarkOf(index));
-        RandomAccess.Write(file, record, end);
-        end += RecordBytes;
+        RandomAccess.Write(_file, record, _end);
+        _end += RecordBytes;
     }
 
     /// <summary>Forgets all chunks.</summary>
     public void StartOver()
     {
-        RandomAccess.SetLength(file, 0);
-        RandomAccess.Write(file, Head(), 0);
-        end = HeadBytes;
+        RandomAccess.SetLength(_file, 0);
+        RandomAccess.Write(_file, Head(), 0);
+        _end = HeadBytes;
     }
 
-    public void Dispose() => file.Dispose();
+    public void Dispose() => _file.Dispose();
 
     private bool TryRead(ChunkMap here)
     {
         // Every chunk is noted once: a longer file is none of ours, and is not read.
-        var length = RandomAccess.GetLength(file);
-        if (length < HeadBytes || length > HeadBytes + (long)RecordBytes * offer.ChunkCount || (length - HeadBytes) % RecordBytes != 0)
+        var length = RandomAccess.GetLength(_file);
+        if (length < HeadBytes || length > HeadBytes + (long)RecordBytes * _offer.ChunkCount || (length - HeadBytes) % RecordBytes != 0)
         {
             return false;
         }
 
         var bytes = new byte[length];
-        if (RandomAccess.Read(file, bytes, 0) != length || !bytes.AsSpan(0, HeadBytes).SequenceEqual(Head()))
+        if (RandomAccess.Read(_file, bytes, 0) != length || !bytes.AsSpan(0, HeadBytes).SequenceEqual(Head()))
         {
             return false;
         }
@@ -80,13 +80,13 @@ internal sealed class AssemblyJournal : IDisposable
         for (var at = HeadBytes; at < length; at += RecordBytes)
         {
             var index = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at));
-            if ((uint)index >= (uint)offer.ChunkCount || BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(at + 4)) != MarkOf(index) || !here.Add(index))
+            if ((uint)index >= (uint)_offer.ChunkCount || BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(at + 4)) != MarkOf(index) || !here.Add(index))
             {
                 return false;
             }
         }
 
-        end = length;
+        _end = length;
         return true;
     }
 
@@ -95,10 +95,10 @@ internal sealed class AssemblyJournal : IDisposable
         var head = new byte[HeadBytes];
         BinaryPrimitives.WriteUInt32LittleEndian(head, Magic);
         BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(4), 1);
-        BinaryPrimitives.WriteInt64LittleEndian(head.AsSpan(8), offer.BodyBytes);
-        BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(16), offer.ChunkBytes);
-        BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(20), offer.ChunkCount);
-        BinaryPrimitives.WriteUInt128LittleEndian(head.AsSpan(24), offer.ContentHash);
+        BinaryPrimitives.WriteInt64LittleEndian(head.AsSpan(8), _offer.BodyBytes);
+        BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(16), _offer.ChunkBytes);
+        BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(20), _offer.ChunkCount);
+        BinaryPrimitives.WriteUInt128LittleEndian(head.AsSpan(24), _offer.ContentHash);
         BinaryPrimitives.WriteUInt64LittleEndian(head.AsSpan(40), XxHash3.HashToUInt64(head.AsSpan(0, 40)));
         return head;
     }
@@ -106,7 +106,7 @@ internal sealed class AssemblyJournal : IDisposable
     private uint MarkOf(int index)
     {
         Span<byte> bytes = stackalloc byte[20];
-        BinaryPrimitives.WriteUInt128LittleEndian(bytes, offer.ContentHash);
+        BinaryPrimitives.WriteUInt128LittleEndian(bytes, _offer.ContentHash);
         BinaryPrimitives.WriteInt32LittleEndian(bytes[16..], index);
         return (uint)XxHash3.HashToUInt64(bytes);
     }

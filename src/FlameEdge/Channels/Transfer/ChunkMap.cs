@@ -5,7 +5,7 @@ namespace FlameEdge.Channels.Transfer;
 /// <summary>A set of chunk indices out of a fixed number.</summary>
 internal sealed class ChunkMap(int size)
 {
-    private readonly ulong[] words = new ulong[(size + 63) / 64];
+    private readonly ulong[] _words = new ulong[(size + 63) / 64];
 
     /// <summary>How many chunks there are.</summary>
     public int Size { get; } = size;
@@ -14,7 +14,7 @@ internal sealed class ChunkMap(int size)
     public int Count { get; private set; }
 
     /// <summary>Whether <paramref name="index"/> is in the set.</summary>
-    public bool Has(int index) => (words[index >> 6] & (1UL << index)) != 0;
+    public bool Has(int index) => (_words[index >> 6] & (1UL << index)) != 0;
 
     /// <summary>Puts <paramref name="index"/> in; false if it was there.</summary>
     public bool Add(int index)
@@ -24,7 +24,7 @@ internal sealed class ChunkMap(int size)
             return false;
         }
 
-        words[index >> 6] |= 1UL << index;
+        _words[index >> 6] |= 1UL << index;
         Count++;
         return true;
     }
@@ -37,7 +37,7 @@ internal sealed class ChunkMap(int size)
             return false;
         }
 
-        words[index >> 6] &= ~(1UL << index);
+        _words[index >> 6] &= ~(1UL << index);
         Count--;
         return true;
     }
@@ -45,16 +45,16 @@ internal sealed class ChunkMap(int size)
     /// <summary>Takes everything out.</summary>
     public void Clear()
     {
-        Array.Clear(words);
+        Array.Clear(_words);
         Count = 0;
     }
 
     /// <summary>The lowest index in the set from <paramref name="start"/> on; -1 where there is none.</summary>
     public int NextFrom(int start)
     {
-        for (var word = start >> 6; word < words.Length; word++)
+        for (var word = start >> 6; word < _words.Length; word++)
         {
-            var bits = word == start >> 6 ? words[word] & (ulong.MaxValue << start) : words[word];
+            var bits = word == start >> 6 ? _words[word] & (ulong.MaxValue << start) : _words[word];
             if (bits != 0)
             {
                 return (word << 6) + BitOperations.TrailingZeroCount(bits);

@@ -8,50 +8,50 @@ internal sealed class DeliveredLog
     /// <summary>The most entries kept.</summary>
     public const int Capacity = 64 * 1024;
 
-    private readonly SortedSet<ulong> delivered = [];
-    private long incarnation = -1;
-    private ulong floor;
+    private readonly SortedSet<ulong> _delivered = [];
+    private long _incarnation = -1;
+    private ulong _floor;
 
     /// <summary>Starts afresh for another run of the sender and forgets what it will not repeat.</summary>
     public void Follow(long senderIncarnation, ulong senderFloor)
     {
-        if (incarnation != senderIncarnation)
+        if (_incarnation != senderIncarnation)
         {
-            incarnation = senderIncarnation;
-            floor = 0;
-            delivered.Clear();
+            _incarnation = senderIncarnation;
+            _floor = 0;
+            _delivered.Clear();
         }
 
         Raise(senderFloor);
     }
 
     /// <summary>Whether this message is settled: delivered, or given up by its sender long ago.</summary>
-    public bool IsSettled(ulong messageId) => messageId < floor;
+    public bool IsSettled(ulong messageId) => messageId < _floor;
 
     /// <summary>Whether this message was delivered.</summary>
-    public bool Has(ulong messageId) => delivered.Contains(messageId);
+    public bool Has(ulong messageId) => _delivered.Contains(messageId);
 
     /// <summary>Notes a delivery.</summary>
     public void Add(ulong messageId)
     {
-        delivered.Add(messageId);
-        if (delivered.Count > Capacity)
+        _delivered.Add(messageId);
+        if (_delivered.Count > Capacity)
         {
-            Raise(delivered.ElementAt(Capacity / 2));
+            Raise(_delivered.ElementAt(Capacity / 2));
         }
     }
 
     private void Raise(ulong to)
     {
-        if (to <= floor)
+        if (to <= _floor)
         {
             return;
         }
 
-        floor = to;
-        while (delivered.Count > 0 && delivered.Min < floor)
+        _floor = to;
+        while (_delivered.Count > 0 && _delivered.Min < _floor)
         {
-            delivered.Remove(delivered.Min);
+            _delivered.Remove(_delivered.Min);
         }
     }
 }

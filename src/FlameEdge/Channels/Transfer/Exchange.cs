@@ -11,30 +11,30 @@ namespace FlameEdge.Channels.Transfer;
 /// Thread-safe. Order is kept for sends that are awaited one after the other; nothing is promised between messages under way together.</remarks>
 public sealed partial class Exchange : IAsyncDisposable
 {
-    private static readonly TimeSpan TickPeriod = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_tickPeriod = TimeSpan.FromMilliseconds(50);
 
     // What a packet of QuickPacketBytes takes at most.
-    private static readonly TimeSpan QuickPacket = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan s_quickPacket = TimeSpan.FromSeconds(4);
 
-    private readonly Lock gate = new();
-    private readonly SortedDictionary<WorkerId, Peer> peers = new(Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value)));
-    private readonly IPacketPort port;
-    private readonly TransferOptions options;
-    private readonly TimeProvider time;
-    private readonly ILogger logger;
-    private readonly Func<ulong> nextMessageId;
-    private readonly Mailbox mailbox;
-    private readonly Outbox outbox;
-    private readonly Inbox inbox;
-    private readonly PacketPump pump;
-    private readonly ITimer timer;
-    private readonly HashSet<string> complainedAbout = [];
-    private ChannelDrops drops;
-    private uint answerCount;
-    private long sent;
-    private long received;
-    private bool isTicking;
-    private bool isDisposed;
+    private readonly Lock _gate = new();
+    private readonly SortedDictionary<WorkerId, Peer> _peers = new(Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value)));
+    private readonly IPacketPort _port;
+    private readonly TransferOptions _options;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly Func<ulong> _nextMessageId;
+    private readonly Mailbox _mailbox;
+    private readonly Outbox _outbox;
+    private readonly Inbox _inbox;
+    private readonly PacketPump _pump;
+    private readonly ITimer _timer;
+    private readonly HashSet<string> _complainedAbout = [];
+    private ChannelDrops _drops;
+    private uint _answerCount;
+    private long _sent;
+    private long _received;
+    private bool _isTicking;
+    private bool _isDisposed;
 
     /// <param name="endpoint">Who stands here.</param>
     /// <param name="port">What carries the packets.</param>
@@ -45,17 +45,17 @@ public sealed partial class Exchange : IAsyncDisposable
     public Exchange(ChannelEndpoint endpoint, IPacketPort port, TransferOptions options, Func<ulong> nextMessageId, TimeProvider time, ILogger logger)
     {
         Endpoint = endpoint;
-        this.port = port;
-        this.options = options;
-        this.nextMessageId = nextMessageId;
-        this.time = time;
-        this.logger = logger;
-        mailbox = new Mailbox(options.MailboxCapacity, OnTaken);
-        outbox = new Outbox(endpoint, options, time, Post, Wake);
-        inbox = new Inbox(endpoint, port, options, time, mailbox, worker => peers.TryGetValue(worker, out var peer) ? peer.Incarnation : null, Answer);
+        _port = port;
+        _options = options;
+        _nextMessageId = nextMessageId;
+        _time = time;
+        _logger = logger;
+        _mailbox = new Mailbox(options.MailboxCapacity, OnTaken);
+        _outbox = new Outbox(endpoint, options, time, Post, Wake);
+        _inbox = new Inbox(endpoint, port, options, time, _mailbox, worker => _peers.TryGetValue(worker, out var peer) ? peer.Incarnation : null, Answer);
         var onFailure = FailureLog.Of(logger, $"Sending a packet of {endpoint.Self} on {endpoint.Channel}");
-        pump = new PacketPump(port, gate, outbox.TakeChunk, options.BulkConcurrency, bytes => Interlocked.Add(ref sent, bytes), onFailure);
-        timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _pump = new PacketPump(port, _gate, _outbox.TakeChunk, options.BulkConcurrency, bytes => Interlocked.Add(ref _sent, bytes), onFailure);
+        _timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Who stands here.</summary>
@@ -72,24 +72,24 @@ public sealed partial class Exchange : IAsyncDisposable
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. peers.Values];
+                return [.. _peers.Values];
             }
         }
     }
 
     /// <summary>Bytes of packets sent and believed.</summary>
-    public ChannelTraffic Traffic => new(Interlocked.Read(ref sent), Interlocked.Read(ref received));
+    public ChannelTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     /// <summary>Packets that were not believed.</summary>
     public ChannelDrops Drops
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return drops;
+                return _drops;
             }
         }
     }
@@ -99,9 +99,9 @@ public sealed partial class Exchange : IAsyncDisposable
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return inbox.PeakBytes;
+                return _inbox.PeakBytes;
             }
         }
     }
@@ -113,10 +113,10 @@ public sealed partial class Exchange : IAsyncDisposable
         await ReadyAsync(message, cancellationToken);
         var hash = ContentHash.Of(message.Head.Span, message.Body);
         Outgoing outgoing;
-        lock (gate)
+        lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(isDisposed, this);
-            if (!peers.TryGetValue(to, out var peer))
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            if (!_peers.TryGetValue(to, out var peer))
             {
                 throw new ChannelException($"worker {to} is not on channel {Endpoint.Channel} of job {Endpoint.Job}; wait until it joins") { Fault = ChannelFault.PeerLeft };
             }
@@ -134,41 +134,41 @@ public sealed partial class Exchange : IAsyncDisposable
         await ReadyAsync(message, cancellationToken);
         var hash = ContentHash.Of(message.Head.Span, message.Body);
         Outgoing outgoing;
-        lock (gate)
+        lock (_gate)
         {
-            ObjectDisposedException.ThrowIf(isDisposed, this);
-            if (peers.Count == 0)
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            if (_peers.Count == 0)
             {
                 return;
             }
 
-            outgoing = Begin(message, hash, peers.Values, isBroadcast: true, quorum);
+            outgoing = Begin(message, hash, _peers.Values, isBroadcast: true, quorum);
         }
 
         await FinishAsync(outgoing, cancellationToken);
     }
 
     /// <inheritdoc cref="IChannel.ReceiveAsync"/>
-    public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => mailbox.ReadAsync(cancellationToken);
+    public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => _mailbox.ReadAsync(cancellationToken);
 
     /// <summary>A worker is there, is there again, or runs anew.</summary>
     public void Arrived(Peer peer)
     {
-        lock (gate)
+        lock (_gate)
         {
-            var known = peers.GetValueOrDefault(peer.Worker);
-            if (isDisposed || known == peer)
+            var known = _peers.GetValueOrDefault(peer.Worker);
+            if (_isDisposed || known == peer)
             {
                 return;
             }
 
-            peers[peer.Worker] = peer;
-            mailbox.Announce(new PeerJoined(peer));
+            _peers[peer.Worker] = peer;
+            _mailbox.Announce(new PeerJoined(peer));
             if (known?.Incarnation != peer.Incarnation)
             {
                 // Who only tells something else of itself has not been away: nothing on the way is lost.
-                inbox.Arrived(peer);
-                outbox.Arrived(peer);
+                _inbox.Arrived(peer);
+                _outbox.Arrived(peer);
             }
 
             KeepTicking();
@@ -178,12 +178,12 @@ public sealed partial class Exchange : IAsyncDisposable
     /// <summary>A worker has left.</summary>
     public void Departed(WorkerId worker)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (!isDisposed && peers.Remove(worker))
+            if (!_isDisposed && _peers.Remove(worker))
             {
-                mailbox.Announce(new PeerLeft(worker));
-                outbox.Departed(worker);
+                _mailbox.Announce(new PeerLeft(worker));
+                _outbox.Departed(worker);
             }
         }
     }
@@ -191,23 +191,23 @@ public sealed partial class Exchange : IAsyncDisposable
     /// <summary>This worker leaves: what it was sending fails, what it was assembling is dropped, nobody is present any more.</summary>
     public void Leave()
     {
-        lock (gate)
+        lock (_gate)
         {
-            peers.Clear();
-            outbox.Close($"worker {Endpoint.Self} has left");
-            inbox.Close();
+            _peers.Clear();
+            _outbox.Close($"worker {Endpoint.Self} has left");
+            _inbox.Close();
         }
     }
 
     /// <summary>The connection is new: everything that was on its way is asked for, and told, again.</summary>
     public void Reconnected()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (!isDisposed)
+            if (!_isDisposed)
             {
-                outbox.Reconnected();
-                inbox.Reconnected();
+                _outbox.Reconnected();
+                _inbox.Reconnected();
                 Wake();
             }
         }
@@ -236,11 +236,11 @@ public sealed partial class Exchange : IAsyncDisposable
         {
             var bytes = packet.IsSingleSegment ? packet.FirstSpan : packet.ToArray();
             var header = PacketHeader.Read(bytes, out var payload);
-            lock (gate)
+            lock (_gate)
             {
-                if (!isDisposed && IsTimely(from, header))
+                if (!_isDisposed && IsTimely(from, header))
                 {
-                    Interlocked.Add(ref received, packet.Length);
+                    Interlocked.Add(ref _received, packet.Length);
                     Dispatch(from, header, payload);
                     KeepTicking();
                 }
@@ -256,27 +256,27 @@ public sealed partial class Exchange : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (isDisposed)
+            if (_isDisposed)
             {
                 return;
             }
 
-            isDisposed = true;
-            peers.Clear();
-            outbox.Close($"worker {Endpoint.Self} has closed the channel");
-            inbox.Close();
+            _isDisposed = true;
+            _peers.Clear();
+            _outbox.Close($"worker {Endpoint.Self} has closed the channel");
+            _inbox.Close();
         }
 
-        await timer.DisposeAsync();
-        await pump.DisposeAsync();
-        mailbox.Dispose();
+        await _timer.DisposeAsync();
+        await _pump.DisposeAsync();
+        _mailbox.Dispose();
     }
 
     private Outgoing Begin(Message message, UInt128 hash, IEnumerable<Peer> targets, bool isBroadcast, int quorum, Outgoing? former = null)
     {
-        var chunkBytes = Math.Min(MostChunkBytes, Math.Max(port.QuickPacketBytes, message.Head.Length));
+        var chunkBytes = Math.Min(MostChunkBytes, Math.Max(_port.QuickPacketBytes, message.Head.Length));
         if (message.Head.Length > chunkBytes || PacketHeader.CountOf(message.Body.Length, chunkBytes) > PacketHeader.MaximumChunkCount)
         {
             throw new ChannelException($"a message with a head of {message.Head.Length} and a body of {message.Body.Length} bytes needs too many chunks of {chunkBytes} bytes; raise ChunkBytes or the broker's packet limit");
@@ -284,10 +284,10 @@ public sealed partial class Exchange : IAsyncDisposable
 
         // A message of one packet is not told again while it may still be on its way.
         var whole = message.Head.Length + message.Body.Length;
-        var onItsWay = port.Pace + (QuickPacket * ((double)(whole <= chunkBytes ? whole : message.Head.Length) / port.QuickPacketBytes));
-        var outgoing = new Outgoing(nextMessageId(), message, hash, chunkBytes, targets, isBroadcast, quorum, outbox.RepeatAfter + onItsWay, options, time);
+        var onItsWay = _port.Pace + (s_quickPacket * ((double)(whole <= chunkBytes ? whole : message.Head.Length) / _port.QuickPacketBytes));
+        var outgoing = new Outgoing(_nextMessageId(), message, hash, chunkBytes, targets, isBroadcast, quorum, _outbox.RepeatAfter + onItsWay, _options, _time);
         outgoing.Completion = former?.Completion ?? outgoing.Completion;
-        outbox.Begin(outgoing);
+        _outbox.Begin(outgoing);
         KeepTicking();
         return outgoing;
     }
@@ -303,7 +303,7 @@ public sealed partial class Exchange : IAsyncDisposable
 
         try
         {
-            var targets = peers.Values.Where(peer => former.IsBroadcast || former.Targets.ContainsKey(peer.Worker));
+            var targets = _peers.Values.Where(peer => former.IsBroadcast || former.Targets.ContainsKey(peer.Worker));
             Begin(former.Message, former.Hash, targets, former.IsBroadcast, former.Quorum, former);
         }
         catch (ChannelException exception)
@@ -312,7 +312,7 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    private int MostChunkBytes => Math.Clamp(options.ChunkBytes, 1, Math.Min(PacketHeader.MaximumChunkBytes, port.MaximumPacketBytes - PacketHeader.Size));
+    private int MostChunkBytes => Math.Clamp(_options.ChunkBytes, 1, Math.Min(PacketHeader.MaximumChunkBytes, _port.MaximumPacketBytes - PacketHeader.Size));
 
     // A message of one packet has no last chunk to hold back: it waits as a whole.
     private Task ReadyAsync(Message message, CancellationToken cancellationToken) =>
@@ -325,7 +325,7 @@ public sealed partial class Exchange : IAsyncDisposable
             if (outgoing.Message.Until is { } until)
             {
                 await until.WaitAsync(cancellationToken);
-                lock (gate)
+                lock (_gate)
                 {
                     Wake();
                 }
@@ -335,9 +335,9 @@ public sealed partial class Exchange : IAsyncDisposable
         }
         catch (Exception exception) when (exception is OperationCanceledException || !outgoing.IsReleased)
         {
-            lock (gate)
+            lock (_gate)
             {
-                outbox.Abandon(outgoing);
+                _outbox.Abandon(outgoing);
             }
 
             throw;
@@ -348,14 +348,14 @@ public sealed partial class Exchange : IAsyncDisposable
     {
         if (header.ToIncarnation != 0 && header.ToIncarnation != Endpoint.Incarnation)
         {
-            drops = drops with { Stale = drops.Stale + 1 };
+            _drops = _drops with { Stale = _drops.Stale + 1 };
             FlameEdgeMeter.Drop("stale");
             return false;
         }
 
-        if (!peers.TryGetValue(from, out var peer) || header.Incarnation > peer.Incarnation)
+        if (!_peers.TryGetValue(from, out var peer) || header.Incarnation > peer.Incarnation)
         {
-            drops = drops with { Early = drops.Early + 1 };
+            _drops = _drops with { Early = _drops.Early + 1 };
             FlameEdgeMeter.Drop("early");
             Unseen?.Invoke();
             UnseenRun?.Invoke(from, header.Incarnation);
@@ -364,7 +364,7 @@ public sealed partial class Exchange : IAsyncDisposable
 
         if (header.Incarnation < peer.Incarnation)
         {
-            drops = drops with { Stale = drops.Stale + 1 };
+            _drops = _drops with { Stale = _drops.Stale + 1 };
             FlameEdgeMeter.Drop("stale");
             return false;
         }
@@ -377,64 +377,64 @@ public sealed partial class Exchange : IAsyncDisposable
         switch (header.Kind)
         {
             case PacketKind.Whole:
-                inbox.TakeWhole(from, header, payload);
+                _inbox.TakeWhole(from, header, payload);
                 break;
             case PacketKind.Offer:
-                inbox.TakeOffer(from, header, payload);
+                _inbox.TakeOffer(from, header, payload);
                 break;
             case PacketKind.Chunk:
-                inbox.TakeChunk(from, header, payload);
+                _inbox.TakeChunk(from, header, payload);
                 break;
             case PacketKind.Gone:
-                inbox.TakeGone(from, header.MessageId);
+                _inbox.TakeGone(from, header.MessageId);
                 break;
             default:
-                outbox.Answered(from, header, payload);
+                _outbox.Answered(from, header, payload);
                 break;
         }
     }
 
     private void Answer(WorkerId to, PacketHeader header, byte[] payload)
     {
-        var complete = header with { Incarnation = Endpoint.Incarnation, Floor = outbox.Floor, Sequence = ++answerCount };
+        var complete = header with { Incarnation = Endpoint.Incarnation, Floor = _outbox.Floor, Sequence = ++_answerCount };
         Post(new Outbound(to, complete, new ReadOnlySequence<byte>(payload), IsBulk: false));
     }
 
-    private void Post(Outbound packet) => pump.Post(packet);
+    private void Post(Outbound packet) => _pump.Post(packet);
 
     // Waking the senders of chunks for each receipt would cost a tenth of a round with small messages.
     private void Wake()
     {
-        if (outbox.HasChunks)
+        if (_outbox.HasChunks)
         {
-            pump.Wake();
+            _pump.Wake();
         }
     }
 
     private void OnTaken(long bytes)
     {
-        lock (gate)
+        lock (_gate)
         {
-            inbox.Taken(bytes);
+            _inbox.Taken(bytes);
         }
     }
 
     private void Tick()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (isDisposed)
+            if (_isDisposed)
             {
                 return;
             }
 
-            outbox.TakeTooLarge(port.RefusedPacketBytes).ForEach(SendInSmallerChunks);
-            outbox.Tick();
-            inbox.Tick();
-            if (!outbox.HasWork && !inbox.HasWork)
+            _outbox.TakeTooLarge(_port.RefusedPacketBytes).ForEach(SendInSmallerChunks);
+            _outbox.Tick();
+            _inbox.Tick();
+            if (!_outbox.HasWork && !_inbox.HasWork)
             {
-                isTicking = false;
-                timer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+                _isTicking = false;
+                _timer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             }
         }
     }
@@ -442,20 +442,20 @@ public sealed partial class Exchange : IAsyncDisposable
     /// <summary>An idle channel has no timer: fifty of them cost nothing.</summary>
     private void KeepTicking()
     {
-        if (!isTicking && (outbox.HasWork || inbox.HasWork))
+        if (!_isTicking && (_outbox.HasWork || _inbox.HasWork))
         {
-            isTicking = true;
-            timer.Change(TickPeriod, TickPeriod);
+            _isTicking = true;
+            _timer.Change(s_tickPeriod, s_tickPeriod);
         }
     }
 
     private void Disbelieve(Func<ChannelDrops, ChannelDrops> count, WorkerId from, string why)
     {
         bool isNews;
-        lock (gate)
+        lock (_gate)
         {
-            drops = count(drops);
-            isNews = complainedAbout.Count < 64 && complainedAbout.Add(why);
+            _drops = count(_drops);
+            isNews = _complainedAbout.Count < 64 && _complainedAbout.Add(why);
         }
 
         if (isNews)

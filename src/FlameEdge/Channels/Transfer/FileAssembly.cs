@@ -16,16 +16,16 @@ internal sealed class FileAssembly : AssemblyBuffer
     private const int MostKept = 16;
     private const string BodyEnding = ".body";
     private const string JournalEnding = ".journal";
-    private static readonly TimeSpan KeptFor = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_keptFor = TimeSpan.FromHours(1);
 
-    private readonly string path;
-    private readonly PacketHeader offer;
-    private readonly SafeFileHandle file;
-    private readonly AssemblyJournal journal;
-    private readonly XxHash128 hash = new();
-    private MappedBody? mapped;
-    private long hashedBytes;
-    private bool isDisposed;
+    private readonly string _path;
+    private readonly PacketHeader _offer;
+    private readonly SafeFileHandle _file;
+    private readonly AssemblyJournal _journal;
+    private readonly XxHash128 _hash = new();
+    private MappedBody? _mapped;
+    private long _hashedBytes;
+    private bool _isDisposed;
 
     /// <param name="folder">Where it lies.</param>
     /// <param name="end">Who receives it.</param>
@@ -34,42 +34,42 @@ internal sealed class FileAssembly : AssemblyBuffer
     /// <param name="here">Told the chunks that are there already.</param>
     public FileAssembly(string folder, ChannelEndpoint end, WorkerId from, PacketHeader offer, ChunkMap here)
     {
-        this.offer = offer;
+        _offer = offer;
         Directory.CreateDirectory(folder);
-        path = Path.Combine(folder, NameOf(end, from, offer));
-        Sweep(folder, path);
-        var isKnown = File.Exists(path + BodyEnding);
-        file = File.OpenHandle(path + BodyEnding, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read | FileShare.Delete);
+        _path = Path.Combine(folder, NameOf(end, from, offer));
+        Sweep(folder, _path);
+        var isKnown = File.Exists(_path + BodyEnding);
+        _file = File.OpenHandle(_path + BodyEnding, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read | FileShare.Delete);
         try
         {
-            journal = AssemblyJournal.Open(path + JournalEnding, offer, here);
-            if (here.Count > 0 && (!isKnown || RandomAccess.GetLength(file) != offer.BodyBytes))
+            _journal = AssemblyJournal.Open(_path + JournalEnding, offer, here);
+            if (here.Count > 0 && (!isKnown || RandomAccess.GetLength(_file) != offer.BodyBytes))
             {
                 here.Clear();
-                journal.StartOver();
+                _journal.StartOver();
             }
 
-            RandomAccess.SetLength(file, offer.BodyBytes);
+            RandomAccess.SetLength(_file, offer.BodyBytes);
         }
         catch
         {
-            journal?.Dispose();
-            file.Dispose();
+            _journal?.Dispose();
+            _file.Dispose();
             throw;
         }
     }
 
     public override void Write(long offset, ReadOnlySpan<byte> bytes)
     {
-        RandomAccess.Write(file, bytes, offset);
-        journal.Add((int)(offset / offer.ChunkBytes));
+        RandomAccess.Write(_file, bytes, offset);
+        _journal.Add((int)(offset / _offer.ChunkBytes));
     }
 
     public override void Read(long offset, Span<byte> bytes)
     {
         while (!bytes.IsEmpty)
         {
-            var read = RandomAccess.Read(file, bytes, offset);
+            var read = RandomAccess.Read(_file, bytes, offset);
             if (read == 0)
             {
                 throw new IOException("an assembly file is shorter than what was written to it");
@@ -83,25 +83,25 @@ internal sealed class FileAssembly : AssemblyBuffer
     // A stored update has this checksum in its name. Computing it here saves reading the file again.
     public override void Follow(ReadOnlySpan<byte> bytes)
     {
-        hash.Append(bytes);
-        hashedBytes += bytes.Length;
+        _hash.Append(bytes);
+        _hashedBytes += bytes.Length;
     }
 
     public override void StartOver()
     {
-        journal.StartOver();
-        hash.Reset();
-        hashedBytes = 0;
+        _journal.StartOver();
+        _hash.Reset();
+        _hashedBytes = 0;
     }
 
     public override ReadOnlySequence<byte> ToSequence()
     {
-        mapped ??= new MappedBody(file, offer.BodyBytes)
+        _mapped ??= new MappedBody(_file, _offer.BodyBytes)
         {
-            Path = path + BodyEnding,
-            Checksum = hashedBytes == offer.BodyBytes ? hash.GetCurrentHashAsUInt128() : null,
+            Path = _path + BodyEnding,
+            Checksum = _hashedBytes == _offer.BodyBytes ? _hash.GetCurrentHashAsUInt128() : null,
         };
-        return mapped.ToSequence();
+        return _mapped.ToSequence();
     }
 
     public override void Suspend() => Close(isKept: true);
@@ -110,18 +110,18 @@ internal sealed class FileAssembly : AssemblyBuffer
 
     private void Close(bool isKept)
     {
-        if (isDisposed)
+        if (_isDisposed)
         {
             return;
         }
 
-        isDisposed = true;
-        mapped?.Dispose();
-        journal.Dispose();
-        file.Dispose();
+        _isDisposed = true;
+        _mapped?.Dispose();
+        _journal.Dispose();
+        _file.Dispose();
         if (!isKept)
         {
-            Delete(path);
+            Delete(_path);
         }
     }
 
@@ -139,7 +139,7 @@ internal sealed class FileAssembly : AssemblyBuffer
         var partials = new DirectoryInfo(folder).GetFiles().GroupBy(file => Path.ChangeExtension(file.FullName, null), file => file.LastWriteTimeUtc).ToDictionary(files => files.Key, files => files.Max());
         foreach (var (index, (partial, touched)) in partials.OrderByDescending(entry => entry.Value).Index())
         {
-            if (partial != kept && (index >= MostKept || now - touched > KeptFor))
+            if (partial != kept && (index >= MostKept || now - touched > s_keptFor))
             {
                 Delete(partial);
             }

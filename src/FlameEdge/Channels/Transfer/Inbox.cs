@@ -8,24 +8,24 @@ namespace FlameEdge.Channels.Transfer;
 internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptions options, TimeProvider time, Mailbox mailbox, Func<WorkerId, long?> incarnationOf, Action<WorkerId, PacketHeader, byte[]> answer)
 {
     // A sender whose chunks have paused keeps its bytes but not its turn.
-    private static readonly TimeSpan TurnTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_turnTimeout = TimeSpan.FromSeconds(5);
 
     // Offers beyond are still told to hold; their senders repeat them.
     private const int WaitingCapacity = 256;
 
-    private readonly Dictionary<(WorkerId From, ulong MessageId), Incoming> assembling = [];
-    private readonly LinkedList<Waiting> waiting = [];
-    private readonly Dictionary<WorkerId, DeliveredLog> delivered = [];
+    private readonly Dictionary<(WorkerId From, ulong MessageId), Incoming> _assembling = [];
+    private readonly LinkedList<Waiting> _waiting = [];
+    private readonly Dictionary<WorkerId, DeliveredLog> _delivered = [];
 
     // What the way from a sender carried last: its next message begins with it. Forgotten with the connection, which may be another way.
-    private readonly Dictionary<WorkerId, int> windows = [];
-    private long heldBytes;
+    private readonly Dictionary<WorkerId, int> _windows = [];
+    private long _heldBytes;
 
     /// <summary>The most bytes ever being assembled or waiting for the role.</summary>
     public long PeakBytes { get; private set; }
 
     /// <summary>Something is being assembled or waits for room.</summary>
-    public bool HasWork => assembling.Count > 0 || waiting.Count > 0;
+    public bool HasWork => _assembling.Count > 0 || _waiting.Count > 0;
 
     /// <summary>A message in one packet.</summary>
     public void TakeWhole(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
@@ -66,7 +66,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
             return;
         }
 
-        if (assembling.TryGetValue((from, header.MessageId), out var incoming))
+        if (_assembling.TryGetValue((from, header.MessageId), out var incoming))
         {
             if (incoming.Matches(header))
             {
@@ -83,7 +83,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
         {
             Answer(from, header, PacketKind.Refusal, (byte)RefusalReason.TooLarge);
         }
-        else if (waiting.Count == 0 && HasRoomFor(header.BodyBytes))
+        else if (_waiting.Count == 0 && HasRoomFor(header.BodyBytes))
         {
             Start(from, header, payload.ToArray(), isRepeated);
         }
@@ -97,7 +97,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
     /// <summary>A piece of a body.</summary>
     public void TakeChunk(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
-        if (!assembling.TryGetValue((from, header.MessageId), out var incoming) || incoming.Offer.Incarnation != header.Incarnation)
+        if (!_assembling.TryGetValue((from, header.MessageId), out var incoming) || incoming.Offer.Incarnation != header.Incarnation)
         {
             return;
         }
@@ -133,7 +133,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
     /// <summary>A sender no longer offers a message.</summary>
     public void TakeGone(WorkerId from, ulong messageId)
     {
-        if (assembling.TryGetValue((from, messageId), out var incoming))
+        if (_assembling.TryGetValue((from, messageId), out var incoming))
         {
             Drop(incoming);
         }
@@ -145,7 +145,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
     /// <summary>A worker is there: a partial message of the same run goes on, one of another run is void.</summary>
     public void Arrived(Peer peer)
     {
-        foreach (var incoming in assembling.Values.Where(incoming => incoming.From == peer.Worker).ToArray())
+        foreach (var incoming in _assembling.Values.Where(incoming => incoming.From == peer.Worker).ToArray())
         {
             if (incoming.Offer.Incarnation != peer.Incarnation)
             {
@@ -163,7 +163,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
     /// <summary>Asks again where nothing comes, frees what was given up, admits whom there is room for.</summary>
     public void Tick()
     {
-        foreach (var incoming in assembling.Values.ToArray())
+        foreach (var incoming in _assembling.Values.ToArray())
         {
             if (time.GetElapsedTime(incoming.ProgressAt) >= options.AssemblyTimeout)
             {
@@ -181,8 +181,8 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
     /// <summary>The connection is new: what was on its way may be lost.</summary>
     public void Reconnected()
     {
-        windows.Clear();
-        foreach (var incoming in assembling.Values)
+        _windows.Clear();
+        foreach (var incoming in _assembling.Values)
         {
             Resume(incoming);
         }
@@ -191,26 +191,26 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
     /// <summary>The role has taken a message of so many bytes.</summary>
     public void Taken(long bytes)
     {
-        heldBytes -= bytes;
+        _heldBytes -= bytes;
         Admit();
     }
 
     /// <summary>Drops everything partial, but for what another run may go on with; what was delivered stays known.</summary>
     public void Close()
     {
-        foreach (var incoming in assembling.Values.ToArray())
+        foreach (var incoming in _assembling.Values.ToArray())
         {
             Drop(incoming, isKept: true);
         }
 
-        waiting.Clear();
+        _waiting.Clear();
     }
 
     private DeliveredLog LogOf(WorkerId from, PacketHeader header)
     {
-        if (!delivered.TryGetValue(from, out var log))
+        if (!_delivered.TryGetValue(from, out var log))
         {
-            delivered[from] = log = new DeliveredLog();
+            _delivered[from] = log = new DeliveredLog();
         }
 
         log.Follow(header.Incarnation, header.Floor);
@@ -221,14 +221,14 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
 
     private bool HasRoomFor(long bytes)
     {
-        if (assembling.Values.Count(incoming => time.GetElapsedTime(incoming.ProgressAt) < TurnTimeout) >= options.MaximumAssemblies)
+        if (_assembling.Values.Count(incoming => time.GetElapsedTime(incoming.ProgressAt) < s_turnTimeout) >= options.MaximumAssemblies)
         {
             return false;
         }
 
-        foreach (var abandoned in assembling.Values.Where(incoming => !IsThere(incoming.From, incoming.Offer.Incarnation)).ToArray())
+        foreach (var abandoned in _assembling.Values.Where(incoming => !IsThere(incoming.From, incoming.Offer.Incarnation)).ToArray())
         {
-            if (heldBytes + bytes <= options.MaximumAssemblyBytes)
+            if (_heldBytes + bytes <= options.MaximumAssemblyBytes)
             {
                 break;
             }
@@ -236,17 +236,17 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
             Drop(abandoned);
         }
 
-        return heldBytes + bytes <= options.MaximumAssemblyBytes;
+        return _heldBytes + bytes <= options.MaximumAssemblyBytes;
     }
 
     private int WindowFor(int chunkBytes)
     {
         var (packets, bytes) = port.Room;
         var chunks = Math.Min(packets, Math.Min(options.WindowBytes, bytes) / chunkBytes);
-        return (int)Math.Max(1, chunks / Math.Max(1, assembling.Count));
+        return (int)Math.Max(1, chunks / Math.Max(1, _assembling.Count));
     }
 
-    private int FirstWindowOf(WorkerId from, int chunkBytes) => Math.Min(windows.GetValueOrDefault(from, Incoming.FirstWindow), WindowFor(chunkBytes));
+    private int FirstWindowOf(WorkerId from, int chunkBytes) => Math.Min(_windows.GetValueOrDefault(from, Incoming.FirstWindow), WindowFor(chunkBytes));
 
     private void Start(WorkerId from, PacketHeader offer, byte[] head, bool isRepair)
     {
@@ -261,9 +261,9 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
             return;
         }
 
-        assembling[(from, offer.MessageId)] = incoming;
-        heldBytes += offer.BodyBytes;
-        PeakBytes = Math.Max(PeakBytes, heldBytes);
+        _assembling[(from, offer.MessageId)] = incoming;
+        _heldBytes += offer.BodyBytes;
+        PeakBytes = Math.Max(PeakBytes, _heldBytes);
         if (incoming.IsComplete)
         {
             Complete(incoming);
@@ -300,8 +300,8 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
             return;
         }
 
-        assembling.Remove((incoming.From, incoming.Offer.MessageId));
-        windows[incoming.From] = incoming.Window;
+        _assembling.Remove((incoming.From, incoming.Offer.MessageId));
+        _windows[incoming.From] = incoming.Window;
         LogOf(incoming.From, incoming.Offer).Add(incoming.Offer.MessageId);
         mailbox.Deliver(new MessageArrived(incoming.From, incoming.Offer.Incarnation, incoming.Message, new BufferOwner(incoming.Dispose)), incoming.Offer.BodyBytes);
         Answer(incoming.From, incoming.Offer, PacketKind.Receipt);
@@ -317,9 +317,9 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
 
     private void Drop(Incoming incoming, bool isKept = false)
     {
-        if (assembling.Remove((incoming.From, incoming.Offer.MessageId)))
+        if (_assembling.Remove((incoming.From, incoming.Offer.MessageId)))
         {
-            heldBytes -= incoming.Offer.BodyBytes;
+            _heldBytes -= incoming.Offer.BodyBytes;
             if (isKept)
             {
                 incoming.Suspend();
@@ -342,7 +342,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
         bool IsOlder(WorkerId sender, PacketHeader offer) =>
             sender == from && offer.MessageKind == header.MessageKind && (offer.Flags & PacketHeader.BroadcastFlag) != 0 && offer.MessageId < header.MessageId;
 
-        foreach (var older in assembling.Values.Where(incoming => IsOlder(incoming.From, incoming.Offer)).ToArray())
+        foreach (var older in _assembling.Values.Where(incoming => IsOlder(incoming.From, incoming.Offer)).ToArray())
         {
             Drop(older);
         }
@@ -352,23 +352,23 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
 
     private void Queue(Waiting entry)
     {
-        if (waiting.Any(known => known.From == entry.From && known.Offer.MessageId == entry.Offer.MessageId))
+        if (_waiting.Any(known => known.From == entry.From && known.Offer.MessageId == entry.Offer.MessageId))
         {
             return;
         }
 
-        if (waiting.Count >= WaitingCapacity)
+        if (_waiting.Count >= WaitingCapacity)
         {
             Queues.CountDrop("offers");
             return;
         }
 
-        waiting.AddLast(entry);
+        _waiting.AddLast(entry);
     }
 
     private void Admit()
     {
-        while (waiting.First is { } next)
+        while (_waiting.First is { } next)
         {
             var (from, offer, head) = next.Value;
             var isVoid = !IsThere(from, offer.Incarnation) || LogOf(from, offer).Has(offer.MessageId);
@@ -377,7 +377,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
                 return;
             }
 
-            waiting.RemoveFirst();
+            _waiting.RemoveFirst();
             if (!isVoid)
             {
                 // By now a broadcast's stream may have passed.
@@ -388,12 +388,12 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
 
     private void RemoveWaiting(Predicate<Waiting> matches)
     {
-        for (var node = waiting.First; node is not null;)
+        for (var node = _waiting.First; node is not null;)
         {
             var next = node.Next;
             if (matches(node.Value))
             {
-                waiting.Remove(node);
+                _waiting.Remove(node);
             }
 
             node = next;

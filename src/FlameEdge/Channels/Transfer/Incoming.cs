@@ -21,30 +21,30 @@ internal sealed class Incoming : IDisposable
     private const int UsualPauses = 4;
 
     // A chunk of 256 KiB takes 21 s at 12 KB/s.
-    private static readonly TimeSpan LongestPacket = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan RatePeriod = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_longestPacket = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_ratePeriod = TimeSpan.FromSeconds(1);
 
-    private readonly TimeProvider time;
-    private readonly TransferOptions options;
-    private readonly AssemblyBuffer buffer;
-    private readonly ChunkMap here;
-    private readonly ChunkMap awaited;
-    private readonly ChunkMap listed;
+    private readonly TimeProvider _time;
+    private readonly TransferOptions _options;
+    private readonly AssemblyBuffer _buffer;
+    private readonly ChunkMap _here;
+    private readonly ChunkMap _awaited;
+    private readonly ChunkMap _listed;
     // Of what is awaited alone, which a window bounds: an offer may speak of millions of chunks.
-    private readonly Dictionary<int, int> askedIn = [];
-    private XxHash128 hash = new();
-    private int hashedCount;
-    private int furthest = -1;
-    private int nextToAsk;
-    private int window;
-    private int carriedInPeriod;
-    private int carriedInSecond = int.MaxValue;
-    private long periodStart;
-    private TimeSpan stallAfter;
-    private int tries;
-    private bool isAllLost;
-    private int requests;
-    private (int Request, int Index) newest;
+    private readonly Dictionary<int, int> _askedIn = [];
+    private XxHash128 _hash = new();
+    private int _hashedCount;
+    private int _furthest = -1;
+    private int _nextToAsk;
+    private int _window;
+    private int _carriedInPeriod;
+    private int _carriedInSecond = int.MaxValue;
+    private long _periodStart;
+    private TimeSpan _stallAfter;
+    private int _tries;
+    private bool _isAllLost;
+    private int _requests;
+    private (int Request, int Index) _newest;
 
     public Incoming(WorkerId from, PacketHeader offer, byte[] head, bool isRepair, int window, ChannelEndpoint end, TransferOptions options, TimeProvider time)
     {
@@ -52,18 +52,18 @@ internal sealed class Incoming : IDisposable
         Offer = offer;
         Head = head;
         IsRepair = isRepair;
-        this.window = window;
-        this.options = options;
-        this.time = time;
-        here = new ChunkMap(offer.ChunkCount);
-        buffer = AssemblyBuffer.For(end, from, offer, here, options);
-        awaited = new ChunkMap(offer.ChunkCount);
-        listed = new ChunkMap(offer.ChunkCount);
-        stallAfter = options.StallAfter;
-        ProgressAt = periodStart = time.GetTimestamp();
-        hash.Append(head);
+        _window = window;
+        _options = options;
+        _time = time;
+        _here = new ChunkMap(offer.ChunkCount);
+        _buffer = AssemblyBuffer.For(end, from, offer, _here, options);
+        _awaited = new ChunkMap(offer.ChunkCount);
+        _listed = new ChunkMap(offer.ChunkCount);
+        _stallAfter = options.StallAfter;
+        ProgressAt = _periodStart = time.GetTimestamp();
+        _hash.Append(head);
         HashHere();
-        IsRepair |= here.Count > 0;
+        IsRepair |= _here.Count > 0;
     }
 
     public WorkerId From { get; }
@@ -76,7 +76,7 @@ internal sealed class Incoming : IDisposable
     public bool IsRepair { get; private set; }
 
     /// <summary>Chunks asked for at once; where the next message of this sender may begin.</summary>
-    public int Window => window;
+    public int Window => _window;
 
     /// <summary>When a chunk last arrived (a timestamp).</summary>
     public long ProgressAt { get; private set; }
@@ -85,27 +85,27 @@ internal sealed class Incoming : IDisposable
     public long AskedAt { get; private set; }
 
     /// <summary>All of it is here; of a body that was kept in a file, perhaps from the start.</summary>
-    public bool IsComplete => here.Count == Offer.ChunkCount;
+    public bool IsComplete => _here.Count == Offer.ChunkCount;
 
     /// <summary>Nothing has come for so long that what was asked for is taken for lost. Where other bytes do come, and no later chunk has overtaken it, it is more likely to wait in their line.</summary>
     /// <param name="port">The way it would come.</param>
     public bool IsStalled(IPacketPort port)
     {
-        var isInLine = (port.IsReceiving || port.Silence < options.StallAfter) && !IsOvertaken;
-        var usual = Max(stallAfter, UsualPauses * port.Pace);
+        var isInLine = (port.IsReceiving || port.Silence < _options.StallAfter) && !IsOvertaken;
+        var usual = Max(_stallAfter, UsualPauses * port.Pace);
         var patience = isInLine ? usual * MaximumStallFactor : usual;
-        return time.GetElapsedTime(Math.Max(ProgressAt, AskedAt)) >= (port.IsReceiving && isInLine ? Max(patience, LongestPacket) : patience);
+        return _time.GetElapsedTime(Math.Max(ProgressAt, AskedAt)) >= (port.IsReceiving && isInLine ? Max(patience, s_longestPacket) : patience);
     }
 
     // A stream keeps its order: what is missing before what has come was dropped.
-    private bool IsOvertaken => awaited.Count > 0 && awaited.NextFrom(0) < furthest;
+    private bool IsOvertaken => _awaited.Count > 0 && _awaited.NextFrom(0) < _furthest;
 
     public Message Message => new()
     {
         Kind = Offer.MessageKind,
         Round = Offer.Round,
         Head = Head,
-        Body = buffer.ToSequence(),
+        Body = _buffer.ToSequence(),
     };
 
     /// <summary>Whether an offer is about this very content.</summary>
@@ -116,131 +116,131 @@ internal sealed class Incoming : IDisposable
     /// <exception cref="IOException">The assembly folder cannot be written.</exception>
     public bool Take(int index, ReadOnlySpan<byte> bytes, int windowLimit)
     {
-        if (here.Has(index))
+        if (_here.Has(index))
         {
             return false;
         }
 
-        buffer.Write((long)index * Offer.ChunkBytes, bytes);
-        here.Add(index);
-        awaited.Remove(index);
-        askedIn.Remove(index, out var request);
-        if ((request, index).CompareTo(newest) > 0)
+        _buffer.Write((long)index * Offer.ChunkBytes, bytes);
+        _here.Add(index);
+        _awaited.Remove(index);
+        _askedIn.Remove(index, out var request);
+        if ((request, index).CompareTo(_newest) > 0)
 {
-newest = (request, index);
+_newest = (request, index);
 }
 
-        furthest = Math.Max(furthest, index);
+        _furthest = Math.Max(_furthest, index);
         HashOn(index, bytes);
-        ProgressAt = time.GetTimestamp();
-        stallAfter = options.StallAfter;
+        ProgressAt = _time.GetTimestamp();
+        _stallAfter = _options.StallAfter;
         Measure();
-        window = Math.Min(windowLimit, Math.Max(LeastWindow, Math.Min(window + 1, carriedInSecond)));
+        _window = Math.Min(windowLimit, Math.Max(LeastWindow, Math.Min(_window + 1, _carriedInSecond)));
         return true;
     }
 
     /// <summary>Widens the request if half the window has arrived; true if there is something to ask for.</summary>
     public bool Refill()
     {
-        if (nextToAsk >= Offer.ChunkCount || awaited.Count > window / 2)
+        if (_nextToAsk >= Offer.ChunkCount || _awaited.Count > _window / 2)
         {
             return false;
         }
 
-        var from = nextToAsk;
-        while (nextToAsk < Offer.ChunkCount && awaited.Count < window)
+        var from = _nextToAsk;
+        while (_nextToAsk < Offer.ChunkCount && _awaited.Count < _window)
         {
-            if (!here.Has(nextToAsk))
+            if (!_here.Has(_nextToAsk))
             {
-                awaited.Add(nextToAsk);
+                _awaited.Add(_nextToAsk);
             }
 
-            nextToAsk++;
+            _nextToAsk++;
         }
 
-        return nextToAsk > from;
+        return _nextToAsk > from;
     }
 
     /// <summary>Takes what was asked for as lost: asks again, for less, and waits longer.</summary>
     public void Stall()
     {
         IsRepair = true;
-isAllLost = true;
-        window = Math.Max(1, window / 2);
-        stallAfter = stallAfter * 2 < options.StallAfter * MaximumStallFactor ? stallAfter * 2 : options.StallAfter * MaximumStallFactor;
+_isAllLost = true;
+        _window = Math.Max(1, _window / 2);
+        _stallAfter = _stallAfter * 2 < _options.StallAfter * MaximumStallFactor ? _stallAfter * 2 : _options.StallAfter * MaximumStallFactor;
         Refill();
     }
 
     /// <summary>The payload of the request to make now. What was asked for before is asked for again only where it is taken for lost, or later ones have come: the rest is under way and would come twice.</summary>
     public byte[] ToRequest()
     {
-        AskedAt = time.GetTimestamp();
-        requests++;
-        listed.Clear();
-        for (var index = awaited.NextFrom(0); index >= 0; index = awaited.NextFrom(index + 1))
+        AskedAt = _time.GetTimestamp();
+        _requests++;
+        _listed.Clear();
+        for (var index = _awaited.NextFrom(0); index >= 0; index = _awaited.NextFrom(index + 1))
         {
             // Chunks come in the order they are asked for.
-            if (isAllLost || !askedIn.TryGetValue(index, out var request) || (request, index).CompareTo(newest) < 0)
+            if (_isAllLost || !_askedIn.TryGetValue(index, out var request) || (request, index).CompareTo(_newest) < 0)
             {
-                listed.Add(index);
-                askedIn[index] = requests;
+                _listed.Add(index);
+                _askedIn[index] = _requests;
             }
         }
 
-        isAllLost = false;
-        return ChunkRequest.Write(nextToAsk, IsRepair ? listed : null);
+        _isAllLost = false;
+        return ChunkRequest.Write(_nextToAsk, IsRepair ? _listed : null);
     }
 
     /// <summary>Whether the complete content is what was offered.</summary>
-    public bool IsVerified() => hash.GetCurrentHashAsUInt128() == Offer.ContentHash;
+    public bool IsVerified() => _hash.GetCurrentHashAsUInt128() == Offer.ContentHash;
 
     /// <summary>Throws the content away to have it sent again; false when that was tried too often.</summary>
     public bool StartOver()
     {
-        here.Clear();
-        awaited.Clear();
-        askedIn.Clear();
-        nextToAsk = 0;
-furthest = -1;
-hashedCount = 0;
+        _here.Clear();
+        _awaited.Clear();
+        _askedIn.Clear();
+        _nextToAsk = 0;
+_furthest = -1;
+_hashedCount = 0;
 IsRepair = true;
-        hash = new XxHash128();
-        hash.Append(Head);
-        buffer.StartOver();
-        return ++tries < options.MaximumTries;
+        _hash = new XxHash128();
+        _hash.Append(Head);
+        _buffer.StartOver();
+        return ++_tries < _options.MaximumTries;
     }
 
-    public void Dispose() => buffer.Dispose();
+    public void Dispose() => _buffer.Dispose();
 
     /// <summary>Gives its room back, but not what lies in a file.</summary>
-    public void Suspend() => buffer.Suspend();
+    public void Suspend() => _buffer.Suspend();
 
     /// <summary>Hashes in order while the bytes are in the cache; what came early is read back.</summary>
     private void HashOn(int index, ReadOnlySpan<byte> bytes)
     {
-        if (index != hashedCount)
+        if (index != _hashedCount)
         {
             return;
         }
 
         Append(bytes);
-        hashedCount++;
+        _hashedCount++;
         HashHere();
     }
 
     /// <summary>Goes on with what is here already.</summary>
     private void HashHere()
     {
-        if (hashedCount >= Offer.ChunkCount || !here.Has(hashedCount))
+        if (_hashedCount >= Offer.ChunkCount || !_here.Has(_hashedCount))
         {
             return;
         }
 
         var early = ArrayPool<byte>.Shared.Rent(Offer.ChunkBytes);
-        for (; hashedCount < Offer.ChunkCount && here.Has(hashedCount); hashedCount++)
+        for (; _hashedCount < Offer.ChunkCount && _here.Has(_hashedCount); _hashedCount++)
         {
-            var chunk = early.AsSpan(0, Offer.LengthOf(hashedCount));
-            buffer.Read((long)hashedCount * Offer.ChunkBytes, chunk);
+            var chunk = early.AsSpan(0, Offer.LengthOf(_hashedCount));
+            _buffer.Read((long)_hashedCount * Offer.ChunkBytes, chunk);
             Append(chunk);
         }
 
@@ -249,21 +249,21 @@ IsRepair = true;
 
     private void Append(ReadOnlySpan<byte> bytes)
     {
-        hash.Append(bytes);
-        buffer.Follow(bytes);
+        _hash.Append(bytes);
+        _buffer.Follow(bytes);
     }
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
     private void Measure()
     {
-        carriedInPeriod++;
-        var elapsed = time.GetElapsedTime(periodStart);
-        if (elapsed >= RatePeriod)
+        _carriedInPeriod++;
+        var elapsed = _time.GetElapsedTime(_periodStart);
+        if (elapsed >= s_ratePeriod)
         {
-            carriedInSecond = Math.Max(1, (int)(carriedInPeriod / elapsed.TotalSeconds));
-            carriedInPeriod = 0;
-            periodStart = time.GetTimestamp();
+            _carriedInSecond = Math.Max(1, (int)(_carriedInPeriod / elapsed.TotalSeconds));
+            _carriedInPeriod = 0;
+            _periodStart = _time.GetTimestamp();
         }
     }
 }

@@ -12,56 +12,56 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     private const int SmallBytes = 64 * 1024;
 
     // How long a slow answer is remembered: longer than most rounds take.
-    private static readonly TimeSpan SlowFor = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_slowFor = TimeSpan.FromMinutes(5);
 
-    private readonly Dictionary<ulong, Outgoing> outgoing = [];
-    private readonly Dictionary<MessageKind, Outgoing> newest = [];
-    private readonly List<Outgoing> turns = [];
-    private int turn;
-    private ulong nextFloor;
-    private TimeSpan answerTime;
-    private long answeredAt;
+    private readonly Dictionary<ulong, Outgoing> _outgoing = [];
+    private readonly Dictionary<MessageKind, Outgoing> _newest = [];
+    private readonly List<Outgoing> _turns = [];
+    private int _turn;
+    private ulong _nextFloor;
+    private TimeSpan _answerTime;
+    private long _answeredAt;
 
     /// <summary>The lowest id that may still be repeated.</summary>
-    public ulong Floor => outgoing.Count == 0 ? nextFloor : outgoing.Keys.Min();
+    public ulong Floor => _outgoing.Count == 0 ? _nextFloor : _outgoing.Keys.Min();
 
     /// <summary>Silence after which a new message is told again: where answers have lately been slow, because a thousand others answer too, to repeat would only make them slower.</summary>
-    public TimeSpan RepeatAfter => answerTime * 2 < options.RepeatAfter ? options.RepeatAfter : answerTime * 2 < options.RepeatAtMost ? answerTime * 2 : options.RepeatAtMost;
+    public TimeSpan RepeatAfter => _answerTime * 2 < options.RepeatAfter ? options.RepeatAfter : _answerTime * 2 < options.RepeatAtMost ? _answerTime * 2 : options.RepeatAtMost;
 
     /// <summary>Somebody present still lacks something.</summary>
-    public bool HasWork => turns.Exists(message => message.IsOpen);
+    public bool HasWork => _turns.Exists(message => message.IsOpen);
 
     /// <summary>True if a message travels in chunks.</summary>
-    public bool HasChunks => turns.Exists(static message => message.ChunkCount > 0);
+    public bool HasChunks => _turns.Exists(static message => message.ChunkCount > 0);
 
     /// <summary>Begins a message: tells its targets, and supersedes an older broadcast of its kind.</summary>
     public void Begin(Outgoing message)
     {
         if (message.IsBroadcast)
         {
-            if (newest.Remove(message.Message.Kind, out var former))
+            if (_newest.Remove(message.Message.Kind, out var former))
             {
                 former.IsSuperseded = true;
                 Review(former);
             }
 
-            newest[message.Message.Kind] = message;
+            _newest[message.Message.Kind] = message;
         }
 
-        outgoing[message.Id] = message;
-        turns.Add(message);
-        nextFloor = message.Id + 1;
+        _outgoing[message.Id] = message;
+        _turns.Add(message);
+        _nextFloor = message.Id + 1;
         Tell(message, message.IsBroadcast ? null : message.Targets.Values.First());
         Review(message);
     }
 
     /// <summary>Gives a message up; its receivers hear so when they ask.</summary>
-    public void Abandon(Outgoing message) => Remove(turns.Find(other => other.Completion == message.Completion) ?? message);
+    public void Abandon(Outgoing message) => Remove(_turns.Find(other => other.Completion == message.Completion) ?? message);
 
     /// <summary>Removes and returns the messages that cannot arrive, because their packets have this size or more.</summary>
     public List<Outgoing> TakeTooLarge(int refusedBytes)
     {
-        var stuck = turns.FindAll(message => message.PacketBytes >= refusedBytes && message.HeldCount == 0);
+        var stuck = _turns.FindAll(message => message.PacketBytes >= refusedBytes && message.HeldCount == 0);
         stuck.ForEach(Remove);
         return stuck;
     }
@@ -69,7 +69,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>A worker is there: what it still lacks is offered again to the same run, and lost to any other.</summary>
     public void Arrived(Peer peer)
     {
-        foreach (var message in turns.ToArray())
+        foreach (var message in _turns.ToArray())
         {
             if (!message.Targets.TryGetValue(peer.Worker, out var target))
             {
@@ -97,7 +97,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>A worker has left.</summary>
     public void Departed(WorkerId worker)
     {
-        foreach (var message in turns.ToArray())
+        foreach (var message in _turns.ToArray())
         {
             if (message.Targets.TryGetValue(worker, out var target))
             {
@@ -113,7 +113,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>Takes a receiver's answer in.</summary>
     public void Answered(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
-        if (!outgoing.TryGetValue(header.MessageId, out var message))
+        if (!_outgoing.TryGetValue(header.MessageId, out var message))
         {
             if (header.Kind is PacketKind.Request or PacketKind.Hold)
             {
@@ -157,7 +157,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     public void Tick()
     {
         var now = time.GetTimestamp();
-        foreach (var message in turns.ToArray())
+        foreach (var message in _turns.ToArray())
         {
             Remind(message, message.Due(now));
             message.Repace();
@@ -170,7 +170,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>The connection is new: what was on its way may be lost.</summary>
     public void Reconnected()
     {
-        foreach (var message in turns)
+        foreach (var message in _turns)
         {
             Remind(message, [.. message.Targets.Values.Where(target => target.IsOpen)]);
         }
@@ -179,10 +179,10 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>The next chunk that may go, taking the messages in turn.</summary>
     public Outbound? TakeChunk()
     {
-        for (var tried = 0; tried < turns.Count; tried++)
+        for (var tried = 0; tried < _turns.Count; tried++)
         {
-            turn = (turn + 1) % turns.Count;
-            var message = turns[turn];
+            _turn = (_turn + 1) % _turns.Count;
+            var message = _turns[_turn];
             if (message.TryTakeChunk(out var index, out var to))
             {
                 return new Outbound(to?.Worker, ChunkHeader(message, index, to), message.Chunk(index), IsBulk: true, () => message.Sent(index, to));
@@ -195,14 +195,14 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>Fails everything: this worker leaves.</summary>
     public void Close(string reason)
     {
-        foreach (var message in turns)
+        foreach (var message in _turns)
         {
             message.Completion.TrySetException(new ChannelException($"{reason}: message {message.Message.Kind} of {endpoint.Self} on {endpoint.Channel} was given up"));
         }
 
-        outgoing.Clear();
-        newest.Clear();
-        turns.Clear();
+        _outgoing.Clear();
+        _newest.Clear();
+        _turns.Clear();
     }
 
     // The slowest of late: a small message's way there and back. Where it was told twice nobody knows which time is answered; to count from the first is the patient
@@ -215,10 +215,10 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         }
 
         var taken = time.GetElapsedTime(target.BeganAt);
-        if (taken >= answerTime || time.GetElapsedTime(answeredAt) > SlowFor)
+        if (taken >= _answerTime || time.GetElapsedTime(_answeredAt) > s_slowFor)
         {
-            answerTime = taken;
-answeredAt = time.GetTimestamp();
+            _answerTime = taken;
+_answeredAt = time.GetTimestamp();
         }
     }
 
@@ -355,12 +355,12 @@ answeredAt = time.GetTimestamp();
 
     private void Remove(Outgoing message)
     {
-        if (outgoing.Remove(message.Id))
+        if (_outgoing.Remove(message.Id))
         {
-            turns.Remove(message);
-            if (newest.GetValueOrDefault(message.Message.Kind) == message)
+            _turns.Remove(message);
+            if (_newest.GetValueOrDefault(message.Message.Kind) == message)
             {
-                newest.Remove(message.Message.Kind);
+                _newest.Remove(message.Message.Kind);
             }
         }
     }

@@ -9,18 +9,18 @@ namespace FlameEdge.Channels.Transfer;
 internal sealed class Outgoing
 {
     // Reports of the same loss arrive close together; gathering them turns many repairs into one.
-    private static readonly TimeSpan GatherFor = TimeSpan.FromMilliseconds(30);
+    private static readonly TimeSpan s_gatherFor = TimeSpan.FromMilliseconds(30);
 
     // A receiver that has not answered for this many repetitions no longer sets the pace.
     private const int PauseCountOfSilence = 4;
 
-    private readonly TimeProvider time;
-    private readonly TransferOptions options;
-    private readonly ChunksOnTheWay onTheWay;
-    private int cursor;
-    private int pace;
-    private bool isPaceStale = true;
-    private long lossReportedAt;
+    private readonly TimeProvider _time;
+    private readonly TransferOptions _options;
+    private readonly ChunksOnTheWay _onTheWay;
+    private int _cursor;
+    private int _pace;
+    private bool _isPaceStale = true;
+    private long _lossReportedAt;
 
     public Outgoing(ulong id, Message message, UInt128 hash, int chunkBytes, IEnumerable<Peer> targets, bool isBroadcast, int quorum, TimeSpan repeatAfter, TransferOptions options, TimeProvider time)
     {
@@ -30,9 +30,9 @@ internal sealed class Outgoing
         Quorum = quorum;
         ChunkBytes = chunkBytes;
         Hash = hash;
-        this.options = options;
-        this.time = time;
-        onTheWay = new(options.StallAfter, time);
+        _options = options;
+        _time = time;
+        _onTheWay = new(options.StallAfter, time);
         var size = message.Head.Length + message.Body.Length;
         ChunkCount = size <= chunkBytes ? 0 : (int)PacketHeader.CountOf(message.Body.Length, chunkBytes);
         Targets = targets.ToDictionary(peer => peer.Worker, peer => new Target(peer, time.GetTimestamp(), repeatAfter));
@@ -77,7 +77,7 @@ internal sealed class Outgoing
     public bool IsOpen => Targets.Values.Any(target => target.IsOpen);
 
     /// <summary>A receiver's credit or standing has changed.</summary>
-    public void Repace() => isPaceStale = true;
+    public void Repace() => _isPaceStale = true;
 
     /// <summary>Notes what a receiver asks for.</summary>
     /// <param name="target">Who.</param>
@@ -86,27 +86,27 @@ internal sealed class Outgoing
     /// <param name="lost">These.</param>
     public void Request(Target target, int credit, bool isRepair, IEnumerable<int> lost)
     {
-        target.Advanced(time.GetTimestamp());
+        target.Advanced(_time.GetTimestamp());
         if (credit > target.Credit)
         {
             target.Credit = credit;
-            isPaceStale = true;
+            _isPaceStale = true;
         }
 
         if (isRepair && !IsBroadcast)
         {
             // All it lacks: the rest of a stream that is its alone need not be sent, because a former run of it has that.
-            cursor = Math.Max(cursor, credit);
+            _cursor = Math.Max(_cursor, credit);
         }
 
         foreach (var index in lost)
         {
-            if (index < cursor && !onTheWay.Has(index, target.Worker))
+            if (index < _cursor && !_onTheWay.Has(index, target.Worker))
             {
                 (target.Lost ??= new ChunkMap(ChunkCount)).Add(index);
-                if (lossReportedAt == 0)
+                if (_lossReportedAt == 0)
 {
-lossReportedAt = time.GetTimestamp();
+_lossReportedAt = _time.GetTimestamp();
 }
             }
         }
@@ -115,9 +115,9 @@ lossReportedAt = time.GetTimestamp();
     /// <summary>The next chunk that may be sent now, and to whom (null: to all of the role).</summary>
     public bool TryTakeChunk(out int index, out Target? to)
     {
-        if (cursor < ChunkCount && cursor < Math.Min(Pace(), IsReleased ? ChunkCount : ChunkCount - 1))
+        if (_cursor < ChunkCount && _cursor < Math.Min(Pace(), IsReleased ? ChunkCount : ChunkCount - 1))
         {
-            index = cursor++;
+            index = _cursor++;
             to = IsBroadcast ? null : Targets.Values.First();
         }
         else if (!TryTakeLost(out index, out to))
@@ -125,12 +125,12 @@ lossReportedAt = time.GetTimestamp();
             return false;
         }
 
-        onTheWay.Add(index, to?.Worker);
+        _onTheWay.Add(index, to?.Worker);
         return true;
     }
 
     /// <summary>A chunk has left this process.</summary>
-    public void Sent(int index, Target? to) => onTheWay.Sent(index, to?.Worker);
+    public void Sent(int index, Target? to) => _onTheWay.Sent(index, to?.Worker);
 
     /// <summary>The bytes of a chunk, where they lie.</summary>
     public ReadOnlySequence<byte> Chunk(int index)
@@ -141,13 +141,13 @@ lossReportedAt = time.GetTimestamp();
 
     /// <summary>Those who are due to be told again.</summary>
     public List<Target> Due(long now) =>
-        [.. Targets.Values.Where(target => target.IsOpen && time.GetElapsedTime(Math.Max(target.HeardAt, target.ToldAt), now) >= target.Pause)];
+        [.. Targets.Values.Where(target => target.IsOpen && _time.GetElapsedTime(Math.Max(target.HeardAt, target.ToldAt), now) >= target.Pause)];
 
     private bool TryTakeLost(out int index, out Target? to)
     {
         index = -1;
 to = null;
-        if (lossReportedAt == 0 || (IsBroadcast && time.GetElapsedTime(lossReportedAt) < GatherFor))
+        if (_lossReportedAt == 0 || (IsBroadcast && _time.GetElapsedTime(_lossReportedAt) < s_gatherFor))
         {
             return false;
         }
@@ -169,7 +169,7 @@ to = null;
 
         if (IsReleased)
 {
-lossReportedAt = 0;
+_lossReportedAt = 0;
 }
 
         return false;
@@ -189,17 +189,17 @@ lossReportedAt = 0;
     /// <summary>How far the stream may go: the credit of the quorum-th fastest of those who answer.</summary>
     private int Pace()
     {
-        if (!isPaceStale)
+        if (!_isPaceStale)
         {
-            return pace;
+            return _pace;
         }
 
-        isPaceStale = false;
-        var silence = options.RepeatAfter * PauseCountOfSilence;
+        _isPaceStale = false;
+        var silence = _options.RepeatAfter * PauseCountOfSilence;
         List<int> credits = [.. Targets.Values
-            .Where(target => target.IsHeld || (target.IsOpen && (target.Credit > 0 || time.GetElapsedTime(target.HeardAt) < silence)))
+            .Where(target => target.IsHeld || (target.IsOpen && (target.Credit > 0 || _time.GetElapsedTime(target.HeardAt) < silence)))
             .Select(target => target.IsHeld ? int.MaxValue : target.Credit)
             .OrderDescending()];
-        return pace = credits.Count == 0 ? 0 : credits[Math.Clamp(Quorum, 1, credits.Count) - 1];
+        return _pace = credits.Count == 0 ? 0 : credits[Math.Clamp(Quorum, 1, credits.Count) - 1];
     }
 }

@@ -10,16 +10,16 @@ internal sealed class PacketPump : IAsyncDisposable
     private const int QueueCapacity = 4096;
     private const int SmallConcurrency = 4;
 
-    private readonly IPacketPort port;
-    private readonly Lock gate;
-    private readonly Func<Outbound?> takeBulk;
-    private readonly Action<long> count;
-    private readonly Channel<Outbound> small = Bounded();
-    private readonly Channel<Outbound> bulk = Bounded();
-    private readonly Signal bulkReady = new();
-    private readonly Action<Exception> onFailure;
-    private readonly TaskGroup loops;
-    private Type? lastFailure;
+    private readonly IPacketPort _port;
+    private readonly Lock _gate;
+    private readonly Func<Outbound?> _takeBulk;
+    private readonly Action<long> _count;
+    private readonly Channel<Outbound> _small = Bounded();
+    private readonly Channel<Outbound> _bulk = Bounded();
+    private readonly Signal _bulkReady = new();
+    private readonly Action<Exception> _onFailure;
+    private readonly TaskGroup _loops;
+    private Type? _lastFailure;
 
     /// <param name="port">Where packets go.</param>
     /// <param name="gate">The exchange's lock; guards <paramref name="takeBulk"/> and <see cref="Outbound.Sent"/>.</param>
@@ -30,22 +30,22 @@ internal sealed class PacketPump : IAsyncDisposable
     public PacketPump(
         IPacketPort port, Lock gate, Func<Outbound?> takeBulk, int bulkConcurrency, Action<long> count, Action<Exception> onFailure)
     {
-        this.port = port;
-        this.gate = gate;
-        this.takeBulk = takeBulk;
-        this.count = count;
-        this.onFailure = onFailure;
-        loops = new TaskGroup(onFailure);
+        _port = port;
+        _gate = gate;
+        _takeBulk = takeBulk;
+        _count = count;
+        _onFailure = onFailure;
+        _loops = new TaskGroup(onFailure);
         for (var loop = 0; loop < SmallConcurrency + bulkConcurrency; loop++)
         {
-            loops.Add(loop < SmallConcurrency ? PumpSmallAsync : PumpBulkAsync);
+            _loops.Add(loop < SmallConcurrency ? PumpSmallAsync : PumpBulkAsync);
         }
     }
 
     /// <summary>Queues a packet; never waits.</summary>
     public void Post(Outbound packet)
     {
-        (packet.IsBulk ? bulk : small).Writer.TryWrite(packet);
+        (packet.IsBulk ? _bulk : _small).Writer.TryWrite(packet);
         if (packet.IsBulk)
         {
             Wake();
@@ -53,19 +53,19 @@ internal sealed class PacketPump : IAsyncDisposable
     }
 
     /// <summary>There may be chunks to take. Called under the lock.</summary>
-    public void Wake() => bulkReady.Send();
+    public void Wake() => _bulkReady.Send();
 
     public ValueTask DisposeAsync()
     {
-        small.Writer.TryComplete();
-        return loops.DisposeAsync();
+        _small.Writer.TryComplete();
+        return _loops.DisposeAsync();
     }
 
     private static Channel<Outbound> Bounded() => Queues.DropOldest<Outbound>(QueueCapacity, "packets");
 
     private async Task PumpSmallAsync(CancellationToken stopping)
     {
-        await foreach (var packet in small.Reader.ReadAllAsync(stopping))
+        await foreach (var packet in _small.Reader.ReadAllAsync(stopping))
         {
             await SendAsync(packet, stopping);
         }
@@ -77,10 +77,10 @@ internal sealed class PacketPump : IAsyncDisposable
         {
             Outbound? packet;
             Task ready;
-            lock (gate)
+            lock (_gate)
             {
-                ready = bulkReady.Next;
-                packet = bulk.Reader.TryRead(out var queued) ? queued : takeBulk();
+                ready = _bulkReady.Next;
+                packet = _bulk.Reader.TryRead(out var queued) ? queued : _takeBulk();
             }
 
             await (packet is null ? ready.WaitAsync(stopping) : SendAsync(packet, stopping));
@@ -94,22 +94,22 @@ internal sealed class PacketPump : IAsyncDisposable
         {
             // The checksum is made here, where nobody waits for the lock. Counted as it goes: the receiver may have it before the broker's confirmation is here.
             var bytes = packet.Header.ToPacket(packet.Payload);
-            count(bytes.Length);
-            await port.SendAsync(packet.To, bytes, packet.IsBulk, stopping);
+            _count(bytes.Length);
+            await _port.SendAsync(packet.To, bytes, packet.IsBulk, stopping);
         }
         catch (Exception error) when (!stopping.IsCancellationRequested)
         {
             // The packet is lost and the protocol repeats it, so a lasting error would fill the log.
-            if (Interlocked.Exchange(ref lastFailure, error.GetType()) != error.GetType())
+            if (Interlocked.Exchange(ref _lastFailure, error.GetType()) != error.GetType())
             {
-                onFailure(error);
+                _onFailure(error);
             }
         }
         finally
         {
             if (packet.Sent is not null)
             {
-                lock (gate)
+                lock (_gate)
                 {
                     packet.Sent();
                 }

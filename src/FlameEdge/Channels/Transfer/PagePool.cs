@@ -10,23 +10,23 @@ internal static class PagePool
 
     // As many as the shared pool keeps of a size with two cores.
     private const int MostFree = 64;
-    private static readonly ConcurrentBag<byte[]> Free = [];
+    private static readonly ConcurrentBag<byte[]> s_free = [];
 
     /// <summary>Pages that nobody uses at present.</summary>
-    public static int FreeCount => Free.Count;
+    public static int FreeCount => s_free.Count;
 
     /// <summary>A page; what it holds does not matter.</summary>
-    public static byte[] Rent() => Free.TryTake(out var page) ? page : GC.AllocateUninitializedArray<byte>(PageBytes);
+    public static byte[] Rent() => s_free.TryTake(out var page) ? page : GC.AllocateUninitializedArray<byte>(PageBytes);
 
     /// <summary>Takes a page back that nobody refers to any more.</summary>
     public static void Return(byte[] page)
     {
-        if (Free.Count < MostFree)
+        if (s_free.Count < MostFree)
         {
-            Free.Add(page);
+            s_free.Add(page);
         }
     }
 
     /// <summary>Leaves the free pages to the collector.</summary>
-    public static void Clear() => Free.Clear();
+    public static void Clear() => s_free.Clear();
 }

@@ -8,7 +8,7 @@ internal sealed class PooledAssembly(long bodyBytes) : AssemblyBuffer
 {
     private const int PageBytes = PagePool.PageBytes;
 
-    private readonly byte[]?[] pages = new byte[checked((int)((bodyBytes + PageBytes - 1) / PageBytes))][];
+    private readonly byte[]?[] _pages = new byte[checked((int)((bodyBytes + PageBytes - 1) / PageBytes))][];
 
     public override void Write(long offset, ReadOnlySpan<byte> bytes)
     {
@@ -17,7 +17,7 @@ internal sealed class PooledAssembly(long bodyBytes) : AssemblyBuffer
             var page = (int)(offset / PageBytes);
 var within = (int)(offset % PageBytes);
             var length = Math.Min(bytes.Length, PageBytes - within);
-            bytes[..length].CopyTo((pages[page] ??= RentFor(page)).AsSpan(within));
+            bytes[..length].CopyTo((_pages[page] ??= RentFor(page)).AsSpan(within));
             bytes = bytes[length..];
             offset += length;
         }
@@ -30,22 +30,22 @@ var within = (int)(offset % PageBytes);
             var page = (int)(offset / PageBytes);
 var within = (int)(offset % PageBytes);
             var length = Math.Min(bytes.Length, PageBytes - within);
-            pages[page].AsSpan(within, length).CopyTo(bytes);
+            _pages[page].AsSpan(within, length).CopyTo(bytes);
             bytes = bytes[length..];
             offset += length;
         }
     }
 
     public override ReadOnlySequence<byte> ToSequence() =>
-        BufferSegment.Join([.. pages.Select((page, index) => (ReadOnlyMemory<byte>)page.AsMemory(0, LengthOf(index)))]);
+        BufferSegment.Join([.. _pages.Select((page, index) => (ReadOnlyMemory<byte>)page.AsMemory(0, LengthOf(index)))]);
 
     public override void Dispose()
     {
-        for (var index = 0; index < pages.Length; index++)
+        for (var index = 0; index < _pages.Length; index++)
         {
-            if (pages[index] is { } page)
+            if (_pages[index] is { } page)
             {
-                pages[index] = null;
+                _pages[index] = null;
                 Return(page);
             }
         }

@@ -5,7 +5,7 @@ namespace FlameEdge.Channels.Transfer;
 /// <summary>One worker a message is meant for, and how far it has got.</summary>
 internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
 {
-    private readonly TimeSpan firstPause = repeatAfter;
+    private readonly TimeSpan _firstPause = repeatAfter;
 
     /// <summary>Who.</summary>
     public WorkerId Worker { get; } = peer.Worker;
@@ -53,7 +53,7 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
     public void Advanced(long now)
     {
         HeardAt = AdvancedAt = now;
-        Pause = firstPause;
+        Pause = _firstPause;
     }
 
     /// <summary>It asked for patience.</summary>

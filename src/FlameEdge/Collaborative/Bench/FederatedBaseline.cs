@@ -13,27 +13,27 @@ internal sealed class FederatedBaseline
 {
     private const int Before = 150;
     private const int CountedBatches = 100;
-    private readonly StreamRun run;
-    private readonly IReadOnlyList<DenseNetwork> networks;
-    private readonly int every;
-    private readonly ParameterLayout layout;
-    private readonly UpdateCodec? codec;
-    private readonly float[] common;
-    private readonly float[][] residuals;
-    private readonly float[] kept;
-    private long bytes;
-    private int rounds;
+    private readonly StreamRun _run;
+    private readonly IReadOnlyList<DenseNetwork> _networks;
+    private readonly int _every;
+    private readonly ParameterLayout _layout;
+    private readonly UpdateCodec? _codec;
+    private readonly float[] _common;
+    private readonly float[][] _residuals;
+    private readonly float[] _kept;
+    private long _bytes;
+    private int _rounds;
 
     private FederatedBaseline(StreamData data, int every, float learningRate, UpdateCodec? codec)
     {
-        run = new StreamRun(data, new RunOptions(new CanoeSettings { LearningRate = learningRate, Collaborates = false }));
-        networks = run.Networks;
-this.every = every;
-this.codec = codec;
-        layout = ParameterLayout.Of([("parameters", [networks[0].Parameters.Length], ParameterKind.Trainable)]);
-        common = networks[0].Parameters.ToArray();
-        residuals = [.. networks.Select(_ => new float[common.Length])];
-        kept = new float[common.Length];
+        _run = new StreamRun(data, new RunOptions(new CanoeSettings { LearningRate = learningRate, Collaborates = false }));
+        _networks = _run.Networks;
+_every = every;
+_codec = codec;
+        _layout = ParameterLayout.Of([("parameters", [_networks[0].Parameters.Length], ParameterKind.Trainable)]);
+        _common = _networks[0].Parameters.ToArray();
+        _residuals = [.. _networks.Select(_ => new float[_common.Length])];
+        _kept = new float[_common.Length];
     }
 
     /// <summary>Accuracies of the target, and the payload bytes of 100 batches, every site up and down: in float, or encoded as measured.</summary>
@@ -51,53 +51,53 @@ this.codec = codec;
         for (var batch = 0; batch < Before; batch++)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            run.CycleAll(except: -1);
+            _run.CycleAll(except: -1);
             Average(batch);
         }
 
-        this.bytes = 0;
-this.rounds = 0;
+        _bytes = 0;
+_rounds = 0;
         var result = new RunResult([[]]);
         for (var batch = 0; batch < workload.Batches; batch++)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            run.LearnBatch(workload.Streams[0], batch);
-            run.CycleAll(except: 0);
+            _run.LearnBatch(workload.Streams[0], batch);
+            _run.CycleAll(except: 0);
             Average(batch);
-            result.Accuracies[0].Add(run.TargetAccuracy(workload.Streams[0], batch));
+            result.Accuracies[0].Add(_run.TargetAccuracy(workload.Streams[0], batch));
         }
 
-        result.PayloadBytes = this.rounds == 0 ? 0 : this.bytes / this.rounds * CountedBatches / every;
+        result.PayloadBytes = _rounds == 0 ? 0 : _bytes / _rounds * CountedBatches / _every;
         return result;
     }
 
     private void Average(int batch)
     {
-        if ((batch + 1) % every != 0)
+        if ((batch + 1) % _every != 0)
         {
             return;
         }
 
-        this.rounds++;
-        var mean = new float[common.Length];
-        foreach (var (site, network) in networks.Index())
+        _rounds++;
+        var mean = new float[_common.Length];
+        foreach (var (site, network) in _networks.Index())
         {
-            TensorPrimitives.MultiplyAdd(codec is null ? network.Parameters : Sent(network, residuals[site]), 1f / networks.Count, mean, mean);
+            TensorPrimitives.MultiplyAdd(_codec is null ? network.Parameters : Sent(network, _residuals[site]), 1f / _networks.Count, mean, mean);
         }
 
-        if (codec is null)
+        if (_codec is null)
         {
-            this.bytes += 2L * 4 * common.Length * networks.Count;
-            mean.CopyTo(common, 0);
+            _bytes += 2L * 4 * _common.Length * _networks.Count;
+            mean.CopyTo(_common, 0);
         }
         else
         {
             Broadcast(mean);
         }
 
-        foreach (var network in networks)
+        foreach (var network in _networks)
         {
-            network.Replace(common);
+            network.Replace(_common);
         }
     }
 
@@ -105,24 +105,24 @@ this.rounds = 0;
     private float[] Sent(DenseNetwork network, float[] residual)
     {
         var change = network.Parameters.ToArray();
-        TensorPrimitives.Subtract(change, common, change);
+        TensorPrimitives.Subtract(change, _common, change);
         TensorPrimitives.Add(change, residual, residual);
         return Travelled(residual, receivers: 1);
     }
 
     private void Broadcast(float[] mean)
     {
-        TensorPrimitives.Add(kept, mean, kept);
-        TensorPrimitives.Add(common, Travelled(kept, networks.Count), common);
+        TensorPrimitives.Add(_kept, mean, _kept);
+        TensorPrimitives.Add(_common, Travelled(_kept, _networks.Count), _common);
     }
 
     private float[] Travelled(float[] values, int receivers)
     {
         var payload = new ArrayBufferWriter<byte>();
-        codec!.EncodeKeepingError(layout, values, payload); // Called with a codec only.
-        this.bytes += (long)payload.WrittenCount * receivers;
+        _codec!.EncodeKeepingError(_layout, values, payload); // Called with a codec only.
+        _bytes += (long)payload.WrittenCount * receivers;
         var arrived = new float[values.Length];
-        codec.Decode(new ReadOnlySequence<byte>(payload.WrittenMemory), layout, arrived);
+        _codec.Decode(new ReadOnlySequence<byte>(payload.WrittenMemory), _layout, arrived);
         return arrived;
     }
 }

@@ -6,9 +6,9 @@ namespace FlameEdge.Collaborative.Bench;
 /// <summary>Streams made from seeds, over a folder of data files.</summary>
 internal sealed class FreshStreams(string data, IReadOnlyList<int> seeds) : IStreamSource
 {
-    private readonly Dictionary<int, StreamMaker> makers = [];
-    private StreamRows? files;
-    private string? loaded;
+    private readonly Dictionary<int, StreamMaker> _makers = [];
+    private StreamRows? _files;
+    private string? _loaded;
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Datasets => [.. DatasetCard.All.Select(card => card.Name)];
@@ -28,9 +28,9 @@ internal sealed class FreshStreams(string data, IReadOnlyList<int> seeds) : IStr
     {
         cancellationToken.ThrowIfCancellationRequested();
         Open(card);
-        if (!makers.TryGetValue(seed, out var maker))
+        if (!_makers.TryGetValue(seed, out var maker))
         {
-            makers[seed] = maker = new StreamMaker(card, this.files ?? StreamRows.Load(data, card.Name, card.Files, card.Classes, StreamMaker.DrawnFrom(seed)), seed);
+            _makers[seed] = maker = new StreamMaker(card, _files ?? StreamRows.Load(data, card.Name, card.Files, card.Classes, StreamMaker.DrawnFrom(seed)), seed);
         }
 
         return new SeedStream(seed, new StreamData(maker.Base(workload), maker.Rows), maker.Workload(workload));
@@ -39,13 +39,13 @@ internal sealed class FreshStreams(string data, IReadOnlyList<int> seeds) : IStr
     // Files are read once for all seeds; what is generated belongs to its seed.
     private void Open(DatasetCard card)
     {
-        if (loaded == card.Name)
+        if (_loaded == card.Name)
         {
             return;
         }
 
-        makers.Clear();
-        this.files = card.Files.Count == 0 ? null : StreamRows.Load(data, card.Name, card.Files, card.Classes, seed: 0);
-        loaded = card.Name;
+        _makers.Clear();
+        _files = card.Files.Count == 0 ? null : StreamRows.Load(data, card.Name, card.Files, card.Classes, seed: 0);
+        _loaded = card.Name;
     }
 }

@@ -9,8 +9,8 @@ namespace FlameEdge.Collaborative.Bench;
 /// <remarks>Deterministic on a machine: the same streams give the same figures, however many jobs there are. Not thread-safe; keeps the rows of one dataset in memory.</remarks>
 public sealed class StreamBench
 {
-    private readonly IStreamSource source;
-    private readonly Dictionary<(string Dataset, string Workload), IReadOnlyList<SeedStream>> open = [];
+    private readonly IStreamSource _source;
+    private readonly Dictionary<(string Dataset, string Workload), IReadOnlyList<SeedStream>> _open = [];
 
     /// <summary>A folder of stored streams (DATASET/WORKLOAD-sN.json.gz with DATASET/base-sN.json.gz) over a folder of data files.</summary>
     public StreamBench(string streams, string data)
@@ -18,7 +18,7 @@ public sealed class StreamBench
     {
     }
 
-    private StreamBench(IStreamSource source) => this.source = source;
+    private StreamBench(IStreamSource source) => _source = source;
 
     /// <summary>Streams made from these seeds over a folder of data files, by the rules of the stored ones.</summary>
     public static StreamBench Fresh(string data, IReadOnlyList<int> seeds) => new(new FreshStreams(data, seeds));
@@ -33,7 +33,7 @@ public sealed class StreamBench
     public static IReadOnlyList<string> BadShares => Schedule.BadShares;
 
     /// <summary>Datasets there are, in order.</summary>
-    public IReadOnlyList<string> Datasets => this.source.Datasets;
+    public IReadOnlyList<string> Datasets => _source.Datasets;
 
     /// <summary>How many seeds are run at a time.</summary>
     public int Jobs { get; set; } = 1;
@@ -42,7 +42,7 @@ public sealed class StreamBench
     public Action<BenchStep>? Progress { get; set; }
 
     /// <summary>Workloads of a dataset, in order.</summary>
-    public IReadOnlyList<string> Workloads(string dataset) => this.source.Workloads(dataset);
+    public IReadOnlyList<string> Workloads(string dataset) => _source.Workloads(dataset);
 
     /// <summary>Widths of a workload's networks, and its number of sites.</summary>
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
@@ -106,10 +106,10 @@ public sealed class StreamBench
 
     private IReadOnlyList<SeedStream> Seeds(string dataset, string workload, CancellationToken cancellationToken = default)
     {
-        if (!this.open.TryGetValue((dataset, workload), out var seeds))
+        if (!_open.TryGetValue((dataset, workload), out var seeds))
         {
-            this.open.Clear();
-            this.open[(dataset, workload)] = seeds = this.source.Seeds(dataset, workload, cancellationToken);
+            _open.Clear();
+            _open[(dataset, workload)] = seeds = _source.Seeds(dataset, workload, cancellationToken);
         }
 
         return seeds;

@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Bench;
 /// <summary>Stored streams: DATASET/WORKLOAD-sN.json.gz with DATASET/base-sN.json.gz, over a folder of data files.</summary>
 internal sealed class StreamFolder(string streams, string data) : IStreamSource
 {
-    private readonly Dictionary<(string Dataset, int Seed), StreamRows> rows = [];
+    private readonly Dictionary<(string Dataset, int Seed), StreamRows> _rows = [];
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Datasets => [.. System.IO.Directory.EnumerateDirectories(streams).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
@@ -40,10 +40,10 @@ internal sealed class StreamFolder(string streams, string data) : IStreamSource
     private StreamRows Rows(StreamBase shared)
     {
         var key = (shared.Dataset, shared.Files.Count == 0 ? shared.Seed : 0);
-        if (!this.rows.TryGetValue(key, out var loaded))
+        if (!_rows.TryGetValue(key, out var loaded))
         {
-            this.rows.Clear();
-            this.rows[key] = loaded = StreamRows.Load(data, shared.Dataset, shared.Files, shared.ClassNames, shared.Seed);
+            _rows.Clear();
+            _rows[key] = loaded = StreamRows.Load(data, shared.Dataset, shared.Files, shared.ClassNames, shared.Seed);
         }
 
         return loaded;

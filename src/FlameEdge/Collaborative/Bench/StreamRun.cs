@@ -14,27 +14,27 @@ internal sealed class StreamRun
 {
     private const int RequestBytes = 48;
     private const int ShownBefore = 10;
-    private readonly StreamData data;
-    private readonly RunOptions options;
-    private readonly HelperDirectory directory;
-    private readonly Site[] sites;
-    private readonly int[] position;
-    private readonly List<Delivery> underway = [];
-    private readonly Dictionary<ulong, int> offered = [];
-    private readonly Dictionary<ulong, string> names;
-    private readonly List<StoryLine> story = [];
-    private float[] start = [];
-    private long bytes;
+    private readonly StreamData _data;
+    private readonly RunOptions _options;
+    private readonly HelperDirectory _directory;
+    private readonly Site[] _sites;
+    private readonly int[] _position;
+    private readonly List<Delivery> _underway = [];
+    private readonly Dictionary<ulong, int> _offered = [];
+    private readonly Dictionary<ulong, string> _names;
+    private readonly List<StoryLine> _story = [];
+    private float[] _start = [];
+    private long _bytes;
 
     /// <summary>Sites with one common start, or starts of their own.</summary>
     public StreamRun(StreamData data, RunOptions options)
     {
-        this.data = data;
-this.options = options;
-        this.directory = new HelperDirectory("directory", options.Directory, TimeProvider.System);
-        this.names = data.Base.ClassNames.ToDictionary(SiteSetup.LabelId);
-        this.sites = [.. data.Base.Sites.Select(site => NewSite(site.Site))];
-        position = new int[this.sites.Length];
+        _data = data;
+_options = options;
+        _directory = new HelperDirectory("directory", options.Directory, TimeProvider.System);
+        _names = data.Base.ClassNames.ToDictionary(SiteSetup.LabelId);
+        _sites = [.. data.Base.Sites.Select(site => NewSite(site.Site))];
+        _position = new int[_sites.Length];
     }
 
     /// <summary>The workload's accuracies, bytes and decisions.</summary>
@@ -43,7 +43,7 @@ this.options = options;
         var result = new RunResult([.. workload.Streams.Select(_ => new List<double>())]);
         foreach (var stream in workload.Streams)
         {
-            Pretrain(stream.Site, this.data.Base.Sites[stream.Site].PretrainBatches, stream.Site == 0 ? result.Before : []);
+            Pretrain(stream.Site, _data.Base.Sites[stream.Site].PretrainBatches, stream.Site == 0 ? result.Before : []);
         }
 
         for (var batch = 0; batch < workload.Batches; batch++)
@@ -57,18 +57,18 @@ this.options = options;
             }
         }
 
-        result.PayloadBytes = this.bytes;
-        result.Story.AddRange(this.story);
+        result.PayloadBytes = _bytes;
+        result.Story.AddRange(_story);
         return result;
     }
 
     /// <summary>The networks of all sites.</summary>
-    public IReadOnlyList<DenseNetwork> Networks => [.. this.sites.Select(site => site.Ensemble.Model).Cast<DenseNetwork>()];
+    public IReadOnlyList<DenseNetwork> Networks => [.. _sites.Select(site => site.Ensemble.Model).Cast<DenseNetwork>()];
 
     /// <summary>Lets every site but one learn the next batch of its own rows.</summary>
     public void CycleAll(int except)
     {
-        for (var site = 0; site < this.sites.Length; site++)
+        for (var site = 0; site < _sites.Length; site++)
         {
             if (site != except)
             {
@@ -83,18 +83,18 @@ this.options = options;
     /// <summary>Lets a stream's site learn a batch together with the next batches of all other sites, as if their rows had been sent to it; before the change (no stream) its own next batch too.</summary>
     public void LearnTogether(SiteStream? stream, int batch)
     {
-        var others = Enumerable.Range(0, this.sites.Length).Where(site => stream is null || site != stream.Site).SelectMany(Cycle).ToArray();
+        var others = Enumerable.Range(0, _sites.Length).Where(site => stream is null || site != stream.Site).SelectMany(Cycle).ToArray();
         Learn(stream?.Site ?? 0, stream is null ? others : [.. Rows(stream, batch), .. others], asks: false);
     }
 
     /// <summary>Macro accuracy of a stream's site on the classes that are present in a batch.</summary>
-    public double TargetAccuracy(SiteStream stream, int batch) => Accuracy(stream.Site, StreamData.Present(this.data.Base.Sites[stream.Site], stream, batch));
+    public double TargetAccuracy(SiteStream stream, int batch) => Accuracy(stream.Site, StreamData.Present(_data.Base.Sites[stream.Site], stream, batch));
 
     // A site asks from the batch on at which its data changes: before, there is nothing that it could be asked to compare.
     private void Advance(StreamWorkload workload, SiteStream stream, int batch, RunResult result)
     {
         Deliver(stream.Site, batch);
-        if (batch == this.options.DelayBatches)
+        if (batch == _options.DelayBatches)
         {
             Write(stream.Site, batch);
         }
@@ -111,7 +111,7 @@ this.options = options;
         result.Verdicts.AddRange(step.Verdicts);
         foreach (var verdict in step.Verdicts)
         {
-            this.directory.Take(verdict);
+            _directory.Take(verdict);
             Tell(batch, "verdict", stream.Site, $"{NameOf(verdict.LabelId)} from {verdict.Helper}: {(verdict.IsAccepted ? "in use" : Reason(verdict))}");
         }
 
@@ -122,25 +122,25 @@ this.options = options;
         }
     }
 
-    private IReadOnlyList<int> Rows(SiteStream stream, int batch) => this.data.RowsOf(stream, batch);
+    private IReadOnlyList<int> Rows(SiteStream stream, int batch) => _data.RowsOf(stream, batch);
 
     // What other methods do when a class is new: something of the right helper is written into the network, whatever becomes of the rest.
     private void Write(int site, int batch)
     {
-        if (this.options.Transfer == Transfer.None)
+        if (_options.Transfer == Transfer.None)
         {
             return;
         }
 
         BringUp(1, batch);
-        var model = this.sites[site].Ensemble.Model;
-var helper = this.sites[1].Ensemble.Model;
+        var model = _sites[site].Ensemble.Model;
+var helper = _sites[1].Ensemble.Model;
         var parameters = model.Parameters.ToArray();
-        this.bytes += RequestBytes;
-        switch (this.options.Transfer)
+        _bytes += RequestBytes;
+        switch (_options.Transfer)
         {
             case Transfer.OutputRow:
-                foreach (var label in this.data.Base.Roles.New)
+                foreach (var label in _data.Base.Roles.New)
                 {
                     CopyRow(helper, parameters, label);
                 }
@@ -151,7 +151,7 @@ var helper = this.sites[1].Ensemble.Model;
                 break;
             default:
                 helper.Parameters.CopyTo(parameters);
-                this.bytes += 4 * parameters.Length;
+                _bytes += 4 * parameters.Length;
                 break;
         }
 
@@ -163,16 +163,16 @@ var helper = this.sites[1].Ensemble.Model;
         var last = helper.Layers[^1];
         last.Row(helper.Parameters, label).CopyTo(parameters.AsSpan(last.Offset + (label * last.Inputs)));
         parameters[last.BiasOffset + label] = last.Biases(helper.Parameters)[label];
-        this.bytes += 4 * (last.Inputs + 1);
+        _bytes += 4 * (last.Inputs + 1);
     }
 
     private void WriteDeltas(int site, float[] parameters)
     {
-        var record = this.sites[site].Record();
-        var packet = this.sites[1].Help(new KnowledgeRequest
+        var record = _sites[site].Record();
+        var packet = _sites[1].Help(new KnowledgeRequest
         {
             Target = Name(site),
-            Classes = [.. this.data.Base.Roles.New.Select(label => new ClassDemand(SiteSetup.LabelId(this.data.Base.ClassNames[label]), 1))],
+            Classes = [.. _data.Base.Roles.New.Select(label => new ClassDemand(SiteSetup.LabelId(_data.Base.ClassNames[label]), 1))],
             Counts = new Dictionary<ulong, double>(),
             InputContract = record.InputContract,
             Lineage = record.Lineage,
@@ -183,77 +183,77 @@ var helper = this.sites[1].Ensemble.Model;
         }
 
         // The deltas alone: a specialist travels with them here, and is not used.
-        this.bytes += packet.Length - PacketWriter.Write(knowledge with { Classes = [.. knowledge.Classes.Select(known => known with { Aligned = null })] }).Length;
+        _bytes += packet.Length - PacketWriter.Write(knowledge with { Classes = [.. knowledge.Classes.Select(known => known with { Aligned = null })] }).Length;
         foreach (var known in knowledge.Classes.Where(known => known.Aligned is not null))
         {
-            var label = this.data.Base.Roles.New.First(label => SiteSetup.LabelId(this.data.Base.ClassNames[label]) == known.LabelId);
-            this.sites[site].Ensemble.Model.Load(parameters);
-            AlignedExtractor.Apply(known.Aligned!, this.sites[site].Ensemble.Model, this.start, label)?.CopyTo(parameters, 0);
+            var label = _data.Base.Roles.New.First(label => SiteSetup.LabelId(_data.Base.ClassNames[label]) == known.LabelId);
+            _sites[site].Ensemble.Model.Load(parameters);
+            AlignedExtractor.Apply(known.Aligned!, _sites[site].Ensemble.Model, _start, label)?.CopyTo(parameters, 0);
         }
     }
 
     private Site NewSite(int site)
     {
         var isTarget = site == 0;
-        int[] widths = isTarget || this.options.HelperHidden is null ? [.. this.data.Base.Model.Layers] : [this.data.Base.Model.Layers[0], .. this.options.HelperHidden, this.data.Base.Model.Layers[^1]];
-        var start = (ulong)this.data.Base.Seed + (this.options.HasCommonStart ? 0 : (ulong)site * 1000);
+        int[] widths = isTarget || _options.HelperHidden is null ? [.. _data.Base.Model.Layers] : [_data.Base.Model.Layers[0], .. _options.HelperHidden, _data.Base.Model.Layers[^1]];
+        var start = (ulong)_data.Base.Seed + (_options.HasCommonStart ? 0 : (ulong)site * 1000);
         var setup = new SiteSetup
         {
             Name = Name(site),
-            Classes = this.data.Base.ClassNames,
-            SampleShape = this.data.Rows.SampleShape,
-            Inputs = this.data.Base.Dataset,
-            Seed = (ulong)((this.data.Base.Seed * 100) + site),
+            Classes = _data.Base.ClassNames,
+            SampleShape = _data.Rows.SampleShape,
+            Inputs = _data.Base.Dataset,
+            Seed = (ulong)((_data.Base.Seed * 100) + site),
         };
-        var model = DenseNetwork.Drawn(start, widths, weightDecay: this.data.Base.WeightDecay);
+        var model = DenseNetwork.Drawn(start, widths, weightDecay: _data.Base.WeightDecay);
         if (isTarget)
 {
-this.start = model.Parameters.ToArray();
+_start = model.Parameters.ToArray();
 }
 
-        var engine = isTarget ? this.options.TargetEngine : this.options.HelperEngine;
-        return new Site(setup, engine?.Invoke(model) ?? model, this.options.Settings with { ReplayPerClass = this.data.Base.ReplayPerClass, ReplayedRows = this.data.Base.ReplayedPerStep }, TimeProvider.System) { IsAsking = false };
+        var engine = isTarget ? _options.TargetEngine : _options.HelperEngine;
+        return new Site(setup, engine?.Invoke(model) ?? model, _options.Settings with { ReplayPerClass = _data.Base.ReplayPerClass, ReplayedRows = _data.Base.ReplayedPerStep }, TimeProvider.System) { IsAsking = false };
     }
 
     private void Pretrain(int site, int batches, List<double> accuracies)
     {
-        while (this.sites[site].Batches < batches)
+        while (_sites[site].Batches < batches)
         {
             Learn(site, Cycle(site), asks: false);
-            if (site == 0 && this.sites[site].Batches > batches - ShownBefore)
+            if (site == 0 && _sites[site].Batches > batches - ShownBefore)
             {
-                accuracies.Add(Accuracy(site, [.. this.data.Base.Sites[site].Classes]));
+                accuracies.Add(Accuracy(site, [.. _data.Base.Sites[site].Classes]));
             }
         }
     }
 
     private SiteStep Learn(int site, IReadOnlyList<int> rows, bool asks)
     {
-        this.sites[site].IsAsking = asks;
-        return this.sites[site].Learn(this.data.Rows.Features(rows), this.data.Rows.Labels(rows));
+        _sites[site].IsAsking = asks;
+        return _sites[site].Learn(_data.Rows.Features(rows), _data.Rows.Labels(rows));
     }
 
-    private IReadOnlyList<int> Cycle(int site) => this.data.Cycle(site, position[site]++);
+    private IReadOnlyList<int> Cycle(int site) => _data.Cycle(site, _position[site]++);
 
     private void Deliver(int site, int batch)
     {
-        foreach (var delivery in underway.Where(delivery => delivery.Site == site && delivery.Batch <= batch).ToArray())
+        foreach (var delivery in _underway.Where(delivery => delivery.Site == site && delivery.Batch <= batch).ToArray())
         {
-            underway.Remove(delivery);
+            _underway.Remove(delivery);
             if (delivery.Packet is null)
             {
-                this.sites[site].Decline(delivery.Label);
+                _sites[site].Decline(delivery.Label);
             }
             else
             {
-                this.sites[site].Deliver(delivery.Packet, delivery.Helper);
+                _sites[site].Deliver(delivery.Packet, delivery.Helper);
             }
         }
     }
 
     private void Serve(KnowledgeRequest request, StreamWorkload workload, int batch, int hop)
     {
-        this.bytes += RequestBytes;
+        _bytes += RequestBytes;
         var target = SiteOf(request.Target);
         if (!request.WantsModel)
         {
@@ -261,7 +261,7 @@ this.start = model.Parameters.ToArray();
         }
 
         Tell(batch, "request", target, request.WantsModel ? "a whole model" : Named(request));
-        if (this.options.Offers is not null && workload.Offers?.GetValueOrDefault(this.options.Offers) is { } offers)
+        if (_options.Offers is not null && workload.Offers?.GetValueOrDefault(_options.Offers) is { } offers)
         {
             foreach (var demand in request.Classes)
             {
@@ -274,10 +274,10 @@ this.start = model.Parameters.ToArray();
         foreach (var site in Candidates(workload, hop, target))
         {
             BringUp(site, batch);
-            this.directory.Publish(this.sites[site].Record());
+            _directory.Publish(_sites[site].Record());
         }
 
-        var ranked = this.directory.Ask(request);
+        var ranked = _directory.Ask(request);
         if (request.WantsModel)
         {
             if (ranked.Count > 0)
@@ -307,28 +307,28 @@ this.start = model.Parameters.ToArray();
             return;
         }
 
-        Send(target, helper!, this.options.IsUntrained ? Faults.Apply("random", packet, () => null, (ulong)this.data.Base.Seed) : packet, 0, batch); // A packet has a sender.
+        Send(target, helper!, _options.IsUntrained ? Faults.Apply("random", packet, () => null, (ulong)_data.Base.Seed) : packet, 0, batch); // A packet has a sender.
     }
 
     // Stored offers come from the right helper, in their order, one class each.
     private void Offer(IReadOnlyList<string?> offers, KnowledgeRequest request, int target, int batch)
     {
         var label = request.Classes[0].LabelId;
-        var taken = offered.GetValueOrDefault(label);
-        offered[label] = taken + 1;
+        var taken = _offered.GetValueOrDefault(label);
+        _offered[label] = taken + 1;
         var packet = taken < offers.Count ? Help(1, request, batch) : null;
-        Send(target, Name(1), packet is null ? null : Faults.Apply(offers[taken], packet, () => OtherClass(1, request, batch), (ulong)((this.data.Base.Seed * 1000) + taken)), label, batch);
+        Send(target, Name(1), packet is null ? null : Faults.Apply(offers[taken], packet, () => OtherClass(1, request, batch), (ulong)((_data.Base.Seed * 1000) + taken)), label, batch);
     }
 
     private int[] Candidates(StreamWorkload workload, int hop, int target) => workload.Streams.Count > 1
         ? [hop == 0 ? 1 : workload.Streams[hop - 1].Site]
-        : [.. Enumerable.Range(0, this.sites.Length).Where(site => site != target)];
+        : [.. Enumerable.Range(0, _sites.Length).Where(site => site != target)];
 
     // Sites without a stream of their own are brought to the present only when they are asked.
     private void BringUp(int site, int batch)
     {
-        var own = this.data.Base.Sites[site].PretrainBatches + batch;
-        while (this.sites[site].Batches < own && position[site] < own)
+        var own = _data.Base.Sites[site].PretrainBatches + batch;
+        while (_sites[site].Batches < own && _position[site] < own)
         {
             Learn(site, Cycle(site), asks: false);
         }
@@ -337,31 +337,31 @@ this.start = model.Parameters.ToArray();
     private byte[]? Help(int site, KnowledgeRequest request, int batch)
     {
         BringUp(site, batch);
-        return this.sites[site].Help(request);
+        return _sites[site].Help(request);
     }
 
     private byte[]? OtherClass(int site, KnowledgeRequest request, int batch)
     {
-        var other = this.data.Base.Sites[site].Classes.Where(known => !this.data.Base.Roles.New.Contains(known)).Select(known => SiteSetup.LabelId(this.data.Base.ClassNames[known])).First();
+        var other = _data.Base.Sites[site].Classes.Where(known => !_data.Base.Roles.New.Contains(known)).Select(known => SiteSetup.LabelId(_data.Base.ClassNames[known])).First();
         return Help(site, request with { Classes = [new ClassDemand(other, 1)] }, batch);
     }
 
     private void Send(int target, string helper, byte[]? packet, ulong label, int batch)
     {
-        this.bytes += packet?.Length ?? 0;
+        _bytes += packet?.Length ?? 0;
         if (packet is not null)
         {
-            Tell(batch + this.options.DelayBatches, "packet", target, $"{packet.Length} bytes from {helper}");
+            Tell(batch + _options.DelayBatches, "packet", target, $"{packet.Length} bytes from {helper}");
         }
 
-        underway.Add(new Delivery(target, batch + this.options.DelayBatches, packet, helper, label));
+        _underway.Add(new Delivery(target, batch + _options.DelayBatches, packet, helper, label));
     }
 
-    private void Tell(int batch, string kind, int site, string text) => this.story.Add(new StoryLine(batch + 1, kind, Name(site), text));
+    private void Tell(int batch, string kind, int site, string text) => _story.Add(new StoryLine(batch + 1, kind, Name(site), text));
 
     private string Named(KnowledgeRequest request) => string.Join(", ", request.Classes.Select(demand => NameOf(demand.LabelId)));
 
-    private string NameOf(ulong label) => this.names.GetValueOrDefault(label, "?");
+    private string NameOf(ulong label) => _names.GetValueOrDefault(label, "?");
 
     private static string Reason(Verdict verdict) => string.Concat(verdict.Refusal.ToString()!.Select((letter, i) => char.IsUpper(letter) && i > 0 ? $" {char.ToLowerInvariant(letter)}" : $"{char.ToLowerInvariant(letter)}"));
 
@@ -371,8 +371,8 @@ this.start = model.Parameters.ToArray();
 
     private double Accuracy(int site, int[] present)
     {
-        var test = this.data.Test(site);
-        return new TestRows(test.Features, test.Labels, present).Accuracy(this.sites[site].Predict(test.Features), this.data.Base.ClassNames.Count);
+        var test = _data.Test(site);
+        return new TestRows(test.Features, test.Labels, present).Accuracy(_sites[site].Predict(test.Features), _data.Base.ClassNames.Count);
     }
 
     private sealed record Delivery(int Site, int Batch, byte[]? Packet, string Helper, ulong Label);

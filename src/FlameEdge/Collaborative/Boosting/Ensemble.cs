@@ -10,57 +10,57 @@ namespace FlameEdge.Collaborative.Boosting;
 /// </remarks>
 public sealed class Ensemble
 {
-    private readonly List<Stage> stages = [];
-    private readonly List<float[]> scores = [];
-    private readonly float[] trust;
-    private readonly bool[] served;
-    private readonly float[] others;
-    private readonly float[] shares;
+    private readonly List<Stage> _stages = [];
+    private readonly List<float[]> _scores = [];
+    private readonly float[] _trust;
+    private readonly bool[] _served;
+    private readonly float[] _others;
+    private readonly float[] _shares;
 
     /// <summary>An ensemble of the network alone.</summary>
     public Ensemble(ISiteModel model)
     {
         Model = model;
-        this.trust = new float[model.ClassCount];
-        served = new bool[model.ClassCount];
-        this.others = new float[model.ClassCount];
-        shares = new float[model.ClassCount];
+        _trust = new float[model.ClassCount];
+        _served = new bool[model.ClassCount];
+        _others = new float[model.ClassCount];
+        _shares = new float[model.ClassCount];
     }
 
     /// <summary>The own network.</summary>
     public ISiteModel Model { get; }
 
     /// <summary>The stages at work.</summary>
-    public IReadOnlyList<Stage> Stages => this.stages;
+    public IReadOnlyList<Stage> Stages => _stages;
 
     /// <summary>Step length of the specialists.</summary>
     public float SpecialistRate { get; init; } = 0.02f;
 
     /// <summary>Stages of a class.</summary>
-    public IEnumerable<Stage> Of(int label) => this.stages.Where(stage => stage.Label == label);
+    public IEnumerable<Stage> Of(int label) => _stages.Where(stage => stage.Label == label);
 
     /// <summary>True where a class has a stage at work.</summary>
-    public bool Serves(int label) => served[label];
+    public bool Serves(int label) => _served[label];
 
     /// <summary>Adds a stage.</summary>
     public void Add(Stage stage)
     {
-        this.stages.Add(stage);
-        served[stage.Label] = true;
+        _stages.Add(stage);
+        _served[stage.Label] = true;
     }
 
     /// <summary>Removes a stage.</summary>
     public void Remove(Stage stage)
     {
-        this.stages.Remove(stage);
-        served[stage.Label] = Of(stage.Label).Any();
+        _stages.Remove(stage);
+        _served[stage.Label] = Of(stage.Label).Any();
     }
 
     /// <summary>η of every class, in [0, 1].</summary>
-    public ReadOnlySpan<float> OwnTrust => this.trust;
+    public ReadOnlySpan<float> OwnTrust => _trust;
 
     /// <summary>Sets η of a class, in [0, 1]: how far its own logit is trusted.</summary>
-    public void SetOwnTrust(int label, float trust) => this.trust[label] = trust;
+    public void SetOwnTrust(int label, float trust) => _trust[label] = trust;
 
     /// <summary>Writes combined logits F of samples [rows, features] to <paramref name="combined"/> [rows, classes] and the network's own to <paramref name="own"/>.</summary>
     public void Combine(ReadOnlyMemory<float> samples, Span<float> own, Span<float> combined)
@@ -115,33 +115,33 @@ var classes = Model.ClassCount;
 var gradient = new float[rows * classes];
         Model.Forward(samples, own);
         ScoreStages(samples);
-        var slopes = this.stages.ConvertAll(_ => new float[rows]);
+        var slopes = _stages.ConvertAll(_ => new float[rows]);
         for (var row = 0; row < rows; row++)
         {
             var residual = gradient.AsSpan(row * classes, classes);
             Residual(row, own.AsSpan(row * classes, classes), labels[row], frozen, residual);
             TensorPrimitives.Divide(residual, rows, residual);
-            for (var i = 0; i < this.stages.Count; i++)
+            for (var i = 0; i < _stages.Count; i++)
             {
-                slopes[i][row] = residual[this.stages[i].Label];
+                slopes[i][row] = residual[_stages[i].Label];
             }
 
             HandBack(residual);
         }
 
         Model.Step(gradient);
-        for (var i = 0; i < this.stages.Count; i++)
+        for (var i = 0; i < _stages.Count; i++)
         {
-            Descend(this.stages[i], slopes[i], i);
+            Descend(_stages[i], slopes[i], i);
         }
     }
 
     private void ScoreStages(ReadOnlyMemory<float> samples)
     {
-        scores.Clear();
-        foreach (var stage in this.stages)
+        _scores.Clear();
+        foreach (var stage in _stages)
         {
-            scores.Add(stage.Score(samples).ToArray());
+            _scores.Add(stage.Score(samples).ToArray());
         }
     }
 
@@ -150,7 +150,7 @@ var gradient = new float[rows * classes];
         if (frozen.Contains(label))
         {
             residual.Clear();
-            shares.AsSpan().Clear();
+            _shares.AsSpan().Clear();
             return;
         }
 
@@ -158,7 +158,7 @@ var gradient = new float[rows * classes];
         foreach (var waiting in frozen)
         {
             residual[waiting] = float.NegativeInfinity;
-            shares[waiting] = 0;
+            _shares[waiting] = 0;
         }
 
         Logits.Softmax(residual, residual);
@@ -168,7 +168,7 @@ var gradient = new float[rows * classes];
     // From residuals D of F to gradients of the own logits: dz_c = η_c D_c; dz_j = D_j + q_j Σ (1 − η_c) D_c, with q = softmax over j ∉ S.
     private void HandBack(Span<float> residual)
     {
-        if (this.stages.Count == 0)
+        if (_stages.Count == 0)
         {
             return;
         }
@@ -176,14 +176,14 @@ var gradient = new float[rows * classes];
         var anchored = 0f;
         for (var label = 0; label < residual.Length; label++)
         {
-            if (served[label])
+            if (_served[label])
             {
-                anchored += (1 - this.trust[label]) * residual[label];
-                residual[label] *= this.trust[label];
+                anchored += (1 - _trust[label]) * residual[label];
+                residual[label] *= _trust[label];
             }
         }
 
-        TensorPrimitives.MultiplyAdd(shares, anchored, residual, residual);
+        TensorPrimitives.MultiplyAdd(_shares, anchored, residual, residual);
     }
 
     private void Descend(Stage stage, float[] slopes, int index)
@@ -192,7 +192,7 @@ var gradient = new float[rows * classes];
         for (var row = 0; row < slopes.Length; row++)
         {
             offset += stage.Fade * slopes[row];
-            slopes[row] = Math.Abs(scores[index][row]) < Stage.Clip ? stage.Fade * stage.Slope * slopes[row] : 0;
+            slopes[row] = Math.Abs(_scores[index][row]) < Stage.Clip ? stage.Fade * stage.Slope * slopes[row] : 0;
         }
 
         stage.Network.LearningRate = SpecialistRate;
@@ -204,7 +204,7 @@ var gradient = new float[rows * classes];
     private void CombineRow(int row, ReadOnlySpan<float> own, Span<float> combined, Stage? without)
     {
         own.CopyTo(combined);
-        if (this.stages.Count == 0)
+        if (_stages.Count == 0)
         {
             return;
         }
@@ -214,17 +214,17 @@ var gradient = new float[rows * classes];
         var anchor = Anchor(own, freed);
         for (var label = 0; label < combined.Length; label++)
         {
-            if (served[label] && label != freed)
+            if (_served[label] && label != freed)
             {
-                combined[label] = (this.trust[label] * own[label]) + ((1 - this.trust[label]) * anchor);
+                combined[label] = (_trust[label] * own[label]) + ((1 - _trust[label]) * anchor);
             }
         }
 
-        for (var i = 0; i < this.stages.Count; i++)
+        for (var i = 0; i < _stages.Count; i++)
         {
-            if (this.stages[i] != without)
+            if (_stages[i] != without)
             {
-                combined[this.stages[i].Label] += this.stages[i].Contribution(scores[i][row]);
+                combined[_stages[i].Label] += _stages[i].Contribution(_scores[i][row]);
             }
         }
     }
@@ -234,11 +234,11 @@ var gradient = new float[rows * classes];
     {
         for (var label = 0; label < own.Length; label++)
         {
-            this.others[label] = served[label] && label != freed ? float.NegativeInfinity : own[label];
+            _others[label] = _served[label] && label != freed ? float.NegativeInfinity : own[label];
         }
 
-        var anchor = Logits.LogSumExp(this.others);
-        Logits.Softmax(this.others, shares);
+        var anchor = Logits.LogSumExp(_others);
+        Logits.Softmax(_others, _shares);
         return float.IsNegativeInfinity(anchor) ? 0 : anchor;
     }
 }

@@ -15,10 +15,10 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
 
     private static readonly int[] s_tests = [8, 16];
 
-    private float[] raw = [];
-    private int testsMade;
-    private double rowsOfClass;
-    private double rowsOfOthers;
+    private float[] _raw = [];
+    private int _testsMade;
+    private double _rowsOfClass;
+    private double _rowsOfOthers;
 
     /// <summary>The class it knows.</summary>
     public int Label => label;
@@ -71,22 +71,22 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
         Offset = Offset,
         Fade = Fade,
         Batches = Batches,
-        testsMade = testsMade,
-        rowsOfClass = rowsOfClass,
-        rowsOfOthers = rowsOfOthers,
+        _testsMade = _testsMade,
+        _rowsOfClass = _rowsOfClass,
+        _rowsOfOthers = _rowsOfOthers,
     };
 
     /// <summary>True once each when the class has 8 and 16 rows here: a packet that passed the gate on one or two is tested again.</summary>
     public bool IsDueForTest(long positives)
     {
-        if (testsMade >= s_tests.Length || positives < s_tests[testsMade])
+        if (_testsMade >= s_tests.Length || positives < s_tests[_testsMade])
         {
             return false;
         }
 
-        while (testsMade < s_tests.Length && positives >= s_tests[testsMade])
+        while (_testsMade < s_tests.Length && positives >= s_tests[_testsMade])
         {
-            testsMade++;
+            _testsMade++;
         }
 
         return true;
@@ -101,24 +101,24 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     internal (double OfClass, double OfOthers) Weigh(ReadOnlySpan<int> labels, int classCount)
     {
         var here = labels.Count(label);
-        rowsOfClass = (0.9 * rowsOfClass) + here;
-rowsOfOthers = (0.9 * rowsOfOthers) + labels.Length - here;
-        var rows = rowsOfClass + rowsOfOthers;
+        _rowsOfClass = (0.9 * _rowsOfClass) + here;
+_rowsOfOthers = (0.9 * _rowsOfOthers) + labels.Length - here;
+        var rows = _rowsOfClass + _rowsOfOthers;
 var share = 1.0 / Math.Max(1, classCount);
-        return (Math.Clamp(share * rows / Math.Max(1, rowsOfClass), 1, MostWeight), Math.Min(1, (1 - share) * rows / Math.Max(1, rowsOfOthers)));
+        return (Math.Clamp(share * rows / Math.Max(1, _rowsOfClass), 1, MostWeight), Math.Min(1, (1 - share) * rows / Math.Max(1, _rowsOfOthers)));
     }
 
     /// <summary>Log-odds of samples [rows, features] by the network alone, unclipped: [rows], valid until the next call.</summary>
     public ReadOnlySpan<float> Score(ReadOnlyMemory<float> samples)
     {
         var rows = samples.Length / averaging.Inputs;
-        if (this.raw.Length < rows)
+        if (_raw.Length < rows)
         {
-            this.raw = new float[rows];
+            _raw = new float[rows];
         }
 
-        network.Forward(Inputs(samples), this.raw);
-        return this.raw.AsSpan(0, rows);
+        network.Forward(Inputs(samples), _raw);
+        return _raw.AsSpan(0, rows);
     }
 
     /// <summary>What the network sees of samples [rows, features].</summary>
@@ -134,9 +134,9 @@ var share = 1.0 / Math.Max(1, classCount);
         writer.Floats(Arrived.Parameters);
         writer.Floats([Slope, Offset, OffsetVelocity, Fade]);
         writer.Number(Gain);
-        writer.Number(rowsOfClass);
-        writer.Number(rowsOfOthers);
-        writer.Wholes([Batches, RedundantBatches, testsMade]);
+        writer.Number(_rowsOfClass);
+        writer.Number(_rowsOfOthers);
+        writer.Wholes([Batches, RedundantBatches, _testsMade]);
     }
 
     void IRemembered.Read(SnapshotReader reader)
@@ -151,12 +151,12 @@ var share = 1.0 / Math.Max(1, classCount);
 Offset = numbers[1];
 OffsetVelocity = numbers[2];
 Fade = numbers[3];
-        (Gain, rowsOfClass, rowsOfOthers) = (reader.Number(), reader.Number(), reader.Number());
+        (Gain, _rowsOfClass, _rowsOfOthers) = (reader.Number(), reader.Number(), reader.Number());
         var counts = reader.Wholes();
         SnapshotReader.Require(counts.Length == 3, "a specialist has other counts");
         Batches = counts[0];
 RedundantBatches = counts[1];
-testsMade = counts[2];
+_testsMade = counts[2];
     }
 
     private static DenseNetwork Copy(DenseNetwork network, SparseValues? change = null)

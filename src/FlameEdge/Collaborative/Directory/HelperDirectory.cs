@@ -7,27 +7,27 @@ namespace FlameEdge.Collaborative.Directory;
 public sealed class HelperDirectory(string name, DirectorySettings settings, TimeProvider clock, Func<string, bool>? isPresent = null)
 {
     private static readonly TimeSpan s_remembered = TimeSpan.FromDays(30);
-    private readonly SortedDictionary<string, SiteRecord> records = new(StringComparer.Ordinal);
-    private readonly List<KnowledgeRequest> standing = [];
-    private readonly TrustLedger trust = new(name);
+    private readonly SortedDictionary<string, SiteRecord> _records = new(StringComparer.Ordinal);
+    private readonly List<KnowledgeRequest> _standing = [];
+    private readonly TrustLedger _trust = new(name);
 
     /// <summary>The records, by site.</summary>
-    public IReadOnlyCollection<SiteRecord> Records => this.records.Values;
+    public IReadOnlyCollection<SiteRecord> Records => _records.Values;
 
     /// <summary>Takes a site's record; gives back the standing requests that it can now answer, wholly or in part, which stand no longer or with the rest.</summary>
     public IReadOnlyList<(KnowledgeRequest Request, RankedHelper Helper)> Publish(SiteRecord record)
     {
         var now = clock.GetUtcNow();
-        if (!this.records.ContainsKey(record.Site))
+        if (!_records.ContainsKey(record.Site))
         {
             ForgetBefore(now - s_remembered);
         }
 
-        this.records[record.Site] = record with { At = now };
+        _records[record.Site] = record with { At = now };
         List<(KnowledgeRequest, RankedHelper)> answers = [];
-        foreach (var request in this.standing.ToArray())
+        foreach (var request in _standing.ToArray())
         {
-            if (HelperRanking.Rank(request, [this.records[record.Site]], trust.Of, clock.GetUtcNow(), settings) is [var helper])
+            if (HelperRanking.Rank(request, [_records[record.Site]], _trust.Of, clock.GetUtcNow(), settings) is [var helper])
             {
                 answers.Add((request, helper));
                 Stand(request, [helper]);
@@ -40,38 +40,38 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     /// <summary>Forgets a site that has left.</summary>
     public void Leave(string site)
     {
-        this.records.Remove(site);
-        this.standing.RemoveAll(request => request.Target == site);
+        _records.Remove(site);
+        _standing.RemoveAll(request => request.Target == site);
     }
 
     /// <summary>Helpers for a request, best first; the classes that none of them can help with stand until somebody can.</summary>
     public IReadOnlyList<RankedHelper> Ask(KnowledgeRequest request)
     {
-        var ranked = HelperRanking.Rank(request, this.records.Values.Where(record => isPresent?.Invoke(record.Site) ?? true), trust.Of, clock.GetUtcNow(), settings);
+        var ranked = HelperRanking.Rank(request, _records.Values.Where(record => isPresent?.Invoke(record.Site) ?? true), _trust.Of, clock.GetUtcNow(), settings);
         Stand(request, ranked);
         return ranked;
     }
 
     /// <summary>Takes a target's verdict.</summary>
-    public void Take(Verdict verdict) => trust.Add(verdict);
+    public void Take(Verdict verdict) => _trust.Add(verdict);
 
     /// <summary>The counts that trust comes from, accepted and refused by helper: to be kept over restarts.</summary>
     public Dictionary<string, double[]> TrustCounts
     {
-        get => trust.Counts;
-        set => trust.Counts = value;
+        get => _trust.Counts;
+        set => _trust.Counts = value;
     }
 
     /// <summary>Trust in a site, in (0, 1).</summary>
-    public double Trust(string site) => trust.Of(site);
+    public double Trust(string site) => _trust.Of(site);
 
     // Where sites come and go for years, each under a new name.
     private void ForgetBefore(DateTimeOffset time)
     {
-        foreach (var gone in this.records.Values.Where(IsGone).Select(static record => record.Site).ToList())
+        foreach (var gone in _records.Values.Where(IsGone).Select(static record => record.Site).ToList())
         {
             Leave(gone);
-            trust.Forget(gone);
+            _trust.Forget(gone);
         }
 
         bool IsGone(SiteRecord record) => record.At < time && isPresent?.Invoke(record.Site) != true;
@@ -80,16 +80,16 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     // Who knows one of two new classes may be there first: the other is waited for all the same.
     private void Stand(KnowledgeRequest request, IReadOnlyList<RankedHelper> helpers)
     {
-        foreach (var (i, older) in this.standing.Index().Where(entry => entry.Item.Target == request.Target && entry.Item.WantsModel == request.WantsModel).ToArray())
+        foreach (var (i, older) in _standing.Index().Where(entry => entry.Item.Target == request.Target && entry.Item.WantsModel == request.WantsModel).ToArray())
         {
-            this.standing[i] = older with { Classes = [.. older.Classes.Where(demand => request.Classes.All(asked => asked.LabelId != demand.LabelId))] };
+            _standing[i] = older with { Classes = [.. older.Classes.Where(demand => request.Classes.All(asked => asked.LabelId != demand.LabelId))] };
         }
 
-        this.standing.RemoveAll(older => older.Classes.Count == 0);
+        _standing.RemoveAll(older => older.Classes.Count == 0);
         ClassDemand[] rest = request.WantsModel && helpers.Count > 0 ? [] : [.. request.Classes.Where(demand => !helpers.Any(helper => helper.Classes.Contains(demand.LabelId)))];
         if (rest.Length > 0)
         {
-            this.standing.Add(request with { Classes = rest });
+            _standing.Add(request with { Classes = rest });
         }
     }
 }

@@ -8,8 +8,8 @@ public sealed class RecordPublisher(TimeProvider clock)
     // Recall is a mean over fifty rows, and over fewer while a class is young: changes of 0.1 are chance, and each told the directory what it knew.
     private const double LeastRecallChange = 0.2;
     private static readonly TimeSpan s_longest = TimeSpan.FromMinutes(10);
-    private SiteRecord? last;
-    private DateTimeOffset at;
+    private SiteRecord? _last;
+    private DateTimeOffset _at;
 
     /// <summary>Until a class has so many rows, each new count is sent: a live site can then help as soon as it has the rows.</summary>
     internal double CountedUpTo { get; init; }
@@ -18,19 +18,19 @@ public sealed class RecordPublisher(TimeProvider clock)
     internal TimeSpan Pause { get; init; }
 
     /// <summary>True while the last record is too young for another. A date that was set back ends the pause.</summary>
-    internal bool IsPausing => this.last is not null && (clock.GetUtcNow() - at).Duration() < Pause;
+    internal bool IsPausing => _last is not null && (clock.GetUtcNow() - _at).Duration() < Pause;
 
     /// <summary>True where <paramref name="record"/> differs enough from the last that was sent, which it then is: classes spread differently by JS / ln 2 above 0.05, a recall moved by more than 0.2, its willingness or lineage changed, or ten minutes passed.</summary>
     public bool IsDue(SiteRecord record)
     {
         var now = clock.GetUtcNow();
-        if (this.last is not null && now - at < s_longest && !Differs(this.last, record) && !HasGrown(this.last, record))
+        if (_last is not null && now - _at < s_longest && !Differs(_last, record) && !HasGrown(_last, record))
         {
             return false;
         }
 
-        this.last = record;
-at = now;
+        _last = record;
+_at = now;
         return true;
     }
 

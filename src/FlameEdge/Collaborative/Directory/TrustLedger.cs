@@ -6,18 +6,18 @@ namespace FlameEdge.Collaborative.Directory;
 public sealed class TrustLedger(string owner)
 {
     private const double OthersWeight = 0.5;
-    private readonly Dictionary<string, (double Good, double Bad)> counts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (double Good, double Bad)> _counts = new(StringComparer.Ordinal);
 
     /// <summary>What is known, [accepted, refused] by helper.</summary>
     public Dictionary<string, double[]> Counts
     {
-        get => counts.ToDictionary(pair => pair.Key, pair => new[] { pair.Value.Good, pair.Value.Bad }, StringComparer.Ordinal);
+        get => _counts.ToDictionary(pair => pair.Key, pair => new[] { pair.Value.Good, pair.Value.Bad }, StringComparer.Ordinal);
         set
         {
-            counts.Clear();
+            _counts.Clear();
             foreach (var (helper, seen) in value)
             {
-                counts[helper] = (seen[0], seen[1]);
+                _counts[helper] = (seen[0], seen[1]);
             }
         }
     }
@@ -31,17 +31,17 @@ public sealed class TrustLedger(string owner)
         }
 
         var weight = verdict.Target == owner ? 1 : OthersWeight;
-        var (good, bad) = counts.GetValueOrDefault(verdict.Helper);
-        counts[verdict.Helper] = verdict.IsAccepted ? (good + weight, bad) : (good, bad + weight);
+        var (good, bad) = _counts.GetValueOrDefault(verdict.Helper);
+        _counts[verdict.Helper] = verdict.IsAccepted ? (good + weight, bad) : (good, bad + weight);
     }
 
     /// <summary>Forgets a site: should its name come back, it belongs to another.</summary>
-    internal void Forget(string helper) => counts.Remove(helper);
+    internal void Forget(string helper) => _counts.Remove(helper);
 
     /// <summary>Trust in a site, in (0, 1); ½ for one that nobody knows.</summary>
     public double Of(string helper)
     {
-        var (good, bad) = counts.GetValueOrDefault(helper);
+        var (good, bad) = _counts.GetValueOrDefault(helper);
         return (good + 1) / (good + bad + 2);
     }
 }

@@ -4,10 +4,10 @@ namespace FlameEdge.Collaborative.Drift;
 /// <seealso href="https://doi.org/10.1007/978-3-540-28645-5_29">Gama et al. 2004: Learning with Drift Detection</seealso>
 public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLevel = 3, int minimumCount = 30) : IDriftDetector
 {
-    private long count;
-    private double rate;
-    private double leastRate = double.PositiveInfinity;
-    private double leastDeviation = double.PositiveInfinity;
+    private long _count;
+    private double _rate;
+    private double _leastRate = double.PositiveInfinity;
+    private double _leastDeviation = double.PositiveInfinity;
 
     /// <summary>True where the last value stood at the warning level or above, and did not fire.</summary>
     public bool IsWarning { get; private set; }
@@ -16,35 +16,35 @@ public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLe
     public bool Add(double value)
     {
         IsWarning = false;
-        count++;
-        this.rate += (value - this.rate) / count;
-        if (count < minimumCount)
+        _count++;
+        _rate += (value - _rate) / _count;
+        if (_count < minimumCount)
         {
             return false;
         }
 
-        var deviation = Math.Sqrt(this.rate * (1 - this.rate) / count);
-        if (this.rate + deviation < leastRate + leastDeviation)
+        var deviation = Math.Sqrt(_rate * (1 - _rate) / _count);
+        if (_rate + deviation < _leastRate + _leastDeviation)
         {
-            leastRate = this.rate;
-leastDeviation = deviation;
+            _leastRate = _rate;
+_leastDeviation = deviation;
         }
 
-        if (leastDeviation == 0)
+        if (_leastDeviation == 0)
         {
             return false;
         }
 
-        if (this.rate + deviation >= leastRate + (driftLevel * leastDeviation))
+        if (_rate + deviation >= _leastRate + (driftLevel * _leastDeviation))
         {
-            count = 0;
-this.rate = 0;
-leastRate = double.PositiveInfinity;
-leastDeviation = double.PositiveInfinity;
+            _count = 0;
+_rate = 0;
+_leastRate = double.PositiveInfinity;
+_leastDeviation = double.PositiveInfinity;
             return true;
         }
 
-        IsWarning = this.rate + deviation >= leastRate + (warningLevel * leastDeviation);
+        IsWarning = _rate + deviation >= _leastRate + (warningLevel * _leastDeviation);
         return false;
     }
 }

@@ -13,53 +13,53 @@ public sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
     private const double Floor = 0.02;
     private const double Memory = 100;
     private const int LongestDoubt = 20;
-    private readonly int size = Math.Max(8, batchSize);
-    private double errors;
-    private int values;
-    private long quiet;
-    private double mean;
-    private int raised;
+    private readonly int _size = Math.Max(8, batchSize);
+    private double _errors;
+    private int _values;
+    private long _quiet;
+    private double _mean;
+    private int _raised;
 
     /// <summary>μ: the error the site is used to, in [0.02, 1].</summary>
-    public double Reference => Math.Max(Floor, this.mean);
+    public double Reference => Math.Max(Floor, _mean);
 
     /// <inheritdoc/>
     public bool Add(double value)
     {
-        this.errors += value;
-        if (++values < size)
+        _errors += value;
+        if (++_values < _size)
         {
             return false;
         }
 
-        var error = this.errors / values;
-        this.errors = 0;
-values = 0;
+        var error = _errors / _values;
+        _errors = 0;
+_values = 0;
         return Judge(error);
     }
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Number(this.errors);
-        writer.Whole(values);
-        writer.Long(this.quiet);
-        writer.Number(this.mean);
-        writer.Whole(raised);
+        writer.Number(_errors);
+        writer.Whole(_values);
+        writer.Long(_quiet);
+        writer.Number(_mean);
+        writer.Whole(_raised);
     }
 
-    void IRemembered.Read(SnapshotReader reader) => (this.errors, values, this.quiet, this.mean, raised) = (reader.Number(), reader.Whole(), reader.Long(), reader.Number(), reader.Whole());
+    void IRemembered.Read(SnapshotReader reader) => (_errors, _values, _quiet, _mean, _raised) = (reader.Number(), reader.Whole(), reader.Long(), reader.Number(), reader.Whole());
 
     private bool Judge(double error)
     {
-        var deviation = Math.Sqrt(Reference * (1 - Reference) / size);
-        var isKnown = this.quiet >= 10;
-        var fires = isKnown && (error > Reference + (3 * deviation) || (raised > 0 && error > Reference + (2 * deviation)));
+        var deviation = Math.Sqrt(Reference * (1 - Reference) / _size);
+        var isKnown = _quiet >= 10;
+        var fires = isKnown && (error > Reference + (3 * deviation) || (_raised > 0 && error > Reference + (2 * deviation)));
         var isRaised = isKnown && error > Reference + (2 * deviation);
-        raised = isRaised ? raised + 1 : 0;
-        if (!isRaised || raised > LongestDoubt)
+        _raised = isRaised ? _raised + 1 : 0;
+        if (!isRaised || _raised > LongestDoubt)
         {
-            this.quiet++;
-            this.mean += (error - this.mean) / Math.Min(this.quiet, Memory);
+            _quiet++;
+            _mean += (error - _mean) / Math.Min(_quiet, Memory);
         }
 
         return fires;

@@ -6,9 +6,9 @@ namespace FlameEdge.Collaborative.Drift;
 /// <remarks>Compares the last <c>windowBatches</c> batches with the mean of those before by Jensen–Shannon divergence over ln 2; such a site may only watch specialists, not use them, until labels arrive.</remarks>
 public sealed class HistogramTrigger(int classCount, int windowBatches = 6, double threshold = 0.1)
 {
-    private readonly Queue<float[]> recent = new();
-    private readonly double[] reference = new double[classCount];
-    private long batches;
+    private readonly Queue<float[]> _recent = new();
+    private readonly double[] _reference = new double[classCount];
+    private long _batches;
 
     /// <summary>Takes the classes predicted in a batch; true where the trigger fires. The reference starts anew then.</summary>
     public bool Add(ReadOnlySpan<int> predicted)
@@ -19,34 +19,34 @@ public sealed class HistogramTrigger(int classCount, int windowBatches = 6, doub
             histogram[label] += 1f / predicted.Length;
         }
 
-        recent.Enqueue(histogram);
-        if (recent.Count <= windowBatches)
+        _recent.Enqueue(histogram);
+        if (_recent.Count <= windowBatches)
         {
             return false;
         }
 
-        var oldest = recent.Dequeue();
-        this.batches++;
+        var oldest = _recent.Dequeue();
+        _batches++;
         for (var label = 0; label < classCount; label++)
         {
-            this.reference[label] += (oldest[label] - this.reference[label]) / Math.Min(this.batches, 100);
+            _reference[label] += (oldest[label] - _reference[label]) / Math.Min(_batches, 100);
         }
 
-        if (this.batches < windowBatches || Divergence.JensenShannon(Recent(), this.reference) / Math.Log(2) <= threshold)
+        if (_batches < windowBatches || Divergence.JensenShannon(Recent(), _reference) / Math.Log(2) <= threshold)
         {
             return false;
         }
 
-        recent.Clear();
-        Array.Clear(this.reference);
-        this.batches = 0;
+        _recent.Clear();
+        Array.Clear(_reference);
+        _batches = 0;
         return true;
     }
 
     private double[] Recent()
     {
         var mean = new double[classCount];
-        foreach (var histogram in recent)
+        foreach (var histogram in _recent)
         {
             for (var label = 0; label < classCount; label++)
             {

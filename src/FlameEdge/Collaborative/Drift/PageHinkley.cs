@@ -7,37 +7,37 @@ namespace FlameEdge.Collaborative.Drift;
 /// <seealso href="https://doi.org/10.1145/2523813">Gama et al. 2014, section 3.2; after Page 1954</seealso>
 public sealed class PageHinkley(double tolerance = 0.005, double threshold = 20, int minimumCount = 30) : IDriftDetector, IRemembered
 {
-    private long count;
-    private double mean;
-    private double sum;
-    private double least;
+    private long _count;
+    private double _mean;
+    private double _sum;
+    private double _least;
 
     /// <inheritdoc/>
     public bool Add(double value)
     {
-        count++;
-        this.mean += (value - this.mean) / count;
-        sum += value - this.mean - tolerance;
-        least = Math.Min(least, sum);
-        if (count < minimumCount || sum - least <= threshold)
+        _count++;
+        _mean += (value - _mean) / _count;
+        _sum += value - _mean - tolerance;
+        _least = Math.Min(_least, _sum);
+        if (_count < minimumCount || _sum - _least <= threshold)
         {
             return false;
         }
 
-        count = 0;
-this.mean = 0;
-sum = 0;
-least = 0;
+        _count = 0;
+_mean = 0;
+_sum = 0;
+_least = 0;
         return true;
     }
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Long(count);
-        writer.Number(this.mean);
-        writer.Number(sum);
-        writer.Number(least);
+        writer.Long(_count);
+        writer.Number(_mean);
+        writer.Number(_sum);
+        writer.Number(_least);
     }
 
-    void IRemembered.Read(SnapshotReader reader) => (count, this.mean, sum, least) = (reader.Long(), reader.Number(), reader.Number(), reader.Number());
+    void IRemembered.Read(SnapshotReader reader) => (_count, _mean, _sum, _least) = (reader.Long(), reader.Number(), reader.Number(), reader.Number());
 }

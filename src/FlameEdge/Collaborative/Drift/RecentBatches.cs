@@ -5,10 +5,10 @@ namespace FlameEdge.Collaborative.Drift;
 /// <summary>The last few batches of a site: what came, and how much of it was predicted rightly.</summary>
 public sealed class RecentBatches(int classCount, int capacity = 6) : IRemembered
 {
-    private readonly Queue<Batch> batches = new();
+    private readonly Queue<Batch> _batches = new();
 
     /// <summary>Batches held.</summary>
-    public int Count => this.batches.Count;
+    public int Count => _batches.Count;
 
     /// <summary>Takes the next batch: features [rows, …], labels and predicted classes [rows].</summary>
     public void Add(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, ReadOnlySpan<int> predicted)
@@ -21,23 +21,23 @@ var right = new int[classCount];
             right[labels[row]] += predicted[row] == labels[row] ? 1 : 0;
         }
 
-        this.batches.Enqueue(new Batch(samples, labels.ToArray(), seen, right));
-        if (this.batches.Count > capacity)
+        _batches.Enqueue(new Batch(samples, labels.ToArray(), seen, right));
+        if (_batches.Count > capacity)
         {
-            this.batches.Dequeue();
+            _batches.Dequeue();
         }
     }
 
     /// <summary>Rows of a class in the batches held.</summary>
-    public int Seen(int label) => this.batches.Sum(batch => batch.Seen[label]);
+    public int Seen(int label) => _batches.Sum(batch => batch.Seen[label]);
 
     /// <summary>Share of a class's rows that were predicted rightly; 1 where there are none.</summary>
-    public double Recall(int label) => Seen(label) is var seen and > 0 ? (double)this.batches.Sum(batch => batch.Right[label]) / seen : 1;
+    public double Recall(int label) => Seen(label) is var seen and > 0 ? (double)_batches.Sum(batch => batch.Right[label]) / seen : 1;
 
     /// <summary>Rows of all batches held: features [rows, …] and labels.</summary>
-    public (float[] Samples, int[] Labels) Rows() => ([.. this.batches.SelectMany(batch => batch.Samples.ToArray())], [.. this.batches.SelectMany(batch => batch.Labels)]);
+    public (float[] Samples, int[] Labels) Rows() => ([.. _batches.SelectMany(batch => batch.Samples.ToArray())], [.. _batches.SelectMany(batch => batch.Labels)]);
 
-    void IRemembered.Write(SnapshotWriter writer) => writer.Items(this.batches, batch =>
+    void IRemembered.Write(SnapshotWriter writer) => writer.Items(_batches, batch =>
     {
         writer.Floats(batch.Samples.Span);
         writer.Wholes(batch.Labels);
@@ -47,10 +47,10 @@ var right = new int[classCount];
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        this.batches.Clear();
+        _batches.Clear();
         foreach (var batch in reader.Items(() => new Batch(reader.Floats(), reader.Wholes(), reader.Wholes(), reader.Wholes())))
         {
-            this.batches.Enqueue(batch);
+            _batches.Enqueue(batch);
         }
     }
 

@@ -8,57 +8,57 @@ namespace FlameEdge.Collaborative.Live;
 internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
 {
     private const int Most = 8;
-    private readonly List<Borrowed> models = [];
-    private readonly Dictionary<string, Lender> lenders = new(StringComparer.Ordinal);
+    private readonly List<Borrowed> _models = [];
+    private readonly Dictionary<string, Lender> _lenders = new(StringComparer.Ordinal);
 
     /// <summary>Who has lent them.</summary>
-    public IReadOnlyList<string> Helpers => [.. models.Select(static model => model.Helper).Distinct()];
+    public IReadOnlyList<string> Helpers => [.. _models.Select(static model => model.Helper).Distinct()];
 
     /// <summary>Takes a model; the oldest goes.</summary>
     public void Add(string helper, PastModel model)
     {
-        models.Add(new(helper, model, model.Open()));
-        if (models.Count > Most)
+        _models.Add(new(helper, model, model.Open()));
+        if (_models.Count > Most)
         {
-            models.RemoveAt(0);
+            _models.RemoveAt(0);
         }
     }
 
     /// <summary>The one from the time that was most like this; null for none.</summary>
-    public Borrowed? Closest(Conditions conditions) => models.MinBy(borrowed => borrowed.Model.Conditions.DistanceTo(conditions));
+    public Borrowed? Closest(Conditions conditions) => _models.MinBy(borrowed => borrowed.Model.Conditions.DistanceTo(conditions));
 
     /// <summary>True for a neighbour whose models were of no use lately.</summary>
-    public bool IsBanned(string helper, long row) => lenders.TryGetValue(helper, out var lender) && lender.IsBanned(row);
+    public bool IsBanned(string helper, long row) => _lenders.TryGetValue(helper, out var lender) && lender.IsBanned(row);
 
     /// <summary>Neighbours whose models have been judged.</summary>
-    public IEnumerable<string> Judged => lenders.Keys;
+    public IEnumerable<string> Judged => _lenders.Keys;
 
     /// <summary>Gives a neighbour another chance; its models stay.</summary>
-    public void Forget(string helper) => lenders.Remove(helper);
+    public void Forget(string helper) => _lenders.Remove(helper);
 
     /// <summary>A label has come for a row that a borrowed model named.</summary>
     public void Judge(string helper, bool wasRight, double trivial, long namedAt, long now)
     {
-        if (!lenders.TryGetValue(helper, out var lender))
+        if (!_lenders.TryGetValue(helper, out var lender))
         {
-            lenders[helper] = lender = new();
+            _lenders[helper] = lender = new();
         }
 
         if (lender.Judge(wasRight, trivial, namedAt, now))
         {
-            models.RemoveAll(model => model.Helper == helper);
+            _models.RemoveAll(model => model.Helper == helper);
         }
     }
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer)
     {
-        writer.Items(models, borrowed =>
+        writer.Items(_models, borrowed =>
         {
             writer.Text(borrowed.Helper);
             borrowed.Model.Write(writer);
         });
-        writer.Items(lenders, pair =>
+        writer.Items(_lenders, pair =>
         {
             writer.Text(pair.Key);
             pair.Value.Write(writer);
@@ -68,16 +68,16 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)
     {
-        models.Clear();
+        _models.Clear();
         foreach (var (helper, model) in reader.Items(() => (reader.Text(), PastModel.Read(reader, setup))))
         {
             Add(helper, model);
         }
 
-        lenders.Clear();
+        _lenders.Clear();
         foreach (var helper in reader.Items(reader.Text))
         {
-            (lenders[helper] = new()).Read(reader);
+            (_lenders[helper] = new()).Read(reader);
         }
     }
 }

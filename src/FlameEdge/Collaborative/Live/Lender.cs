@@ -8,14 +8,14 @@ internal sealed class Lender : IRemembered
     private const int Enough = 64;
     private const int FirstBan = 500;
     private static readonly double s_kept = Math.Pow(0.995, 1.0 / 16);
-    private double right;
-    private double total;
-    private long judgedFrom;
-    private long bannedUntil;
-    private long ban = FirstBan;
+    private double _right;
+    private double _total;
+    private long _judgedFrom;
+    private long _bannedUntil;
+    private long _ban = FirstBan;
 
     /// <summary>True while it is not asked, because its models were no better than naming the most frequent class.</summary>
-    public bool IsBanned(long row) => row < bannedUntil;
+    public bool IsBanned(long row) => row < _bannedUntil;
 
     /// <summary>A label has come for a row that one of its models named; true where it is banned for that.</summary>
     /// <param name="wasRight">Whether the model was right.</param>
@@ -24,37 +24,37 @@ internal sealed class Lender : IRemembered
     /// <param name="now">The number of the newest row.</param>
     public bool Judge(bool wasRight, double trivial, long namedAt, long now)
     {
-        if (namedAt < judgedFrom)
+        if (namedAt < _judgedFrom)
         {
             return false; // From before its last ban.
         }
 
-        total = (total * s_kept) + 1;
-        right = (right * s_kept) + (wasRight ? 1 : 0);
-        if (total < Enough || right / total > trivial)
+        _total = (_total * s_kept) + 1;
+        _right = (_right * s_kept) + (wasRight ? 1 : 0);
+        if (_total < Enough || _right / _total > trivial)
         {
             return false;
         }
 
-        judgedFrom = now + 1;
-bannedUntil = now + ban;
-        right = 0;
-total = 0;
-        ban *= 2;
+        _judgedFrom = now + 1;
+_bannedUntil = now + _ban;
+        _right = 0;
+_total = 0;
+        _ban *= 2;
         return true;
     }
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer)
     {
-        writer.Number(right);
-        writer.Number(total);
-        writer.Long(judgedFrom);
-        writer.Long(bannedUntil);
-        writer.Long(ban);
+        writer.Number(_right);
+        writer.Number(_total);
+        writer.Long(_judgedFrom);
+        writer.Long(_bannedUntil);
+        writer.Long(_ban);
     }
 
     /// <inheritdoc/>
     public void Read(SnapshotReader reader) =>
-        (right, total, judgedFrom, bannedUntil, ban) = (reader.Number(), reader.Number(), reader.Long(), reader.Long(), reader.Long());
+        (_right, _total, _judgedFrom, _bannedUntil, _ban) = (reader.Number(), reader.Number(), reader.Long(), reader.Long(), reader.Long());
 }

@@ -7,22 +7,22 @@ namespace FlameEdge.Collaborative.Live;
 internal sealed class LiveClasses : IRemembered
 {
     private const int Step = 8;
-    private readonly Lock gate = new();
-    private readonly string[] names;
-    private int known;
-    private string? unplaced;
+    private readonly Lock _gate = new();
+    private readonly string[] _names;
+    private int _known;
+    private string? _unplaced;
 
     /// <param name="first">The classes of the job.</param>
     /// <param name="hasSpare">False for a network that has no other outputs.</param>
     public LiveClasses(IReadOnlyList<string> first, bool hasSpare = true)
     {
-        Common = known = first.Count;
-        names = [.. first, .. Enumerable.Range(first.Count, hasSpare ? Step - (first.Count % Step) : 0).Select(static index => $"spare {index}")];
-        LabelIds = [.. names.Select(SiteSetup.LabelId)];
+        Common = _known = first.Count;
+        _names = [.. first, .. Enumerable.Range(first.Count, hasSpare ? Step - (first.Count % Step) : 0).Select(static index => $"spare {index}")];
+        LabelIds = [.. _names.Select(SiteSetup.LabelId)];
     }
 
     /// <summary>All outputs of the network, spare ones included.</summary>
-    public IReadOnlyList<string> All => names;
+    public IReadOnlyList<string> All => _names;
 
     /// <summary>How many of them, from the first on, every site of the job has.</summary>
     public int Common { get; }
@@ -35,9 +35,9 @@ internal sealed class LiveClasses : IRemembered
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return names[..known];
+                return _names[.._known];
             }
         }
     }
@@ -46,36 +46,36 @@ internal sealed class LiveClasses : IRemembered
     public IReadOnlyList<string> Added => [.. Known.Skip(Common)];
 
     /// <summary>The last class for which no output was left; null for none.</summary>
-    public string? Unplaced => Volatile.Read(ref unplaced);
+    public string? Unplaced => Volatile.Read(ref _unplaced);
 
     /// <summary>Gives spare outputs to the classes that are new, and returns these.</summary>
     public IReadOnlyList<string> Add(IEnumerable<string> others)
     {
-        lock (gate)
+        lock (_gate)
         {
-            var before = known;
+            var before = _known;
             foreach (var name in others)
             {
                 Find(name);
             }
 
-            return names[before..known];
+            return _names[before.._known];
         }
     }
 
     /// <summary>The name of an output; null for a spare one.</summary>
     public string? NameOf(int label)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return label < known ? names[label] : null;
+            return label < _known ? _names[label] : null;
         }
     }
 
     /// <summary>The output of a class. A new one takes a spare output; null where none is left.</summary>
     public int? Find(string name)
     {
-        lock (gate)
+        lock (_gate)
         {
             return IndexOf(name) is >= 0 and var found ? found : Place(ComposedText.Of(name));
         }
@@ -96,21 +96,21 @@ internal sealed class LiveClasses : IRemembered
 
     private int? Place(string name)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (known == names.Length)
+            if (_known == _names.Length)
             {
-                unplaced = name;
+                _unplaced = name;
                 return null;
             }
 
-            (names[known], LabelIds[known]) = (name, SiteSetup.LabelId(name));
-            return known++;
+            (_names[_known], LabelIds[_known]) = (name, SiteSetup.LabelId(name));
+            return _known++;
         }
     }
 
     // A job has composed names, and a dataset has them as they were typed.
-    private int IndexOf(string name) => Array.IndexOf(names, name, 0, known) is >= 0 and var exact
+    private int IndexOf(string name) => Array.IndexOf(_names, name, 0, _known) is >= 0 and var exact
         ? exact
-        : Array.IndexOf(names, ComposedText.Of(name), 0, known);
+        : Array.IndexOf(_names, ComposedText.Of(name), 0, _known);
 }

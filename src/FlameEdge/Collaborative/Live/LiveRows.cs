@@ -20,19 +20,19 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     private const float SureOfHint = 0.8f;
 
     // As many as a person has likely labelled at once; the others wait for company.
-    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromMinutes(1);
 
     // A monitor looks for its model every ten seconds.
-    private static readonly TimeSpan MonitorComesWithin = TimeSpan.FromSeconds(30);
-    private readonly Lock gate = new();
-    private readonly Queue<(float[] Row, int Label, long Since)> waiting = [];
-    private readonly Dictionary<string, int> answered = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, int> learned = new(StringComparer.Ordinal);
-    private readonly Queue<(string Class, int Number, long Rows)> unlearned = [];
-    private long enqueued;
-    private int hurried;
-    private long? unwatchedSince;
-    private (string Device, float[] Window, Naming Naming)? last;
+    private static readonly TimeSpan s_monitorComesWithin = TimeSpan.FromSeconds(30);
+    private readonly Lock _gate = new();
+    private readonly Queue<(float[] Row, int Label, long Since)> _waiting = [];
+    private readonly Dictionary<string, int> _answered = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _learned = new(StringComparer.Ordinal);
+    private readonly Queue<(string Class, int Number, long Rows)> _unlearned = [];
+    private long _enqueued;
+    private int _hurried;
+    private long? _unwatchedSince;
+    private (string Device, float[] Window, Naming Naming)? _last;
 
     /// <inheritdoc/>
     public string Job => job;
@@ -64,15 +64,15 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                while (unlearned.TryPeek(out var answer) && answer.Rows <= enqueued - waiting.Count)
+                while (_unlearned.TryPeek(out var answer) && answer.Rows <= _enqueued - _waiting.Count)
                 {
-                    learned[answer.Class] = answer.Number;
-                    unlearned.Dequeue();
+                    _learned[answer.Class] = answer.Number;
+                    _unlearned.Dequeue();
                 }
 
-                return new Dictionary<string, int>(learned, StringComparer.Ordinal);
+                return new Dictionary<string, int>(_learned, StringComparer.Ordinal);
             }
         }
     }
@@ -85,9 +85,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return waiting.Count;
+                return _waiting.Count;
             }
         }
     }
@@ -97,9 +97,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return waiting.Count >= RowsOfBatch || hurried > 0 || (waiting.TryPeek(out var oldest) && time.GetElapsedTime(oldest.Since) >= LongestWait);
+                return _waiting.Count >= RowsOfBatch || _hurried > 0 || (_waiting.TryPeek(out var oldest) && time.GetElapsedTime(oldest.Since) >= s_longestWait);
             }
         }
     }
@@ -107,11 +107,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <summary>Goes on after answers that an earlier run has learned.</summary>
     public void Restore(IReadOnlyDictionary<string, int> known)
     {
-        lock (gate)
+        lock (_gate)
         {
             foreach (var (name, number) in known)
             {
-                answered[name] = learned[name] = number;
+                _answered[name] = _learned[name] = number;
             }
         }
     }
@@ -124,15 +124,15 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             return null;
         }
 
-        lock (gate)
+        lock (_gate)
         {
             List<(float[] Row, int Label, long Since)> taken = [];
-            while (taken.Count < RowsOfBatch && waiting.TryDequeue(out var next))
+            while (taken.Count < RowsOfBatch && _waiting.TryDequeue(out var next))
             {
                 taken.Add(next);
             }
 
-            hurried = Math.Max(0, hurried - taken.Count);
+            _hurried = Math.Max(0, _hurried - taken.Count);
             return new(taken.SelectMany(static one => one.Row).ToArray(), taken.Select(static one => one.Label).ToArray());
         }
     }
@@ -140,7 +140,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <inheritdoc/>
     public void Begin(RowForm form)
     {
-        lock (gate)
+        lock (_gate)
         {
             rows.Begin(form);
         }
@@ -159,11 +159,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         if (RowOf(window) is { } row)
         {
             var naming = site.See(row, Measured(device, window));
-            lock (gate)
+            lock (_gate)
             {
-                last = (device, window, naming);
-                unwatchedSince ??= time.GetTimestamp();
-                IsUnwatched = time.GetElapsedTime(unwatchedSince.Value) >= MonitorComesWithin;
+                _last = (device, window, naming);
+                _unwatchedSince ??= time.GetTimestamp();
+                IsUnwatched = time.GetElapsedTime(_unwatchedSince.Value) >= s_monitorComesWithin;
             }
         }
     }
@@ -172,10 +172,10 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     public NamedClass? Name(string? device, ReadOnlySpan<float> window)
     {
         (string Device, float[] Window, Naming Naming)? seen;
-        lock (gate)
+        lock (_gate)
         {
-            seen = last;
-            unwatchedSince = null;
+            seen = _last;
+            _unwatchedSince = null;
         }
 
         // Bit by bit: a missing value is equal to nothing.
@@ -191,7 +191,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <inheritdoc/>
     public void Learn(string? device, float[] window, string name)
     {
-        lock (gate)
+        lock (_gate)
         {
             Wait(window, name);
         }
@@ -205,14 +205,14 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <inheritdoc/>
     public void Learn(IReadOnlyList<AnsweredWindows> answers)
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var answer in answers.Where(answer => answer.Number > answered.GetValueOrDefault(answer.Class)))
+            foreach (var answer in answers.Where(answer => answer.Number > _answered.GetValueOrDefault(answer.Class)))
             {
-                answered[answer.Class] = answer.Number;
-                hurried += answer.Windows.Count(window => Wait(window, answer.Class));
-                hurried = Math.Min(hurried, waiting.Count);
-                unlearned.Enqueue((answer.Class, answer.Number, enqueued));
+                _answered[answer.Class] = answer.Number;
+                _hurried += answer.Windows.Count(window => Wait(window, answer.Class));
+                _hurried = Math.Min(_hurried, _waiting.Count);
+                _unlearned.Enqueue((answer.Class, answer.Number, _enqueued));
             }
         }
 
@@ -281,7 +281,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
 
     private DeviceRow? Measured(string? device, ReadOnlySpan<float> window)
     {
-        lock (gate)
+        lock (_gate)
         {
             return rows.ValuesOf(window) is { } values ? new(device, values) : null;
         }
@@ -292,7 +292,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
 
     private float[]? RowOf(ReadOnlySpan<float> window)
     {
-        lock (gate)
+        lock (_gate)
         {
             return rows.Of(window);
         }
@@ -306,11 +306,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             return false;
         }
 
-        waiting.Enqueue((row, label, time.GetTimestamp()));
-        enqueued++;
-        if (waiting.Count > MostWaiting)
+        _waiting.Enqueue((row, label, time.GetTimestamp()));
+        _enqueued++;
+        if (_waiting.Count > MostWaiting)
         {
-            waiting.Dequeue();
+            _waiting.Dequeue();
             Queues.CountDrop("labelled rows");
         }
 

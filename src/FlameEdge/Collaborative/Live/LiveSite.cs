@@ -18,41 +18,41 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     private const int RowsOfStep = 16;
     private const int MostSteps = 20;
     private const int Young = 50;
-    private readonly PresentConditions present = new(setup.RowSize);
-    private readonly PastModels past = new(setup);
-    private readonly BorrowedModels borrowed = new(setup);
-    private readonly ModelShares shares = new(setup.Classes.Count);
-    private readonly ModelSearch search = new();
-    private readonly TriedHelpers tried = new();
-    private (PastModel Model, DenseNetwork Network)? opened;
-    private long learned;
+    private readonly PresentConditions _present = new(setup.RowSize);
+    private readonly PastModels _past = new(setup);
+    private readonly BorrowedModels _borrowed = new(setup);
+    private readonly ModelShares _shares = new(setup.Classes.Count);
+    private readonly ModelSearch _search = new();
+    private readonly TriedHelpers _tried = new();
+    private (PastModel Model, DenseNetwork Network)? _opened;
+    private long _learned;
 
     /// <summary>Rows named so far.</summary>
     public long Rows { get; private set; }
 
     /// <summary>Neighbours whose models it has.</summary>
-    public IReadOnlyList<string> Lenders => borrowed.Helpers;
+    public IReadOnlyList<string> Lenders => _borrowed.Helpers;
 
     /// <summary>Names a row that has just come.</summary>
     public Naming Name(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
     {
         Rows++;
-        present.Add(row.Span);
+        _present.Add(row.Span);
         return Look(row, relative);
     }
 
     /// <summary>Names any row.</summary>
     public Naming Look(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
     {
-        var conditions = present.Now;
-        var lent = conditions is { } now ? borrowed.Closest(now) : null;
+        var conditions = _present.Now;
+        var lent = conditions is { } now ? _borrowed.Closest(now) : null;
         var own = Shares(site.Predict(row));
         var theirs = lent is null ? null : Shares(lent.Network, row);
         var former = conditions is { } like && PastFor(like) is { } network ? Shares(network, row) : null;
 
         // An unproven model must not silence a class that labels or a specialist stand for.
         var mayLead = site.Batches < Young && relative is null && !CanName(BestOf(own));
-        var (ofOwn, ofTheirs, ofFormer) = shares.Of(mayLead, theirs is not null, former is not null);
+        var (ofOwn, ofTheirs, ofFormer) = _shares.Of(mayLead, theirs is not null, former is not null);
         var all = new float[own.Length];
         for (var label = 0; label < all.Length; label++)
         {
@@ -65,7 +65,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         {
             IsNew = theirs is not null && !site.Knows(BestOf(theirs)),
             From = ofTheirs > ofOwn && ofTheirs > ofFormer ? lent?.Helper : null,
-            IsGuess = ofTheirs > 0 ? !shares.AreProven : !CanName(best),
+            IsGuess = ofTheirs > 0 ? !_shares.AreProven : !CanName(best),
             BorrowedConfidence = theirs?.Max() ?? 0,
         };
         return relative is null ? naming : RelativeAnswer.Of(naming, all, relative, CanName);
@@ -84,7 +84,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
             // A row from before the site came is named when it is learned: that too shows who is right.
             var (naming, at) = named[row].Row == 0 ? (Look(samples.Slice(row * setup.RowSize, setup.RowSize)), Rows) : named[row];
-            shares.Judge(labels[row], naming);
+            _shares.Judge(labels[row], naming);
 
             // Rows of one answer are near copies of each other, so they count only if they were named before it came.
             // Stored rows of a label, which a site learns before it asks, count in their order.
@@ -95,16 +95,16 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
             if (naming.Helper is { } helper)
             {
-                borrowed.Judge(helper, naming.By.Borrowed == labels[row], shares.Trivial, at, Rows);
+                _borrowed.Judge(helper, naming.By.Borrowed == labels[row], _shares.Trivial, at, Rows);
             }
         }
 
         var step = site.Learn(samples, labels);
 
         // Where few rows get a label, each is learned for longer.
-        site.Repeat((int)Math.Min(MostSteps, (Rows - learned) / RowsOfStep) - 1);
-        learned = Rows;
-        past.Add(samples.Span, newest, present, site.Ensemble.Model);
+        site.Repeat((int)Math.Min(MostSteps, (Rows - _learned) / RowsOfStep) - 1);
+        _learned = Rows;
+        _past.Add(samples.Span, newest, _present, site.Ensemble.Model);
         return step;
     }
 
@@ -112,17 +112,17 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     /// <param name="helpers">Neighbours that are there, the best first.</param>
     public (string Helper, ModelWish Wish)? Ask(IReadOnlyList<string> helpers)
     {
-        if (present.Now is not { } now)
+        if (_present.Now is not { } now)
         {
             return null;
         }
 
-        var distance = borrowed.Closest(now)?.Model.Conditions.DistanceTo(now) ?? double.MaxValue;
-        return search.Next(Rows, distance, [.. helpers.Where(helper => !borrowed.IsBanned(helper, Rows))]) is { } chosen ? (chosen, new(now, distance)) : null;
+        var distance = _borrowed.Closest(now)?.Model.Conditions.DistanceTo(now) ?? double.MaxValue;
+        return _search.Next(Rows, distance, [.. helpers.Where(helper => !_borrowed.IsBanned(helper, Rows))]) is { } chosen ? (chosen, new(now, distance)) : null;
     }
 
     /// <summary>What this site lends for a wish; null where it has nothing that is clearly closer.</summary>
-    public PastModel? Lend(ModelWish wish) => past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer ? model : null;
+    public PastModel? Lend(ModelWish wish) => _past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer ? model : null;
 
     /// <summary>A neighbour has answered.</summary>
     /// <param name="helper">Who.</param>
@@ -132,22 +132,22 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     {
         if (model is null)
         {
-            search.Refused(Rows, helpers);
+            _search.Refused(Rows, helpers);
             return;
         }
 
-        search.Found();
-        borrowed.Add(helper, model);
+        _search.Found();
+        _borrowed.Add(helper, model);
     }
 
     /// <summary>Gives neighbours that were of no use another chance after 30 days. To be called once a day or more often.</summary>
     /// <param name="today">The day's number.</param>
     public void Forget(int today)
     {
-        foreach (var helper in tried.Due(site.Tried.Concat(borrowed.Judged), today))
+        foreach (var helper in _tried.Due(site.Tried.Concat(_borrowed.Judged), today))
         {
             site.Forget(helper);
-            borrowed.Forget(helper);
+            _borrowed.Forget(helper);
         }
     }
 
@@ -155,7 +155,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     public void Write(SnapshotWriter writer)
     {
         writer.Long(Rows);
-        writer.Long(learned);
+        writer.Long(_learned);
         foreach (var part in Parts)
         {
             part.Write(writer);
@@ -165,14 +165,14 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     /// <summary>Reads back what <see cref="Write"/> wrote, in place of what is here.</summary>
     public void Read(SnapshotReader reader)
     {
-        (Rows, learned) = (reader.Long(), reader.Long());
+        (Rows, _learned) = (reader.Long(), reader.Long());
         foreach (var part in Parts)
         {
             part.Read(reader);
         }
     }
 
-    private IRemembered[] Parts => [present, past, borrowed, shares, search, tried];
+    private IRemembered[] Parts => [_present, _past, _borrowed, _shares, _search, _tried];
 
     // A network names any class before its first label, and after labels of one fault only it sees this fault everywhere.
     private bool CanName(int label) => site.Ensemble.Serves(label) || (site.Knows(label) && (label == 0 || site.KnownClasses > 1));
@@ -194,17 +194,17 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
     private DenseNetwork? PastFor(Conditions conditions)
     {
-        if (past.Closest(conditions) is not { } closest)
+        if (_past.Closest(conditions) is not { } closest)
         {
             return null;
         }
 
-        if (!ReferenceEquals(opened?.Model, closest))
+        if (!ReferenceEquals(_opened?.Model, closest))
         {
-            opened = (closest, closest.Open());
+            _opened = (closest, closest.Open());
         }
 
-        return opened!.Value.Network; // not null: just set
+        return _opened!.Value.Network; // not null: just set
     }
 }
 

@@ -10,10 +10,10 @@ internal sealed class ModelSearch : IRemembered
 
     // Twice what two means of 250 rows differ by chance.
     private const double Far = 0.016;
-    private int turn;
-    private int refusals;
-    private long pause = Every;
-    private long next;
+    private int _turn;
+    private int _refusals;
+    private long _pause = Every;
+    private long _next;
 
     /// <summary>The neighbour to ask now; null for none.</summary>
     /// <param name="row">The number of the newest row.</param>
@@ -21,42 +21,42 @@ internal sealed class ModelSearch : IRemembered
     /// <param name="helpers">Neighbours that may be asked, the best first.</param>
     public string? Next(long row, double distance, IReadOnlyList<string> helpers)
     {
-        if (row < next)
+        if (row < _next)
         {
             return null;
         }
 
-        next = row + Every;
-        return distance <= Far || helpers.Count == 0 ? null : helpers[turn % helpers.Count];
+        _next = row + Every;
+        return distance <= Far || helpers.Count == 0 ? null : helpers[_turn % helpers.Count];
     }
 
     /// <summary>A model has come.</summary>
     public void Found() {
-refusals = 0;
-pause = Every;
+_refusals = 0;
+_pause = Every;
 }
 
     /// <summary>A neighbour has none from like conditions. After all of them the site waits longer each time.</summary>
     public void Refused(long row, int helpers)
     {
-        turn++;
-        if (++refusals >= helpers)
+        _turn++;
+        if (++_refusals >= helpers)
         {
-            refusals = 0;
-            pause = Math.Min(LongestPause, pause * 2);
-            next = row + pause;
+            _refusals = 0;
+            _pause = Math.Min(LongestPause, _pause * 2);
+            _next = row + _pause;
         }
     }
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer)
     {
-        writer.Whole(turn);
-        writer.Whole(refusals);
-        writer.Long(pause);
-        writer.Long(next);
+        writer.Whole(_turn);
+        writer.Whole(_refusals);
+        writer.Long(_pause);
+        writer.Long(_next);
     }
 
     /// <inheritdoc/>
-    public void Read(SnapshotReader reader) => (turn, refusals, pause, next) = (reader.Whole(), reader.Whole(), reader.Long(), reader.Long());
+    public void Read(SnapshotReader reader) => (_turn, _refusals, _pause, _next) = (reader.Whole(), reader.Whole(), reader.Long(), reader.Long());
 }

@@ -11,32 +11,32 @@ internal sealed class ModelShares(int classCount) : IRemembered
 
     // Half a percent in sixteen rows.
     private static readonly double s_kept = Math.Pow(0.995, 1.0 / 16);
-    private readonly double[] right = new double[3];
-    private readonly double[] seen = new double[classCount];
-    private double total;
-    private long judged;
+    private readonly double[] _right = new double[3];
+    private readonly double[] _seen = new double[classCount];
+    private double _total;
+    private long _judged;
 
     /// <summary>Whoever always names the most frequent class is right so often, in [0, 1].</summary>
-    public double Trivial => total == 0 ? 0 : seen.Max() / total;
+    public double Trivial => _total == 0 ? 0 : _seen.Max() / _total;
 
     /// <summary>True where enough labels have come to tell who is right.</summary>
-    public bool AreProven => judged >= Enough;
+    public bool AreProven => _judged >= Enough;
 
     /// <summary>A label has come for a row that the site has named.</summary>
     public void Judge(int label, Naming named)
     {
-        judged++;
-        total = (total * s_kept) + 1;
-        for (var other = 0; other < seen.Length; other++)
+        _judged++;
+        _total = (_total * s_kept) + 1;
+        for (var other = 0; other < _seen.Length; other++)
         {
-            seen[other] = (seen[other] * s_kept) + (other == label ? 1 : 0);
+            _seen[other] = (_seen[other] * s_kept) + (other == label ? 1 : 0);
         }
 
         Count(Source.Own, named.By.Own);
         Count(Source.Borrowed, named.By.Borrowed);
         Count(Source.Past, named.By.Past);
 
-        void Count(Source source, int name) => right[(int)source] = (right[(int)source] * s_kept) + (name == label ? 1 : 0);
+        void Count(Source source, int name) => _right[(int)source] = (_right[(int)source] * s_kept) + (name == label ? 1 : 0);
     }
 
     /// <summary>The shares of the own, the borrowed and the past model; together 1.</summary>
@@ -47,7 +47,7 @@ internal sealed class ModelShares(int classCount) : IRemembered
     /// <param name="hasPast">Whether there is a past one.</param>
     public (double Own, double Borrowed, double Past) Of(bool isYoung, bool hasBorrowed, bool hasPast)
     {
-        if (judged < Enough)
+        if (_judged < Enough)
         {
             return isYoung && hasBorrowed ? (0, 1, 0) : (1, 0, 0);
         }
@@ -55,29 +55,29 @@ internal sealed class ModelShares(int classCount) : IRemembered
         // An earlier state of the own model makes much the same mistakes: it helps only where it is the better one.
         var own = Weight(Source.Own);
         var borrowed = hasBorrowed && IsUseful(Source.Borrowed) ? Weight(Source.Borrowed) : 0;
-        var past = hasPast && IsUseful(Source.Past) && right[(int)Source.Past] > right[(int)Source.Own] ? Weight(Source.Past) : 0;
+        var past = hasPast && IsUseful(Source.Past) && _right[(int)Source.Past] > _right[(int)Source.Own] ? Weight(Source.Past) : 0;
         var sum = own + borrowed + past;
         return sum == 0 ? (1, 0, 0) : (own / sum, borrowed / sum, past / sum);
 
         // Relative to the best, so that no power overflows.
-        double Weight(Source source) => Math.Exp(Sharpness * (right[(int)source] - right.Max()));
-        bool IsUseful(Source source) => right[(int)source] / total > Trivial;
+        double Weight(Source source) => Math.Exp(Sharpness * (_right[(int)source] - _right.Max()));
+        bool IsUseful(Source source) => _right[(int)source] / _total > Trivial;
     }
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer)
     {
-        writer.Numbers(right);
-        writer.Numbers(seen);
-        writer.Number(total);
-        writer.Long(judged);
+        writer.Numbers(_right);
+        writer.Numbers(_seen);
+        writer.Number(_total);
+        writer.Long(_judged);
     }
 
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)
     {
-        reader.Numbers(right);
-        reader.Numbers(seen);
-        (total, judged) = (reader.Number(), reader.Long());
+        reader.Numbers(_right);
+        reader.Numbers(_seen);
+        (_total, _judged) = (reader.Number(), reader.Long());
     }
 }

@@ -7,8 +7,8 @@ namespace FlameEdge.Collaborative.Live;
 internal sealed class NamedRows
 {
     private const int Most = 4096;
-    private readonly Dictionary<ulong, Entry> named = new(Most + 1);
-    private readonly Queue<ulong> order = new(Most + 1);
+    private readonly Dictionary<ulong, Entry> _named = new(Most + 1);
+    private readonly Queue<ulong> _order = new(Most + 1);
 
     /// <summary>Remembers what was made of a row; of equal rows the first counts.</summary>
     /// <param name="row">The row.</param>
@@ -17,21 +17,21 @@ internal sealed class NamedRows
     public void Add(ReadOnlySpan<float> row, Naming naming, long number)
     {
         var key = KeyOf(row);
-        if (!named.TryAdd(key, new(naming, number)))
+        if (!_named.TryAdd(key, new(naming, number)))
         {
             return;
         }
 
-        order.Enqueue(key);
-        if (order.Count > Most)
+        _order.Enqueue(key);
+        if (_order.Count > Most)
         {
-            named.Remove(order.Dequeue());
+            _named.Remove(_order.Dequeue());
         }
     }
 
     /// <summary>Takes out what was made of a row: the classes and the helper; number 0 where the row is not known.</summary>
     public (Naming Naming, long Row) Take(ReadOnlySpan<float> row) =>
-        named.Remove(KeyOf(row), out var entry) ? (entry.Naming, entry.Row) : default;
+        _named.Remove(KeyOf(row), out var entry) ? (entry.Naming, entry.Row) : default;
 
     private static ulong KeyOf(ReadOnlySpan<float> row) => XxHash3.HashToUInt64(MemoryMarshal.AsBytes(row));
 

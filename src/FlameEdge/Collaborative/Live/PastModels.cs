@@ -10,14 +10,14 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
 {
     private const int Most = 32;
     private const int RowsOfOne = 125;
-    private readonly ulong[] labelIds = setup.LabelIds;
-    private readonly List<PastModel> models = [];
-    private readonly PresentConditions stored = new(setup.RowSize);
-    private long reached;
-    private long last;
+    private readonly ulong[] _labelIds = setup.LabelIds;
+    private readonly List<PastModel> _models = [];
+    private readonly PresentConditions _stored = new(setup.RowSize);
+    private long _reached;
+    private long _last;
 
     /// <summary>How many there are.</summary>
-    public int Count => models.Count;
+    public int Count => _models.Count;
 
     /// <summary>Rows [rows, features] have been learned; now and then a copy is kept.</summary>
     /// <param name="samples">The rows.</param>
@@ -28,50 +28,50 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     {
         if (newest == 0)
         {
-            stored.Add(samples);
+            _stored.Add(samples);
         }
 
-        reached = Math.Max(reached, newest);
+        _reached = Math.Max(_reached, newest);
 
         // The conditions of a while ago: who meets them after a sudden change needs a model that has already learned from such rows.
-        var (seen, at) = newest == 0 ? (stored, stored.Rows) : (conditions, newest);
-        if (reached + stored.Rows - last < RowsOfOne || seen.At(Math.Max(1, at - RowsOfOne)) is not { } then)
+        var (seen, at) = newest == 0 ? (_stored, _stored.Rows) : (conditions, newest);
+        if (_reached + _stored.Rows - _last < RowsOfOne || seen.At(Math.Max(1, at - RowsOfOne)) is not { } then)
         {
             return;
         }
 
-        last = reached + stored.Rows;
+        _last = _reached + _stored.Rows;
         if (!ClassKnowledge.CanHold(model))
         {
             return;
         }
 
-        models.Add(new(then, ModelPacket.Of(model, 0, setup.InputContract, labelIds)));
-        if (models.Count > Most)
+        _models.Add(new(then, ModelPacket.Of(model, 0, setup.InputContract, _labelIds)));
+        if (_models.Count > Most)
         {
-            models.RemoveAt(OlderOfTheMostAlike());
+            _models.RemoveAt(OlderOfTheMostAlike());
         }
     }
 
     /// <summary>The one from the time that was most like this; null for none.</summary>
-    public PastModel? Closest(Conditions conditions) => models.MinBy(model => model.Conditions.DistanceTo(conditions));
+    public PastModel? Closest(Conditions conditions) => _models.MinBy(model => model.Conditions.DistanceTo(conditions));
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer)
     {
-        writer.Items(models, model => model.Write(writer));
-        stored.Write(writer);
-        writer.Long(reached);
-        writer.Long(last);
+        writer.Items(_models, model => model.Write(writer));
+        _stored.Write(writer);
+        writer.Long(_reached);
+        writer.Long(_last);
     }
 
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)
     {
-        models.Clear();
-        models.AddRange(reader.Items(() => PastModel.Read(reader, setup)));
-        stored.Read(reader);
-        (reached, last) = (reader.Long(), reader.Long());
+        _models.Clear();
+        _models.AddRange(reader.Items(() => PastModel.Read(reader, setup)));
+        _stored.Read(reader);
+        (_reached, _last) = (reader.Long(), reader.Long());
     }
 
     // The newest always stays.
@@ -79,11 +79,11 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     {
         var older = 0;
 var least = double.PositiveInfinity;
-        for (var one = 0; one < models.Count - 2; one++)
+        for (var one = 0; one < _models.Count - 2; one++)
         {
-            for (var other = one + 1; other < models.Count - 1; other++)
+            for (var other = one + 1; other < _models.Count - 1; other++)
             {
-                if (models[one].Conditions.DistanceTo(models[other].Conditions) is var distance && distance < least)
+                if (_models[one].Conditions.DistanceTo(_models[other].Conditions) is var distance && distance < least)
                 {
                     older = one;
 least = distance;

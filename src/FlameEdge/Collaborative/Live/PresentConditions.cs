@@ -10,25 +10,25 @@ internal sealed class PresentConditions(int width) : IRemembered
     private const int Fewest = 32;
     private const int NotedEvery = 50;
     private const int MostNoted = 100;
-    private readonly double[] means = new double[width];
-    private readonly Queue<(long Row, Conditions Conditions)> noted = new();
+    private readonly double[] _means = new double[width];
+    private readonly Queue<(long Row, Conditions Conditions)> _noted = new();
 
     /// <summary>Rows so far.</summary>
     public long Rows { get; private set; }
 
     /// <summary>The conditions; null while too few rows have come.</summary>
-    public Conditions? Now => Rows < Fewest ? null : Conditions.Of(means);
+    public Conditions? Now => Rows < Fewest ? null : Conditions.Of(_means);
 
     /// <summary>The conditions when a row came; null where that is too long ago.</summary>
     /// <param name="row">Its number, from 1.</param>
     public Conditions? At(long row)
     {
-        if (noted.TryPeek(out var first) && row <= first.Row - NotedEvery)
+        if (_noted.TryPeek(out var first) && row <= first.Row - NotedEvery)
         {
             return null;
         }
 
-        foreach (var (at, conditions) in noted)
+        foreach (var (at, conditions) in _noted)
         {
             if (at >= row)
             {
@@ -48,7 +48,7 @@ internal sealed class PresentConditions(int width) : IRemembered
             var share = Math.Max(2 / (Window + 1), 1.0 / Rows);
             for (var feature = 0; feature < width; feature++)
             {
-                means[feature] += (rows[feature] - means[feature]) * share;
+                _means[feature] += (rows[feature] - _means[feature]) * share;
             }
 
             Note();
@@ -59,8 +59,8 @@ internal sealed class PresentConditions(int width) : IRemembered
     public void Write(SnapshotWriter writer)
     {
         writer.Long(Rows);
-        writer.Numbers(means);
-        writer.Items(noted, note =>
+        writer.Numbers(_means);
+        writer.Items(_noted, note =>
         {
             writer.Long(note.Row);
             note.Conditions.Write(writer);
@@ -71,11 +71,11 @@ internal sealed class PresentConditions(int width) : IRemembered
     public void Read(SnapshotReader reader)
     {
         Rows = reader.Long();
-        reader.Numbers(means);
-        noted.Clear();
+        reader.Numbers(_means);
+        _noted.Clear();
         foreach (var row in reader.Items(reader.Long))
         {
-            noted.Enqueue((row, Conditions.Read(reader, width)));
+            _noted.Enqueue((row, Conditions.Read(reader, width)));
         }
     }
 
@@ -86,10 +86,10 @@ internal sealed class PresentConditions(int width) : IRemembered
             return;
         }
 
-        noted.Enqueue((Rows, Conditions.Of(means)));
-        if (noted.Count > MostNoted)
+        _noted.Enqueue((Rows, Conditions.Of(_means)));
+        if (_noted.Count > MostNoted)
         {
-            noted.Dequeue();
+            _noted.Dequeue();
         }
     }
 }

@@ -10,16 +10,16 @@ internal sealed class RowMaker
 {
     // The scale comes from healthy windows. A fault hundreds of deviations away would make the network's values infinite.
     private const double MostDeviations = 8;
-    private readonly DataDescription description;
-    private readonly FeatureStatistics scale;
-    private int[]? places;
+    private readonly DataDescription _description;
+    private readonly FeatureStatistics _scale;
+    private int[]? _places;
 
     /// <param name="description">What the sites agreed on.</param>
     /// <exception cref="DatasetException">They agreed on no scale.</exception>
     public RowMaker(DataDescription description)
     {
-        this.description = description;
-        scale = DescribedFigures.Of(description) ?? throw new DatasetException("the sites have no common scale; write the same 'standardize' for all datasets of a live job");
+        _description = description;
+        _scale = DescribedFigures.Of(description) ?? throw new DatasetException("the sites have no common scale; write the same 'standardize' for all datasets of a live job");
     }
 
     /// <summary>Why windows cannot be used; null where they can.</summary>
@@ -30,18 +30,18 @@ internal sealed class RowMaker
     {
         var found = ColumnPlaces.Of(Names, form.Values);
         Fault = Array.TrueForAll(found, static place => place < 0)
-            ? $"its windows have none of the job's values {string.Join(", ", description.Features.Take(5).Select(static feature => feature.Column))}"
-            : description.Window is { } window && form.Sampling != RowForm.SamplingOf(window.RateHz, window.Samples) ? "its windows are cut in another way than when the job began" : null;
-        places = Fault is null ? found : null;
+            ? $"its windows have none of the job's values {string.Join(", ", _description.Features.Take(5).Select(static feature => feature.Column))}"
+            : _description.Window is { } window && form.Sampling != RowForm.SamplingOf(window.RateHz, window.Samples) ? "its windows are cut in another way than when the job began" : null;
+        _places = Fault is null ? found : null;
     }
 
     /// <summary>The names of a row's values, such as <c>motor.amps mean</c>.</summary>
-    public IReadOnlyList<string> Names => field ??= [.. description.Features.Select(static feature => feature.Column)];
+    public IReadOnlyList<string> Names => field ??= [.. _description.Features.Select(static feature => feature.Column)];
 
     /// <summary>A window's values in the job's order, with NaN for missing ones. Null if the window does not fit the job.</summary>
     public float[]? ValuesOf(ReadOnlySpan<float> window)
     {
-        if (places is not { } known)
+        if (_places is not { } known)
         {
             return null;
         }
@@ -67,7 +67,7 @@ internal sealed class RowMaker
         }
 
         var row = Array.ConvertAll(values, static value => (double)value);
-        scale.Standardize(row);
+        _scale.Standardize(row);
         return Array.ConvertAll(row, static value => (float)Math.Clamp(value, -MostDeviations, MostDeviations));
     }
 }

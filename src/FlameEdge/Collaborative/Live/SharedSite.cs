@@ -17,13 +17,13 @@ namespace FlameEdge.Collaborative.Live;
 /// <param name="relative">Its relative specialists; null for a job without them.</param>
 internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists? relative = null) : ISite
 {
-    private readonly Lock gate = new();
-    private readonly ISite inner = site;
-    private readonly LiveSite live = new(setup, site, relative?.Contest);
-    private readonly NamedRows named = new();
-    private readonly RelativeRequests? requests = relative is null ? null : new(setup, site, relative);
-    private (long Of, long Right, long Alone) judged;
-    private bool hasPacket;
+    private readonly Lock _gate = new();
+    private readonly ISite _inner = site;
+    private readonly LiveSite _live = new(setup, site, relative?.Contest);
+    private readonly NamedRows _named = new();
+    private readonly RelativeRequests? _requests = relative is null ? null : new(setup, site, relative);
+    private (long Of, long Right, long Alone) _judged;
+    private bool _hasPacket;
 
     /// <summary>A new site of a live job.</summary>
     /// <param name="job">The job.</param>
@@ -57,7 +57,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public bool Collaborates { get; init; } = true;
 
     /// <summary>True if a packet on the common scale has come. It is looked at in the next batch.</summary>
-    public bool HasPacket => Locked(() => hasPacket);
+    public bool HasPacket => Locked(() => _hasPacket);
 
     /// <summary>True if the relative specialists need a <see cref="Review"/>.</summary>
     public bool IsReviewDue => Locked(() => relative?.IsDue == true);
@@ -66,26 +66,26 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public string Name => setup.Name;
 
     /// <inheritdoc/>
-    public long Batches => Locked(() => inner.Batches);
+    public long Batches => Locked(() => _inner.Batches);
 
     /// <inheritdoc/>
     public bool IsAsking
     {
-        set => Locked(() => inner.IsAsking = value);
+        set => Locked(() => _inner.IsAsking = value);
     }
 
     /// <inheritdoc/>
     public IEnumerable<(int Label, PacketOrigin Origin)> Specialists =>
-        Locked(() => inner.Specialists.Concat(relative?.Borrowed ?? []).ToList());
+        Locked(() => _inner.Specialists.Concat(relative?.Borrowed ?? []).ToList());
 
     /// <inheritdoc/>
-    public IReadOnlyCollection<ulong> Revoked => Locked(() => inner.Revoked.ToList());
+    public IReadOnlyCollection<ulong> Revoked => Locked(() => _inner.Revoked.ToList());
 
     /// <summary>Rows that came with a label after the site had named them, and how many it named rightly: with help, and by its own network.</summary>
-    public (long Of, long Right, long Alone) Judged => Locked(() => judged);
+    public (long Of, long Right, long Alone) Judged => Locked(() => _judged);
 
     /// <summary>Neighbours whose models it has.</summary>
-    public IReadOnlyList<string> Lenders => Locked(() => live.Lenders);
+    public IReadOnlyList<string> Lenders => Locked(() => _live.Lenders);
 
     /// <summary>The neighbour whose model counted most for the last row; null for its own.</summary>
     public string? From { get; private set; }
@@ -106,14 +106,14 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
             relative?.Meet(device);
         }
 
-        var naming = live.Name(row, NameRelative(measured));
-        named.Add(row, naming, live.Rows);
+        var naming = _live.Name(row, NameRelative(measured));
+        _named.Add(row, naming, _live.Rows);
         From = naming.KnownFrom is null ? naming.From : null;
         return naming;
     });
 
     /// <summary>Names any row.</summary>
-    public Naming Look(float[] row, DeviceRow? measured = null) => Locked(() => live.Look(row, NameRelative(measured)));
+    public Naming Look(float[] row, DeviceRow? measured = null) => Locked(() => _live.Look(row, NameRelative(measured)));
 
     /// <summary>Works on the relative specialists; does nothing in a job without them.</summary>
     public void WithRelative(Action<RelativeSpecialists> work)
@@ -136,26 +136,26 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         Locked(() => new SiteNeeds(Classes.Known, site, relative, Collaborates).Known(leastCount, agentOf));
 
     /// <summary>The requests for relative specialists that are due.</summary>
-    public IReadOnlyList<KnowledgeRequest> TakeRequests() => Locked(() => Collaborates ? requests?.TakeDue(Classes.Known.Count) ?? [] : []);
+    public IReadOnlyList<KnowledgeRequest> TakeRequests() => Locked(() => Collaborates ? _requests?.TakeDue(Classes.Known.Count) ?? [] : []);
 
     /// <summary>A helper has answered a request for relative specialists, with whatever it had.</summary>
-    public void NoteAnswer(KnowledgeRequest request, string helper) => Locked(() => requests?.NoteAnswer(request, helper));
+    public void NoteAnswer(KnowledgeRequest request, string helper) => Locked(() => _requests?.NoteAnswer(request, helper));
 
     /// <summary>True if the bytes claim to be a packet of relative specialists.</summary>
     public bool IsRelative(ReadOnlySpan<byte> packet) => relative?.Packets.IsRelative(packet) == true;
 
     /// <summary>The neighbour to ask for a model, and what to tell it; null where none is needed.</summary>
-    public (string Helper, ModelWish Wish)? Ask(IReadOnlyList<string> helpers) => Locked(() => live.Ask(helpers));
+    public (string Helper, ModelWish Wish)? Ask(IReadOnlyList<string> helpers) => Locked(() => _live.Ask(helpers));
 
     /// <summary>What this site lends for a wish; null where it has nothing that is clearly closer.</summary>
-    public PastModel? Lend(ModelWish wish) => Locked(() => live.Lend(wish));
+    public PastModel? Lend(ModelWish wish) => Locked(() => _live.Lend(wish));
 
     /// <summary>A neighbour has answered, with a model or with none.</summary>
-    public void Receive(string helper, PastModel? model, int helpers) => Locked(() => live.Receive(helper, model, helpers));
+    public void Receive(string helper, PastModel? model, int helpers) => Locked(() => _live.Receive(helper, model, helpers));
 
     /// <summary>Gives neighbours that were of no use another chance after a while.</summary>
     /// <param name="today">The day's number.</param>
-    public void Forget(int today) => Locked(() => live.Forget(today));
+    public void Forget(int today) => Locked(() => _live.Forget(today));
 
     /// <inheritdoc/>
     public SiteStep Learn(Batch batch) => Locked(() =>
@@ -163,27 +163,27 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         var known = new (Naming Naming, long Row)[batch.Labels.Length];
         for (var row = 0; row < known.Length; row++)
         {
-            known[row] = named.Take(batch.Samples.Span.Slice(row * setup.RowSize, setup.RowSize));
+            known[row] = _named.Take(batch.Samples.Span.Slice(row * setup.RowSize, setup.RowSize));
             if (known[row].Row > 0)
             {
                 var label = batch.Labels.Span[row];
                 var naming = known[row].Naming;
-                judged = (judged.Of + 1, judged.Right + (naming.Class == label ? 1 : 0), judged.Alone + (naming.Alone == label ? 1 : 0));
+                _judged = (_judged.Of + 1, _judged.Right + (naming.Class == label ? 1 : 0), _judged.Alone + (naming.Alone == label ? 1 : 0));
             }
         }
 
-        hasPacket = false;
-        var step = live.Learn(batch.Samples, batch.Labels.Span, known);
-        return requests is null ? step : step with { Requests = requests.Widen(step.Requests) };
+        _hasPacket = false;
+        var step = _live.Learn(batch.Samples, batch.Labels.Span, known);
+        return _requests is null ? step : step with { Requests = _requests.Widen(step.Requests) };
     });
 
     /// <inheritdoc/>
-    public SiteScore Score(TestRows rows) => Locked(() => inner.Score(rows));
+    public SiteScore Score(TestRows rows) => Locked(() => _inner.Score(rows));
 
     /// <inheritdoc/>
     public SiteRecord Record() => Locked(() =>
     {
-        var record = inner.Record();
+        var record = _inner.Record();
         if (relative?.HasOwn != true)
         {
             return record;
@@ -195,38 +195,38 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     });
 
     /// <inheritdoc/>
-    public byte[]? Help(KnowledgeRequest request) => Locked(() => request.IsRelative ? HelpRelative(request) : inner.Help(request));
+    public byte[]? Help(KnowledgeRequest request) => Locked(() => request.IsRelative ? HelpRelative(request) : _inner.Help(request));
 
     /// <inheritdoc/>
     public void Deliver(ReadOnlySpan<byte> packet, string helper)
     {
-        lock (gate)
+        lock (_gate)
         {
             if (IsRelative(packet))
             {
-                relative!.Deliver(packet, helper, inner.Revoked); // not null: it has recognised the packet
+                relative!.Deliver(packet, helper, _inner.Revoked); // not null: it has recognised the packet
                 return;
             }
 
-            inner.Deliver(packet, helper);
-            hasPacket = true;
+            _inner.Deliver(packet, helper);
+            _hasPacket = true;
         }
     }
 
     /// <inheritdoc/>
-    public void Decline(ulong labelId) => Locked(() => inner.Decline(labelId));
+    public void Decline(ulong labelId) => Locked(() => _inner.Decline(labelId));
 
     /// <inheritdoc/>
-    public void Pass(ulong labelId, string helper) => Locked(() => inner.Pass(labelId, helper));
+    public void Pass(ulong labelId, string helper) => Locked(() => _inner.Pass(labelId, helper));
 
     /// <inheritdoc/>
-    public bool Descends(ulong modelHash, string helper) => Locked(() => inner.Descends(modelHash, helper)
+    public bool Descends(ulong modelHash, string helper) => Locked(() => _inner.Descends(modelHash, helper)
         || relative?.Borrowed.Any(held => held.Origin.ModelHash == modelHash && held.Origin.Helper == helper) == true);
 
     /// <inheritdoc/>
     public void Revoke(ulong modelHash) => Locked(() =>
     {
-        inner.Revoke(modelHash);
+        _inner.Revoke(modelHash);
         relative?.Revoke(modelHash);
     });
 
@@ -234,27 +234,27 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public void Write(SnapshotWriter writer) => Locked(() =>
     {
         // What was named lately is not kept: labels of these rows are learned, and judge nobody.
-        writer.Long(judged.Of);
-        writer.Long(judged.Right);
-        writer.Long(judged.Alone);
+        writer.Long(_judged.Of);
+        writer.Long(_judged.Right);
+        writer.Long(_judged.Alone);
         writer.Items([.. Answered], answer =>
         {
             writer.Text(answer.Key);
             writer.Whole(answer.Value);
         });
         Classes.Write(writer);
-        live.Write(writer);
-        inner.Write(writer);
+        _live.Write(writer);
+        _inner.Write(writer);
     });
 
     /// <inheritdoc/>
     public void Read(SnapshotReader reader) => Locked(() =>
     {
-        judged = (reader.Long(), reader.Long(), reader.Long());
+        _judged = (reader.Long(), reader.Long(), reader.Long());
         Answered = reader.Items(() => (reader.Text(), reader.Whole())).ToDictionary(StringComparer.Ordinal);
         Classes.Read(reader);
-        live.Read(reader);
-        inner.Read(reader);
+        _live.Read(reader);
+        _inner.Read(reader);
     });
 
     private RelativeNaming? NameRelative(DeviceRow? measured) => measured is null ? null : relative?.Name(measured.Device, measured.Values);
@@ -263,12 +263,12 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     private byte[]? HelpRelative(KnowledgeRequest request)
     {
         ClassDemand[] labelled = [.. request.Classes.Where(static demand => demand.Held == 0)];
-        return relative?.Help(request, inner.Revoked) ?? (labelled.Length == 0 ? null : inner.Help(request with { Classes = labelled }));
+        return relative?.Help(request, _inner.Revoked) ?? (labelled.Length == 0 ? null : _inner.Help(request with { Classes = labelled }));
     }
 
     private void Locked(Action work)
     {
-        lock (gate)
+        lock (_gate)
         {
             work();
         }
@@ -276,7 +276,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
 
     private T Locked<T>(Func<T> work)
     {
-        lock (gate)
+        lock (_gate)
         {
             return work();
         }

@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Live;
 internal sealed class TriedHelpers : IRemembered
 {
     private const int Days = 30;
-    private readonly Dictionary<string, int> since = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _since = new(StringComparer.Ordinal);
 
     /// <summary>Helpers that are to be forgotten today.</summary>
     /// <param name="tried">All of whom the site remembers something.</param>
@@ -15,21 +15,21 @@ internal sealed class TriedHelpers : IRemembered
     {
         foreach (var helper in tried)
         {
-            since.TryAdd(helper, today);
+            _since.TryAdd(helper, today);
         }
 
         // The difference either way: a clock that was wrong for a while must not keep a helper for years.
-        string[] due = [.. since.Where(pair => Math.Abs((long)today - pair.Value) >= Days).Select(static pair => pair.Key)];
+        string[] due = [.. _since.Where(pair => Math.Abs((long)today - pair.Value) >= Days).Select(static pair => pair.Key)];
         foreach (var helper in due)
         {
-            since.Remove(helper);
+            _since.Remove(helper);
         }
 
         return due;
     }
 
     /// <inheritdoc/>
-    public void Write(SnapshotWriter writer) => writer.Items(since, pair =>
+    public void Write(SnapshotWriter writer) => writer.Items(_since, pair =>
     {
         writer.Text(pair.Key);
         writer.Whole(pair.Value);
@@ -38,10 +38,10 @@ internal sealed class TriedHelpers : IRemembered
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)
     {
-        since.Clear();
+        _since.Clear();
         foreach (var helper in reader.Items(reader.Text))
         {
-            since[helper] = reader.Whole();
+            _since[helper] = reader.Whole();
         }
     }
 }

@@ -8,7 +8,7 @@ namespace FlameEdge.Collaborative.Messages;
 /// <summary>Reads the small binary heads of a Canoe job, little-endian; whatever does not fit is refused before anything is allocated for it.</summary>
 internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
 {
-    private ReadOnlySpan<byte> rest = bytes;
+    private ReadOnlySpan<byte> _rest = bytes;
 
     public byte Byte() => Take(1)[0];
 
@@ -29,7 +29,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
     public int Count(int most, int size)
     {
         int count = Byte();
-        return count <= most && count * size <= rest.Length ? count : throw Fault($"{count} items cannot be");
+        return count <= most && count * size <= _rest.Length ? count : throw Fault($"{count} items cannot be");
     }
 
     /// <summary>The name of a worker.</summary>
@@ -57,9 +57,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
     /// <summary>Demands that nothing is left.</summary>
     public readonly void End()
     {
-        if (rest.Length > 0)
+        if (_rest.Length > 0)
         {
-            throw Fault($"{rest.Length} bytes are left over");
+            throw Fault($"{_rest.Length} bytes are left over");
         }
     }
 
@@ -70,13 +70,13 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
 
     private ReadOnlySpan<byte> Take(int length)
     {
-        if (length > rest.Length)
+        if (length > _rest.Length)
         {
-            throw Fault($"{length} bytes are needed where {rest.Length} are left");
+            throw Fault($"{length} bytes are needed where {_rest.Length} are left");
         }
 
-        var taken = rest[..length];
-        rest = rest[length..];
+        var taken = _rest[..length];
+        _rest = _rest[length..];
         return taken;
     }
 }

@@ -7,41 +7,41 @@ namespace FlameEdge.Collaborative.Messages;
 /// <summary>Writes the small binary heads of a Canoe job, little-endian.</summary>
 internal sealed class WireWriter
 {
-    private readonly ArrayBufferWriter<byte> buffer = new(256);
+    private readonly ArrayBufferWriter<byte> _buffer = new(256);
 
-    public byte[] Bytes => buffer.WrittenSpan.ToArray();
+    public byte[] Bytes => _buffer.WrittenSpan.ToArray();
 
     public WireWriter Byte(byte value)
     {
-        buffer.Write([value]);
+        _buffer.Write([value]);
         return this;
     }
 
     public WireWriter Short(ushort value)
     {
-        BinaryPrimitives.WriteUInt16LittleEndian(buffer.GetSpan(2), value);
-        buffer.Advance(2);
+        BinaryPrimitives.WriteUInt16LittleEndian(_buffer.GetSpan(2), value);
+        _buffer.Advance(2);
         return this;
     }
 
     public WireWriter Int(uint value)
     {
-        BinaryPrimitives.WriteUInt32LittleEndian(buffer.GetSpan(4), value);
-        buffer.Advance(4);
+        BinaryPrimitives.WriteUInt32LittleEndian(_buffer.GetSpan(4), value);
+        _buffer.Advance(4);
         return this;
     }
 
     public WireWriter Long(ulong value)
     {
-        BinaryPrimitives.WriteUInt64LittleEndian(buffer.GetSpan(8), value);
-        buffer.Advance(8);
+        BinaryPrimitives.WriteUInt64LittleEndian(_buffer.GetSpan(8), value);
+        _buffer.Advance(8);
         return this;
     }
 
     public WireWriter Number(double value)
     {
-        BinaryPrimitives.WriteSingleLittleEndian(buffer.GetSpan(4), (float)value);
-        buffer.Advance(4);
+        BinaryPrimitives.WriteSingleLittleEndian(_buffer.GetSpan(4), (float)value);
+        _buffer.Advance(4);
         return this;
     }
 
@@ -49,7 +49,7 @@ internal sealed class WireWriter
     {
         var text = Encoding.ASCII.GetBytes(name);
         Byte(checked((byte)text.Length));
-        buffer.Write(text);
+        _buffer.Write(text);
         return this;
     }
 
@@ -58,7 +58,7 @@ internal sealed class WireWriter
     {
         var bytes = Encoding.UTF8.GetBytes(text);
         Short(checked((ushort)bytes.Length));
-        buffer.Write(bytes);
+        _buffer.Write(bytes);
         return this;
     }
 

@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Networks;
 /// <remarks>Channels serve many classes and were learned on many rows; a target gains little by moving them, and needs no backward pass through them. Immutable.</remarks>
 public sealed class ConvolutionFront
 {
-    private readonly float[] parameters;
+    private readonly float[] _parameters;
 
     /// <summary>Convolutions one after the other, the image of each being what the one before gives.</summary>
     /// <exception cref="ArgumentException">There is none, or their sizes do not follow each other.</exception>
@@ -18,14 +18,14 @@ public sealed class ConvolutionFront
         }
 
         Layers = layers;
-this.parameters = parameters;
+_parameters = parameters;
     }
 
     /// <summary>The convolutions.</summary>
     public IReadOnlyList<UnitLayer> Layers { get; }
 
     /// <summary>Their parameters, in the order of <see cref="Layers"/>.</summary>
-    public ReadOnlySpan<float> Parameters => parameters;
+    public ReadOnlySpan<float> Parameters => _parameters;
 
     /// <summary>Values of a sample.</summary>
     public int Inputs => Layers[0].Convolution!.Channels * Layers[0].Convolution!.Height * Layers[0].Convolution!.Width; // All are convolutions.
@@ -62,8 +62,8 @@ this.parameters = parameters;
         var plane = new float[shape.High * shape.Wide];
         for (var unit = 0; unit < layer.Outputs; unit++)
         {
-            plane.AsSpan().Fill(layer.Biases(parameters)[unit]);
-            Gather(layer.Row(parameters, unit), shape, image, plane);
+            plane.AsSpan().Fill(layer.Biases(_parameters)[unit]);
+            Gather(layer.Row(_parameters, unit), shape, image, plane);
             TensorPrimitives.Max(plane, 0, plane);
             Pool(shape, plane, outputs.AsSpan(unit * shape.PooledHigh * shape.PooledWide));
         }

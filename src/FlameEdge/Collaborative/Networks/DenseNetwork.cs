@@ -8,15 +8,15 @@ namespace FlameEdge.Collaborative.Networks;
 /// <remarks>Not thread-safe. The same seed, rows and steps give the same bits on the same machine. Buffers grow to the largest batch seen and stay.</remarks>
 public sealed class DenseNetwork : ISiteModel, IRemembered
 {
-    private readonly UnitLayer[] layers;
-    private readonly float[] parameters;
-    private readonly float[] gradients;
-    private readonly float[] velocity;
-    private readonly float[][] outputs;
-    private readonly float[][] outputGradients;
-    private float[] live = [];
-    private ReadOnlyMemory<float> samples;
-    private int rows;
+    private readonly UnitLayer[] _layers;
+    private readonly float[] _parameters;
+    private readonly float[] _gradients;
+    private readonly float[] _velocity;
+    private readonly float[][] _outputs;
+    private readonly float[][] _outputGradients;
+    private float[] _live = [];
+    private ReadOnlyMemory<float> _samples;
+    private int _rows;
 
     /// <summary>A network of all zeros with these <paramref name="widths"/>: features, hidden units…, logits.</summary>
     /// <exception cref="ArgumentException">There are fewer than two widths, or one is below 1.</exception>
@@ -27,26 +27,26 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
             throw new ArgumentException($"a network needs at least two layer widths above 0, not [{string.Join(", ", widths.ToArray())}]", nameof(widths));
         }
 
-        layers = new UnitLayer[widths.Length - 1];
+        _layers = new UnitLayer[widths.Length - 1];
         var offset = 0;
-        for (var layer = 0; layer < layers.Length; layer++)
+        for (var layer = 0; layer < _layers.Length; layer++)
         {
-            layers[layer] = new UnitLayer(widths[layer], widths[layer + 1], offset);
-            offset = layers[layer].End;
+            _layers[layer] = new UnitLayer(widths[layer], widths[layer + 1], offset);
+            offset = _layers[layer].End;
         }
 
-        this.parameters = new float[offset];
-        gradients = new float[offset];
-        velocity = new float[offset];
-        this.outputs = [.. layers.Select(_ => Array.Empty<float>())];
-        outputGradients = [.. layers.Select(_ => Array.Empty<float>())];
+        _parameters = new float[offset];
+        _gradients = new float[offset];
+        _velocity = new float[offset];
+        _outputs = [.. _layers.Select(_ => Array.Empty<float>())];
+        _outputGradients = [.. _layers.Select(_ => Array.Empty<float>())];
     }
 
     /// <inheritdoc/>
-    public int FeatureCount => layers[0].Inputs;
+    public int FeatureCount => _layers[0].Inputs;
 
     /// <inheritdoc/>
-    public int ClassCount => layers[^1].Outputs;
+    public int ClassCount => _layers[^1].Outputs;
 
     /// <inheritdoc/>
     public float LearningRate { get; set; } = 0.02f;
@@ -58,13 +58,13 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     public float WeightDecay { get; init; }
 
     /// <inheritdoc/>
-    public IReadOnlyList<UnitLayer> Layers => layers;
+    public IReadOnlyList<UnitLayer> Layers => _layers;
 
     /// <inheritdoc/>
-    public ReadOnlySpan<float> Parameters => this.parameters;
+    public ReadOnlySpan<float> Parameters => _parameters;
 
     /// <inheritdoc/>
-    public ReadOnlySpan<float> ParameterGradients => gradients;
+    public ReadOnlySpan<float> ParameterGradients => _gradients;
 
     /// <summary>A network drawn from <paramref name="seed"/>: weights normal with variance 2 / fan-in, those of the logits times <paramref name="outputScale"/>, biases zero.</summary>
     /// <seealso href="https://arxiv.org/abs/1502.01852">He et al. 2015, equation 10</seealso>
@@ -72,10 +72,10 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     {
         var network = new DenseNetwork(widths) { WeightDecay = weightDecay };
         var random = new PortableRandom(seed);
-        foreach (var layer in network.layers)
+        foreach (var layer in network._layers)
         {
-            var deviation = Math.Sqrt(2.0 / layer.Inputs) * (layer == network.layers[^1] ? outputScale : 1);
-            foreach (ref var weight in network.parameters.AsSpan(layer.Offset, layer.Inputs * layer.Outputs))
+            var deviation = Math.Sqrt(2.0 / layer.Inputs) * (layer == network._layers[^1] ? outputScale : 1);
+            foreach (ref var weight in network._parameters.AsSpan(layer.Offset, layer.Inputs * layer.Outputs))
             {
                 weight = (float)(deviation * random.Normal());
             }
@@ -88,18 +88,18 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     public void Load(ReadOnlySpan<float> parameters)
     {
         Replace(parameters);
-        velocity.AsSpan().Clear();
+        _velocity.AsSpan().Clear();
     }
 
     /// <summary>Copies parameters in; the momentum of the steps so far stays.</summary>
     public void Replace(ReadOnlySpan<float> parameters)
     {
-        if (parameters.Length != this.parameters.Length)
+        if (parameters.Length != _parameters.Length)
         {
-            throw new ArgumentException($"{this.parameters.Length} parameters are needed, not {parameters.Length}", nameof(parameters));
+            throw new ArgumentException($"{_parameters.Length} parameters are needed, not {parameters.Length}", nameof(parameters));
         }
 
-        parameters.CopyTo(this.parameters);
+        parameters.CopyTo(_parameters);
     }
 
     /// <inheritdoc/>
@@ -110,14 +110,14 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
             throw new ArgumentException($"{samples.Length} values are no whole rows of {FeatureCount}", nameof(samples));
         }
 
-        this.samples = samples;
-        this.rows = samples.Length / FeatureCount;
-        for (var i = 0; i < layers.Length; i++)
+        _samples = samples;
+        _rows = samples.Length / FeatureCount;
+        for (var i = 0; i < _layers.Length; i++)
         {
             Compute(i);
         }
 
-        Output(layers.Length - 1).CopyTo(logits);
+        Output(_layers.Length - 1).CopyTo(logits);
     }
 
     /// <inheritdoc/>
@@ -129,9 +129,9 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     /// <inheritdoc/>
     public void Backward(ReadOnlySpan<float> logitGradients)
     {
-        Grow(outputGradients, layers.Length - 1);
-        logitGradients[..(this.rows * ClassCount)].CopyTo(OutputGradient(layers.Length - 1));
-        for (var i = layers.Length - 1; i >= 0; i--)
+        Grow(_outputGradients, _layers.Length - 1);
+        logitGradients[..(_rows * ClassCount)].CopyTo(OutputGradient(_layers.Length - 1));
+        for (var i = _layers.Length - 1; i >= 0; i--)
         {
             GoBack(i);
         }
@@ -147,14 +147,14 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     /// <summary>Makes the step for the gradient of the last <see cref="Backward"/>, moved by <paramref name="pull"/> · (parameters − <paramref name="anchor"/>).</summary>
     public void Descend(float pull = 0, ReadOnlySpan<float> anchor = default)
     {
-        TensorPrimitives.MultiplyAdd(this.parameters, WeightDecay + pull, gradients, gradients);
+        TensorPrimitives.MultiplyAdd(_parameters, WeightDecay + pull, _gradients, _gradients);
         if (pull != 0)
         {
-            TensorPrimitives.MultiplyAdd(anchor, -pull, gradients, gradients);
+            TensorPrimitives.MultiplyAdd(anchor, -pull, _gradients, _gradients);
         }
 
-        TensorPrimitives.MultiplyAdd(velocity, Momentum, gradients, velocity);
-        TensorPrimitives.MultiplyAdd(velocity, -LearningRate, this.parameters, this.parameters);
+        TensorPrimitives.MultiplyAdd(_velocity, Momentum, _gradients, _velocity);
+        TensorPrimitives.MultiplyAdd(_velocity, -LearningRate, _parameters, _parameters);
     }
 
     /// <inheritdoc/>
@@ -164,37 +164,37 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Floats(this.parameters);
-        writer.Floats(velocity);
+        writer.Floats(_parameters);
+        writer.Floats(_velocity);
     }
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        reader.Floats(this.parameters);
-        reader.Floats(velocity);
+        reader.Floats(_parameters);
+        reader.Floats(_velocity);
     }
 
-    private Span<float> Output(int layer) => this.outputs[layer].AsSpan(0, this.rows * layers[layer].Outputs);
+    private Span<float> Output(int layer) => _outputs[layer].AsSpan(0, _rows * _layers[layer].Outputs);
 
-    private Span<float> OutputGradient(int layer) => outputGradients[layer].AsSpan(0, this.rows * layers[layer].Outputs);
+    private Span<float> OutputGradient(int layer) => _outputGradients[layer].AsSpan(0, _rows * _layers[layer].Outputs);
 
     private void Grow(float[][] buffers, int layer)
     {
-        if (buffers[layer].Length < this.rows * layers[layer].Outputs)
+        if (buffers[layer].Length < _rows * _layers[layer].Outputs)
         {
-            buffers[layer] = new float[this.rows * layers[layer].Outputs];
+            buffers[layer] = new float[_rows * _layers[layer].Outputs];
         }
     }
 
-    private ReadOnlySpan<float> Input(int layer) => layer == 0 ? this.samples.Span : Output(layer - 1);
+    private ReadOnlySpan<float> Input(int layer) => layer == 0 ? _samples.Span : Output(layer - 1);
 
     private void Compute(int index)
     {
-        Grow(this.outputs, index);
-        var layer = layers[index];
+        Grow(_outputs, index);
+        var layer = _layers[index];
         var outputs = Output(index);
-        DenseKernels.Forward(Input(index), layer.Weights(this.parameters), layer.Biases(this.parameters), outputs, this.rows, layer.Inputs);
-        if (index < layers.Length - 1)
+        DenseKernels.Forward(Input(index), layer.Weights(_parameters), layer.Biases(_parameters), outputs, _rows, layer.Inputs);
+        if (index < _layers.Length - 1)
         {
             TensorPrimitives.Max(outputs, 0, outputs);
         }
@@ -202,36 +202,36 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
 
     private void GoBack(int index)
     {
-        var layer = layers[index];
-        var slopes = index < layers.Length - 1 ? Live(Output(index), OutputGradient(index)) : OutputGradient(index);
-        DenseKernels.WeightedSums(slopes, stride: 1, step: layer.Outputs, Input(index), this.rows, gradients.AsSpan(layer.Offset, layer.Inputs * layer.Outputs), layer.Outputs, layer.Inputs);
-        var biases = gradients.AsSpan(layer.BiasOffset, layer.Outputs);
+        var layer = _layers[index];
+        var slopes = index < _layers.Length - 1 ? Live(Output(index), OutputGradient(index)) : OutputGradient(index);
+        DenseKernels.WeightedSums(slopes, stride: 1, step: layer.Outputs, Input(index), _rows, _gradients.AsSpan(layer.Offset, layer.Inputs * layer.Outputs), layer.Outputs, layer.Inputs);
+        var biases = _gradients.AsSpan(layer.BiasOffset, layer.Outputs);
         biases.Clear();
-        for (var row = 0; row < this.rows; row++)
+        for (var row = 0; row < _rows; row++)
         {
             TensorPrimitives.Add(biases, slopes.Slice(row * layer.Outputs, layer.Outputs), biases);
         }
 
         if (index > 0)
         {
-            Grow(outputGradients, index - 1);
-            DenseKernels.WeightedSums(slopes, stride: layer.Outputs, step: 1, layer.Weights(this.parameters), layer.Outputs, OutputGradient(index - 1), this.rows, layer.Inputs);
+            Grow(_outputGradients, index - 1);
+            DenseKernels.WeightedSums(slopes, stride: layer.Outputs, step: 1, layer.Weights(_parameters), layer.Outputs, OutputGradient(index - 1), _rows, layer.Inputs);
         }
     }
 
     // A unit that is silent hands nothing back: the slope of ReLU there is 0.
     private ReadOnlySpan<float> Live(ReadOnlySpan<float> outputs, ReadOnlySpan<float> slopes)
     {
-        if (live.Length < slopes.Length)
+        if (_live.Length < slopes.Length)
 {
-live = new float[slopes.Length];
+_live = new float[slopes.Length];
 }
 
         for (var i = 0; i < slopes.Length; i++)
         {
-            live[i] = outputs[i] > 0 ? slopes[i] : 0;
+            _live[i] = outputs[i] > 0 ? slopes[i] : 0;
         }
 
-        return live.AsSpan(0, slopes.Length);
+        return _live.AsSpan(0, slopes.Length);
     }
 }

@@ -8,9 +8,9 @@ namespace FlameEdge.Collaborative.Networks;
 /// <remarks>Owns its trainer and never trains it. Open it without frozen tensors: those are outside the layout, and the hash would not see them.</remarks>
 public sealed class TrainerBackbone : IBackbone
 {
-    private readonly ITrainer trainer;
-    private readonly IGradientPass pass;
-    private readonly int classCount;
+    private readonly ITrainer _trainer;
+    private readonly IGradientPass _pass;
+    private readonly int _classCount;
 
     /// <summary>The model of <paramref name="trainer"/>, with the parameters it has now, up to <paramref name="tap"/>.</summary>
     /// <exception cref="ArgumentException">The trainer shows no such tap point.</exception>
@@ -18,11 +18,11 @@ public sealed class TrainerBackbone : IBackbone
     {
         var point = (trainer as IGradientSource)?.TapPoints.FirstOrDefault(point => point.Name == tap)
             ?? throw new ArgumentException($"the model has no tap point '{tap}'", nameof(tap));
-        this.trainer = trainer;
-this.classCount = classCount;
+        _trainer = trainer;
+_classCount = classCount;
 SampleSize = sampleSize;
         FeatureCount = point.Shape.Aggregate(1, (product, size) => product * size);
-        pass = ((IGradientSource)trainer).OpenPass([tap]);
+        _pass = ((IGradientSource)trainer).OpenPass([tap]);
         ContentHash = Hash(trainer, point);
     }
 
@@ -43,15 +43,15 @@ SampleSize = sampleSize;
             return samples;
         }
 
-        pass.Forward(samples, new float[samples.Length / SampleSize * classCount]);
-        return pass.Activation(0).ToArray();
+        _pass.Forward(samples, new float[samples.Length / SampleSize * _classCount]);
+        return _pass.Activation(0).ToArray();
     }
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        pass.Dispose();
-        trainer.Dispose();
+        _pass.Dispose();
+        _trainer.Dispose();
     }
 
     // Engines name their tap points differently; kind and shape they have in common.

@@ -9,12 +9,12 @@ namespace FlameEdge.Collaborative.Networks;
 /// <remarks>Whatever engine: it needs only passes that can be called apart (<see cref="IGradientSource"/>). Owns its trainer. Not thread-safe.</remarks>
 public sealed class TrainerModel : ISiteModel
 {
-    private readonly ITrainer trainer;
-    private readonly IGradientPass pass;
-    private readonly float trainerRate;
-    private readonly float[] parameters;
-    private float[] scaled = [];
-    private bool isStale = true;
+    private readonly ITrainer _trainer;
+    private readonly IGradientPass _pass;
+    private readonly float _trainerRate;
+    private readonly float[] _parameters;
+    private float[] _scaled = [];
+    private bool _isStale = true;
 
     /// <summary>A site's network over a trainer that has been opened.</summary>
     /// <param name="trainer">Owned. Its optimizer makes the steps: plain or momentum descent, the others do not heed <see cref="LearningRate"/>.</param>
@@ -30,14 +30,14 @@ public sealed class TrainerModel : ISiteModel
             throw new ModelMismatchException("a site's network needs a trainer whose passes can be called apart (IGradientSource)");
         }
 
-        this.trainer = trainer;
-this.trainerRate = trainerRate;
+        _trainer = trainer;
+_trainerRate = trainerRate;
 FeatureCount = featureCount;
 ClassCount = classCount;
         LearningRate = trainerRate;
-        parameters = new float[trainer.Layout.Length];
+        _parameters = new float[trainer.Layout.Length];
         Layers = [.. layers.Select(place => Find(trainer.Layout, place))];
-        pass = source.OpenPass([.. layers.SkipLast(1).Select(place => place.Tap ?? throw new ModelMismatchException($"layer '{place.Weight}' names no tap behind its ReLU; every layer but the last has one"))]);
+        _pass = source.OpenPass([.. layers.SkipLast(1).Select(place => place.Tap ?? throw new ModelMismatchException($"layer '{place.Weight}' names no tap behind its ReLU; every layer but the last has one"))]);
     }
 
     /// <inheritdoc/>
@@ -58,18 +58,18 @@ ClassCount = classCount;
     {
         get
         {
-            if (isStale)
+            if (_isStale)
             {
-                trainer.Save(parameters);
-                isStale = false;
+                _trainer.Save(_parameters);
+                _isStale = false;
             }
 
-            return parameters;
+            return _parameters;
         }
     }
 
     /// <inheritdoc/>
-    public ReadOnlySpan<float> ParameterGradients => pass.ParameterGradients;
+    public ReadOnlySpan<float> ParameterGradients => _pass.ParameterGradients;
 
     /// <summary>A declared model, of which every engine builds the same one: <c>softmax</c>, <c>mlp</c> or <c>lenet</c> with ReLU.</summary>
     /// <exception cref="ModelMismatchException">The model has another activation: specialists are ReLU networks. Or tensors are frozen.</exception>
@@ -107,8 +107,8 @@ ClassCount = classCount;
     /// <inheritdoc/>
     public void Load(ReadOnlySpan<float> parameters)
     {
-        trainer.Load(parameters);
-        isStale = true;
+        _trainer.Load(parameters);
+        _isStale = true;
     }
 
     /// <inheritdoc/>
@@ -116,37 +116,37 @@ ClassCount = classCount;
     {
         if (!samples.IsEmpty)
         {
-            pass.Forward(samples, logits);
+            _pass.Forward(samples, logits);
         }
     }
 
     /// <inheritdoc/>
-    public ReadOnlySpan<float> Activation(int tap) => pass.Activation(tap);
+    public ReadOnlySpan<float> Activation(int tap) => _pass.Activation(tap);
 
     /// <inheritdoc/>
-    public void Backward(ReadOnlySpan<float> logitGradients) => pass.Backward(logitGradients);
+    public void Backward(ReadOnlySpan<float> logitGradients) => _pass.Backward(logitGradients);
 
     /// <inheritdoc/>
-    public ReadOnlySpan<float> ActivationGradient(int tap) => pass.ActivationGradient(tap);
+    public ReadOnlySpan<float> ActivationGradient(int tap) => _pass.ActivationGradient(tap);
 
     /// <inheritdoc/>
     public void Step(ReadOnlySpan<float> logitGradients)
     {
-        if (scaled.Length != logitGradients.Length)
+        if (_scaled.Length != logitGradients.Length)
         {
-            scaled = new float[logitGradients.Length];
+            _scaled = new float[logitGradients.Length];
         }
 
-        System.Numerics.Tensors.TensorPrimitives.Multiply(logitGradients, LearningRate / trainerRate, scaled);
-        pass.Step(scaled);
-        isStale = true;
+        System.Numerics.Tensors.TensorPrimitives.Multiply(logitGradients, LearningRate / _trainerRate, _scaled);
+        _pass.Step(_scaled);
+        _isStale = true;
     }
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        pass.Dispose();
-        trainer.Dispose();
+        _pass.Dispose();
+        _trainer.Dispose();
     }
 
     private static UnitLayer Find(ParameterLayout layout, LayerPlace place)

@@ -80,7 +80,7 @@ var output = Signed(layers[^1].Units);
     {
         var length = Count(Varint(), 0, int.MaxValue - 8, "values");
         var word = Varint();
-        var places = Places(length, Count(word >> 1, 0, Math.Min(length, this.rest.Length), "places"), isMask: (word & 1) == 1);
+        var places = Places(length, Count(word >> 1, 0, Math.Min(length, _rest.Length), "places"), isMask: (word & 1) == 1);
         return new SparseValues(length, places, Scale(), Signed(places.Length));
     }
 
@@ -144,14 +144,14 @@ width = shape.PooledWide;
     {
         var width = Count(Short(), 1, ushort.MaxValue, "units of a layer");
         int word = Short();
-        return new UnitChoice(width, Places(width, Count((uint)word >> 1, 1, Math.Min(width, this.rest.Length * 8L), "kept units"), isMask: (word & 1) == 1));
+        return new UnitChoice(width, Places(width, Count((uint)word >> 1, 1, Math.Min(width, _rest.Length * 8L), "kept units"), isMask: (word & 1) == 1));
     }
 
     // A mask has a bit for each place of the length, gaps have a byte or more for each place that is there: neither is longer than what is left.
     private int[] Places(int length, int count, bool isMask)
     {
         var mask = isMask ? Take((length + 7) / 8) : [];
-        var places = new int[isMask || count <= this.rest.Length ? count : throw Fault($"{count} places do not fit into {this.rest.Length} bytes")];
+        var places = new int[isMask || count <= _rest.Length ? count : throw Fault($"{count} places do not fit into {_rest.Length} bytes")];
         var last = -1;
         for (var i = 0; i < places.Length; i++)
         {
@@ -187,9 +187,9 @@ width = shape.PooledWide;
 
     private QuantizedLayer Layer(int inputs, int units)
     {
-        if ((long)units * (inputs + 3L) > this.rest.Length)
+        if ((long)units * (inputs + 3L) > _rest.Length)
         {
-            throw Fault($"a layer of {units} units with {inputs} inputs does not fit into the {this.rest.Length} bytes that are left");
+            throw Fault($"a layer of {units} units with {inputs} inputs does not fit into the {_rest.Length} bytes that are left");
         }
 
         var scales = new Half[units];
@@ -207,7 +207,7 @@ var weights = new sbyte[units * inputs];
 
     private AlignedDelta Aligned()
     {
-        var indices = new int[Count(Varint(), 0, this.rest.Length, "deltas")];
+        var indices = new int[Count(Varint(), 0, _rest.Length, "deltas")];
         var last = -1;
         for (var i = 0; i < indices.Length; i++)
         {

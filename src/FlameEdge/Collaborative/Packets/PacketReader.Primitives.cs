@@ -50,13 +50,13 @@ public ref partial struct PacketReader
 
     private ReadOnlySpan<byte> Take(int length)
     {
-        if (length > this.rest.Length)
+        if (length > _rest.Length)
         {
-            throw Fault($"{length} bytes are needed where {this.rest.Length} are left");
+            throw Fault($"{length} bytes are needed where {_rest.Length} are left");
         }
 
-        var taken = this.rest[..length];
-        this.rest = this.rest[length..];
+        var taken = _rest[..length];
+        _rest = _rest[length..];
         return taken;
     }
 }

@@ -15,9 +15,9 @@ public ref partial struct PacketReader
     // What a packet may cost: a thousandth of a second for a row, not more.
     private const long MostWork = 4 << 20;
     private const int MostScattered = 1 << 20;
-    private ReadOnlySpan<byte> rest;
+    private ReadOnlySpan<byte> _rest;
 
-    private PacketReader(ReadOnlySpan<byte> rest) => this.rest = rest;
+    private PacketReader(ReadOnlySpan<byte> rest) => _rest = rest;
 
     /// <summary>Reads a packet of specialists, a whole model or a refresh, whichever it is. A signature is passed over: <see cref="PacketSignature.Detach"/> gives it.</summary>
     /// <exception cref="PayloadException">The bytes are cut, altered, of another version, or say what cannot be.</exception>
@@ -47,7 +47,7 @@ public ref partial struct PacketReader
             PacketWriter.RefreshKind => (null, null, reader.Refresh()),
             var kind => throw Fault($"kind {kind} is not known here"),
         };
-        return reader.rest.IsEmpty ? packet : throw Fault($"{reader.rest.Length} bytes follow the packet's end");
+        return reader._rest.IsEmpty ? packet : throw Fault($"{reader._rest.Length} bytes follow the packet's end");
     }
 
     /// <summary>The input contract that a packet of specialists claims, unchecked; null for other bytes.</summary>

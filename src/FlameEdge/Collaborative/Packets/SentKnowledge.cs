@@ -8,23 +8,23 @@ namespace FlameEdge.Collaborative.Packets;
 /// <seealso href="https://arxiv.org/abs/1712.01887">Lin et al. 2018, for error feedback with sparse gradients</seealso>
 public sealed class SentKnowledge
 {
-    private readonly float[] held;
+    private readonly float[] _held;
 
     /// <summary>After <paramref name="knowledge"/> was sent whole.</summary>
     public SentKnowledge(ClassKnowledge knowledge)
     {
         Whole = knowledge;
-        held = knowledge.Restore().Parameters.ToArray();
+        _held = knowledge.Restore().Parameters.ToArray();
     }
 
     /// <summary>What was sent whole: its units and channels stand for all refreshes.</summary>
     public ClassKnowledge Whole { get; }
 
     /// <summary>The specialist's parameters as the target has them.</summary>
-    public ReadOnlySpan<float> Held => held;
+    public ReadOnlySpan<float> Held => _held;
 
     /// <summary>Hash of <see cref="Held"/>: what a request names as held.</summary>
-    public ulong Hash => HashOf(held);
+    public ulong Hash => HashOf(_held);
 
     /// <summary>What a target calls parameters that it holds.</summary>
     public static ulong HashOf(ReadOnlySpan<float> parameters) => PacketWriter.ContentHash(MemoryMarshal.AsBytes(parameters));
@@ -33,7 +33,7 @@ public sealed class SentKnowledge
     public DenseNetwork Restore()
     {
         var network = Whole.Restore();
-        network.Load(held);
+        network.Load(_held);
         return network;
     }
 
@@ -41,10 +41,10 @@ public sealed class SentKnowledge
     /// <exception cref="ArgumentException"><paramref name="now"/> has another number of parameters.</exception>
     public ClassRefresh Next(ReadOnlySpan<float> now, KnowledgeClaims claims, int count)
     {
-        var change = new float[held.Length];
-        TensorPrimitives.Subtract(now, held, change);
+        var change = new float[_held.Length];
+        TensorPrimitives.Subtract(now, _held, change);
         var refresh = new ClassRefresh(Whole.LabelId, Hash, claims, SparseValues.Largest(change, count));
-        refresh.Change.AddTo(held);
+        refresh.Change.AddTo(_held);
         return refresh;
     }
 }

@@ -6,32 +6,32 @@ namespace FlameEdge.Collaborative.Regression;
 /// <remarks>ŷ = f + Σ g (v − f) / max(1, Σ g), g = σ(s): inside its region a specialist has the word, between regions they share it, outside the network is alone. Not thread-safe.</remarks>
 public sealed class RegionEnsemble(ISiteModel model)
 {
-    private readonly List<RegionStage> stages = [];
+    private readonly List<RegionStage> _stages = [];
 
     /// <summary>The own network [features, …, 1].</summary>
     public ISiteModel Model => model;
 
     /// <summary>The stages at work.</summary>
-    public IReadOnlyList<RegionStage> Stages => stages;
+    public IReadOnlyList<RegionStage> Stages => _stages;
 
     /// <summary>Step length of the specialists.</summary>
     public float SpecialistRate { get; init; } = 0.02f;
 
     /// <summary>Adds a stage.</summary>
-    public void Add(RegionStage stage) => stages.Add(stage);
+    public void Add(RegionStage stage) => _stages.Add(stage);
 
     /// <summary>Removes a stage.</summary>
-    public void Remove(RegionStage stage) => stages.Remove(stage);
+    public void Remove(RegionStage stage) => _stages.Remove(stage);
 
     /// <summary>True where a region has a stage at work.</summary>
-    public bool Serves(int region) => stages.Exists(stage => stage.Region == region);
+    public bool Serves(int region) => _stages.Exists(stage => stage.Region == region);
 
     /// <summary>Values predicted for samples [rows, features], by all stages or without one of them.</summary>
     public float[] Predict(ReadOnlyMemory<float> samples, RegionStage? without = null)
     {
         var values = new float[samples.Length / model.FeatureCount];
         model.Forward(samples, values);
-        var outputs = stages.Where(stage => stage != without).Select(stage => stage.Outputs(samples)).ToArray();
+        var outputs = _stages.Where(stage => stage != without).Select(stage => stage.Outputs(samples)).ToArray();
         for (var row = 0; row < values.Length; row++)
         {
             values[row] += Correction(values[row], outputs, row);
@@ -46,8 +46,8 @@ public sealed class RegionEnsemble(ISiteModel model)
         var rows = values.Length;
         var own = new float[rows];
         model.Forward(samples, own);
-        var outputs = stages.Select(stage => stage.Outputs(samples)).ToArray();
-        var slopes = stages.Select(_ => new float[2 * rows]).ToArray();
+        var outputs = _stages.Select(stage => stage.Outputs(samples)).ToArray();
+        var slopes = _stages.Select(_ => new float[2 * rows]).ToArray();
         for (var row = 0; row < rows; row++)
         {
             var total = Math.Max(1, Total(outputs, row));
@@ -57,7 +57,7 @@ public sealed class RegionEnsemble(ISiteModel model)
             {
                 var share = Logits.Sigmoid(outputs[i][2 * row]);
 var value = outputs[i][(2 * row) + 1];
-                var isInside = regions.Of(values[row]) == stages[i].Region;
+                var isInside = regions.Of(values[row]) == _stages[i].Region;
                 slopes[i][2 * row] = (slope * (value - own[row]) * share * (1 - share) / total) + ((share - (isInside ? 1 : 0)) / rows);
                 slopes[i][(2 * row) + 1] = slope * share / total;
                 left -= share / total;
@@ -69,8 +69,8 @@ var value = outputs[i][(2 * row) + 1];
         model.Step(own);
         for (var i = 0; i < slopes.Length; i++)
         {
-            stages[i].Network.LearningRate = SpecialistRate;
-            stages[i].Network.Step(slopes[i]);
+            _stages[i].Network.LearningRate = SpecialistRate;
+            _stages[i].Network.Step(slopes[i]);
         }
     }
 

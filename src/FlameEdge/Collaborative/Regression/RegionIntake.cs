@@ -16,14 +16,14 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
     private const float Pull = 0.02f;
     private const int MostWaiting = 64;
     private const int MostUnits = 4096;
-    private readonly ulong[] regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
-    private readonly List<Arrival> waiting = [];
+    private readonly ulong[] _regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
+    private readonly List<Arrival> _waiting = [];
 
     /// <summary>Models that are no longer believed.</summary>
     public HashSet<ulong> Revoked { get; } = [];
 
     /// <summary>Regions whose packets wait for rows that can test them.</summary>
-    public IEnumerable<int> Waiting => waiting.Select(arrival => Array.IndexOf(regionIds, arrival.Knowledge.LabelId));
+    public IEnumerable<int> Waiting => _waiting.Select(arrival => Array.IndexOf(_regionIds, arrival.Knowledge.LabelId));
 
     /// <summary>Takes a packet; it is looked at in the next batch. More than 64 regions at a time push out the oldest.</summary>
     /// <exception cref="PayloadException">The bytes are no packet of regions.</exception>
@@ -35,10 +35,10 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
         }
 
         var kept = bytes.ToArray();
-        waiting.AddRange(packet.Classes.Select(knowledge => ArrivalOf(packet, knowledge, kept, helper)));
-        while (waiting.Count > MostWaiting)
+        _waiting.AddRange(packet.Classes.Select(knowledge => ArrivalOf(packet, knowledge, kept, helper)));
+        while (_waiting.Count > MostWaiting)
         {
-            waiting.RemoveAt(0);
+            _waiting.RemoveAt(0);
             Queues.CountDrop("Canoe packets");
         }
     }
@@ -64,7 +64,7 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
             if (settings.IsGated && stage.Gain < EvictBelow)
             {
                 ensemble.Remove(stage);
-                verdicts.Add(new Verdict(setup.Name, stage.Origin.Helper, regionIds[stage.Region], stage.Origin.Content, Refusal.Harmful, stage.Gain));
+                verdicts.Add(new Verdict(setup.Name, stage.Origin.Helper, _regionIds[stage.Region], stage.Origin.Content, Refusal.Harmful, stage.Gain));
             }
         }
 
@@ -75,12 +75,12 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
     public List<Verdict> Install()
     {
         List<Verdict> verdicts = [];
-        foreach (var arrival in waiting.ToArray())
+        foreach (var arrival in _waiting.ToArray())
         {
             var refusal = Admit(arrival);
             if (refusal != Refusal.Untested)
             {
-                waiting.Remove(arrival);
+                _waiting.Remove(arrival);
                 verdicts.Add(new Verdict(setup.Name, arrival.Origin.Helper, arrival.Knowledge.LabelId, arrival.Origin.Content, refusal, 0));
             }
         }
@@ -92,7 +92,7 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
     public void Revoke(ulong modelHash)
     {
         Revoked.Add(modelHash);
-        waiting.RemoveAll(arrival => arrival.Origin.ModelHash == modelHash);
+        _waiting.RemoveAll(arrival => arrival.Origin.ModelHash == modelHash);
         foreach (var stage in ensemble.Stages.Where(stage => stage.Origin.ModelHash == modelHash).ToArray())
         {
             ensemble.Remove(stage);
@@ -101,14 +101,14 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
 
     /// <summary>True where something that came from <paramref name="helper"/> was cut from a model.</summary>
     public bool Descends(ulong modelHash, string helper) =>
-        waiting.Select(arrival => arrival.Origin).Concat(ensemble.Stages.Select(stage => stage.Origin)).Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
+        _waiting.Select(arrival => arrival.Origin).Concat(ensemble.Stages.Select(stage => stage.Origin)).Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
 
     private Refusal? Admit(Arrival arrival)
     {
         var knowledge = arrival.Knowledge;
 var packet = arrival.Packet;
 var origin = arrival.Origin;
-        var region = Array.IndexOf(regionIds, knowledge.LabelId);
+        var region = Array.IndexOf(_regionIds, knowledge.LabelId);
         if (Revoked.Contains(origin.ModelHash))
         {
             return Refusal.Revoked;
@@ -153,7 +153,7 @@ var origin = arrival.Origin;
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Items(waiting, arrival =>
+        writer.Items(_waiting, arrival =>
         {
             writer.Blob(arrival.Bytes);
             writer.Text(arrival.Origin.Helper);
@@ -165,8 +165,8 @@ var origin = arrival.Origin;
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        waiting.Clear();
-        waiting.AddRange(reader.Items(() => ReadArrival(reader)));
+        _waiting.Clear();
+        _waiting.AddRange(reader.Items(() => ReadArrival(reader)));
         foreach (var stage in reader.Items(() => ReadStage(reader)))
         {
             ensemble.Add(stage);
@@ -192,7 +192,7 @@ var origin = arrival.Origin;
         var region = reader.Whole();
         var origin = new PacketOrigin(reader.Text(), reader.Hash(), reader.Hash(), DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(reader.Long(), 0, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds())));
         var widths = reader.Wholes();
-        SnapshotReader.Require(region >= 0 && region < regionIds.Length, "a specialist is for a region that is unknown here");
+        SnapshotReader.Require(region >= 0 && region < _regionIds.Length, "a specialist is for a region that is unknown here");
         SnapshotReader.Require(widths.Length > 2 && widths[0] == setup.RowSize && widths[^1] == RegionStage.OutputCount && widths[1..].All(width => width is > 0 and <= MostUnits), "a specialist has another size");
         var network = new DenseNetwork(widths);
         ((IRemembered)network).Read(reader);

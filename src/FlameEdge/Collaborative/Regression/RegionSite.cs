@@ -13,17 +13,17 @@ namespace FlameEdge.Collaborative.Regression;
 /// <remarks>Drift by absolute error (Page–Hinkley over the error in units of the usual one). Not thread-safe; sends and waits for nothing itself.</remarks>
 public sealed class RegionSite : ISite
 {
-    private readonly SiteSetup setup;
-    private readonly CanoeSettings settings;
-    private readonly ValueRegions regions;
-    private readonly ExampleStore replay;
-    private readonly RegionIntake intake;
-    private readonly RegionKnowledgeProvider desk;
-    private readonly DemandBook demand;
-    private readonly RecentBatches recent;
-    private readonly RegionWatch watch;
-    private readonly PortableRandom random;
-    private readonly ulong[] regionIds;
+    private readonly SiteSetup _setup;
+    private readonly CanoeSettings _settings;
+    private readonly ValueRegions _regions;
+    private readonly ExampleStore _replay;
+    private readonly RegionIntake _intake;
+    private readonly RegionKnowledgeProvider _desk;
+    private readonly DemandBook _demand;
+    private readonly RecentBatches _recent;
+    private readonly RegionWatch _watch;
+    private readonly PortableRandom _random;
+    private readonly ulong[] _regionIds;
 
     /// <summary>A site with a network [features, units…, 1]; <paramref name="setup"/> names the regions as its classes.</summary>
     /// <exception cref="ModelMismatchException">The network gives more than one value, or takes other rows, or the classes are not the regions.</exception>
@@ -34,25 +34,25 @@ public sealed class RegionSite : ISite
             throw new ModelMismatchException($"{setup.Name}: a network from {setup.RowSize} features to one value is needed, not {model.FeatureCount} to {model.ClassCount}, and classes named as the regions");
         }
 
-        this.setup = setup;
-this.regions = regions;
-this.settings = settings;
+        _setup = setup;
+_regions = regions;
+_settings = settings;
         Ensemble = new RegionEnsemble(model) { SpecialistRate = settings.SpecialistRate };
-        replay = new ExampleStore(regions.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0));
-        random = new PortableRandom(setup.Seed, 1);
-        intake = new RegionIntake(setup, settings, Ensemble, replay, random, clock);
-        desk = new RegionKnowledgeProvider(setup, settings, model, random, clock);
-        demand = new DemandBook(settings, regions.Count);
-        recent = new RecentBatches(regions.Count);
-        watch = new RegionWatch(regions.Count);
-        regionIds = [.. regions.Names.Select(SiteSetup.LabelId)];
+        _replay = new ExampleStore(regions.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0));
+        _random = new PortableRandom(setup.Seed, 1);
+        _intake = new RegionIntake(setup, settings, Ensemble, _replay, _random, clock);
+        _desk = new RegionKnowledgeProvider(setup, settings, model, _random, clock);
+        _demand = new DemandBook(settings, regions.Count);
+        _recent = new RecentBatches(regions.Count);
+        _watch = new RegionWatch(regions.Count);
+        _regionIds = [.. regions.Names.Select(SiteSetup.LabelId)];
     }
 
     /// <summary>The additive model.</summary>
     public RegionEnsemble Ensemble { get; }
 
     /// <summary>The site's name.</summary>
-    public string Name => setup.Name;
+    public string Name => _setup.Name;
 
     /// <summary>False while it asks nobody.</summary>
     public bool IsAsking { get; set; } = true;
@@ -61,32 +61,32 @@ this.settings = settings;
     public long Batches { get; private set; }
 
     /// <summary>Models that are no longer believed.</summary>
-    public IReadOnlyCollection<ulong> Revoked => intake.Revoked;
+    public IReadOnlyCollection<ulong> Revoked => _intake.Revoked;
 
     /// <summary>Predicts, judges, installs, asks and learns: one batch, samples [rows, features] with a value each.</summary>
     public SiteStep Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values)
     {
         Batches++;
-        samples = setup.Backbone?.Apply(samples) ?? samples;
-        var labels = regions.Of(values);
+        samples = _setup.Backbone?.Apply(samples) ?? samples;
+        var labels = _regions.Of(values);
         var predicted = Ensemble.Predict(samples);
-        var verdicts = intake.Review(samples, values, predicted, watch.UsualError);
+        var verdicts = _intake.Review(samples, values, predicted, _watch.UsualError);
         var alarm = Watch(samples, values, labels, predicted);
         Store(samples, values, labels);
-        verdicts.AddRange(intake.Install());
+        verdicts.AddRange(_intake.Install());
         Follow(verdicts);
-        var requests = IsAsking && settings.Collaborates ? Ask() : [];
+        var requests = IsAsking && _settings.Collaborates ? Ask() : [];
         LearnStep(samples, values, labels);
         return new SiteStep(alarm, requests, verdicts);
     }
 
     /// <summary>Values of samples [rows, features].</summary>
-    public float[] Predict(ReadOnlyMemory<float> samples) => Ensemble.Predict(setup.Backbone?.Apply(samples) ?? samples);
+    public float[] Predict(ReadOnlyMemory<float> samples) => Ensemble.Predict(_setup.Backbone?.Apply(samples) ?? samples);
 
     /// <summary>How far samples [rows, features] lie in any region that specialists know, in [0, 1]: for a site that only watches for what others call abnormal.</summary>
     public float[] RegionScores(ReadOnlyMemory<float> samples, int region)
     {
-        samples = setup.Backbone?.Apply(samples) ?? samples;
+        samples = _setup.Backbone?.Apply(samples) ?? samples;
         var scores = new float[samples.Length / Ensemble.Model.FeatureCount];
         foreach (var outputs in Ensemble.Stages.Where(stage => stage.Region == region).Select(stage => stage.Outputs(samples)))
         {
@@ -101,37 +101,37 @@ this.settings = settings;
 
     /// <summary>Takes a packet from <paramref name="helper"/>; it is looked at in the next batch. More than 64 regions at a time push out the oldest.</summary>
     /// <exception cref="PayloadException">The bytes are no packet of regions.</exception>
-    public void Deliver(ReadOnlySpan<byte> packet, string helper) => intake.Deliver(packet, helper);
+    public void Deliver(ReadOnlySpan<byte> packet, string helper) => _intake.Deliver(packet, helper);
 
     /// <summary>Nobody can help with a region now: the site goes on alone.</summary>
     public void Decline(ulong labelId)
     {
-        if (Array.IndexOf(regionIds, labelId) is var region and >= 0)
+        if (Array.IndexOf(_regionIds, labelId) is var region and >= 0)
         {
-            demand.GiveUp(region);
+            _demand.GiveUp(region);
         }
     }
 
     /// <summary>What <paramref name="helper"/> sent for a region is of no use: the next helper is asked at once.</summary>
     public void Pass(ulong labelId, string helper)
     {
-        if (Array.IndexOf(regionIds, labelId) is var region and >= 0)
+        if (Array.IndexOf(_regionIds, labelId) is var region and >= 0)
         {
-            demand.Retry(region, helper);
+            _demand.Retry(region, helper);
         }
     }
 
     /// <summary>True where something that came from <paramref name="helper"/> was cut from a model.</summary>
-    public bool Descends(ulong modelHash, string helper) => intake.Descends(modelHash, helper);
+    public bool Descends(ulong modelHash, string helper) => _intake.Descends(modelHash, helper);
 
     /// <summary>Removes what was cut from a model, and takes no more of it.</summary>
-    public void Revoke(ulong modelHash) => intake.Revoke(modelHash);
+    public void Revoke(ulong modelHash) => _intake.Revoke(modelHash);
 
     /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
-    public byte[]? Help(KnowledgeRequest request) => desk.Answer(request);
+    public byte[]? Help(KnowledgeRequest request) => _desk.Answer(request);
 
     /// <summary>What this site tells the directory: of each region how many rows, and how often its prediction lies in the right one.</summary>
-    public SiteRecord Record() => desk.Record(Batches, region => replay.Seen(region), watch.Recall);
+    public SiteRecord Record() => _desk.Record(Batches, region => _replay.Seen(region), _watch.Recall);
 
     IEnumerable<(int Label, PacketOrigin Origin)> ITarget.Specialists => Ensemble.Stages.Select(stage => (stage.Region, stage.Origin));
 
@@ -141,49 +141,49 @@ this.settings = settings;
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Hash(setup.InputContract);
-        writer.Long(desk.Lineage);
+        writer.Hash(_setup.InputContract);
+        writer.Long(_desk.Lineage);
         writer.Long(Batches);
         foreach (var part in Parts)
         {
             part.Write(writer);
         }
 
-        writer.Random(random);
+        writer.Random(_random);
     }
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        SnapshotReader.Require(reader.Hash() == setup.InputContract, "its rows meant something else");
-        SnapshotReader.Require(reader.Long() == desk.Lineage, "its network began elsewhere");
+        SnapshotReader.Require(reader.Hash() == _setup.InputContract, "its rows meant something else");
+        SnapshotReader.Require(reader.Long() == _desk.Lineage, "its network began elsewhere");
         Batches = reader.Long();
         foreach (var part in Parts)
         {
             part.Read(reader);
         }
 
-        reader.Random(random);
+        reader.Random(_random);
     }
 
-    private IEnumerable<IRemembered> Parts => new object[] { Ensemble.Model, replay, desk, intake, demand, recent, watch }.OfType<IRemembered>();
+    private IEnumerable<IRemembered> Parts => new object[] { Ensemble.Model, _replay, _desk, _intake, _demand, _recent, _watch }.OfType<IRemembered>();
 
     private bool Watch(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, int[] labels, float[] predicted)
     {
-        var found = regions.Of(predicted);
-        var alarm = watch.Add(values, predicted, labels, found, replay.Seen);
-        recent.Add(samples, labels, found);
-        demand.Begin(labels, replay.Seen, alarm);
+        var found = _regions.Of(predicted);
+        var alarm = _watch.Add(values, predicted, labels, found, _replay.Seen);
+        _recent.Add(samples, labels, found);
+        _demand.Begin(labels, _replay.Seen, alarm);
         return alarm;
     }
 
     private void Store(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, int[] labels)
     {
-        var width = setup.RowSize;
+        var width = _setup.RowSize;
         for (var row = 0; row < labels.Length; row++)
         {
             float[] stored = [.. samples.Span.Slice(row * width, width), values[row]];
-            replay.Add(stored, labels[row]);
-            desk.Add(stored, labels[row]);
+            _replay.Add(stored, labels[row]);
+            _desk.Add(stored, labels[row]);
         }
     }
 
@@ -191,42 +191,42 @@ this.settings = settings;
     {
         foreach (var verdict in verdicts)
         {
-            var region = Array.IndexOf(regionIds, verdict.LabelId);
+            var region = Array.IndexOf(_regionIds, verdict.LabelId);
             if (region >= 0 && verdict.IsAccepted)
             {
-                demand.Close(region);
+                _demand.Close(region);
             }
             else if (region >= 0)
             {
-                demand.Retry(region, verdict.Helper);
+                _demand.Retry(region, verdict.Helper);
             }
         }
 
-        foreach (var region in intake.Waiting)
+        foreach (var region in _intake.Waiting)
         {
-            demand.Close(region);
+            _demand.Close(region);
         }
     }
 
     private List<KnowledgeRequest> Ask() =>
-        [.. demand.Ask(recent, Ensemble.Serves).Select(region => new KnowledgeRequest
+        [.. _demand.Ask(_recent, Ensemble.Serves).Select(region => new KnowledgeRequest
         {
-            Target = setup.Name,
-            Classes = [new ClassDemand(regionIds[region], Math.Max(1, recent.Seen(region)))],
-            Counts = replay.Classes.ToDictionary(known => regionIds[known], known => (double)replay.Seen(known)),
-            InputContract = setup.InputContract,
-            Lineage = desk.Lineage,
-            BudgetBytes = settings.Extraction.BudgetBytes,
-            Excluded = [.. demand.Tried(region)],
+            Target = _setup.Name,
+            Classes = [new ClassDemand(_regionIds[region], Math.Max(1, _recent.Seen(region)))],
+            Counts = _replay.Classes.ToDictionary(known => _regionIds[known], known => (double)_replay.Seen(known)),
+            InputContract = _setup.InputContract,
+            Lineage = _desk.Lineage,
+            BudgetBytes = _settings.Extraction.BudgetBytes,
+            Excluded = [.. _demand.Tried(region)],
         })];
 
     // Rows of a region that help is on its way for are left out: the network does not tear itself up.
     private void LearnStep(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, int[] labels)
     {
-        var isAlone = settings.Collaborates && IsAsking && demand.IsHurried && Ensemble.Stages.Count == 0 && !demand.IsHopeful;
-        Ensemble.Model.LearningRate = isAlone ? settings.AloneRate : settings.LearningRate;
-        var width = setup.RowSize;
-var frozen = demand.Frozen;
+        var isAlone = _settings.Collaborates && IsAsking && _demand.IsHurried && Ensemble.Stages.Count == 0 && !_demand.IsHopeful;
+        Ensemble.Model.LearningRate = isAlone ? _settings.AloneRate : _settings.LearningRate;
+        var width = _setup.RowSize;
+var frozen = _demand.Frozen;
         List<float[]> rows = [];
         for (var row = 0; row < labels.Length; row++)
         {
@@ -236,16 +236,16 @@ var frozen = demand.Frozen;
             }
         }
 
-        int[] known = [.. replay.Classes.Where(region => !frozen.Contains(region))];
-        for (var i = 0; i < settings.ReplayedRows && known.Length > 0; i++)
+        int[] known = [.. _replay.Classes.Where(region => !frozen.Contains(region))];
+        for (var i = 0; i < _settings.ReplayedRows && known.Length > 0; i++)
         {
-            var drawn = replay.Rows(known[random.Below(known.Length)]);
-            rows.Add(drawn[random.Below(drawn.Count)]);
+            var drawn = _replay.Rows(known[_random.Below(known.Length)]);
+            rows.Add(drawn[_random.Below(drawn.Count)]);
         }
 
         if (rows.Count > 0)
         {
-            Ensemble.Learn(RegionTraining.Features(rows), rows.Select(row => row[^1]).ToArray(), regions);
+            Ensemble.Learn(RegionTraining.Features(rows), rows.Select(row => row[^1]).ToArray(), _regions);
         }
     }
 }

@@ -9,16 +9,16 @@ internal sealed class RegionWatch(int regionCount) : IRemembered
     private const double LeastError = 1e-6;
     private const int Memory = 100;
     private const int RecallMemory = 50;
-    private readonly PageHinkley trigger = new(tolerance: 0.1, threshold: 20);
-    private readonly double[] recall = new double[regionCount];
-    private double usual;
-    private long batches;
+    private readonly PageHinkley _trigger = new(tolerance: 0.1, threshold: 20);
+    private readonly double[] _recall = new double[regionCount];
+    private double _usual;
+    private long _batches;
 
     /// <summary>Mean absolute error of about the last hundred batches, above 0.</summary>
-    public double UsualError => Math.Max(usual, LeastError);
+    public double UsualError => Math.Max(_usual, LeastError);
 
     /// <summary>Share of a region's last rows that were predicted to lie in it.</summary>
-    public double Recall(int region) => recall[region];
+    public double Recall(int region) => _recall[region];
 
     /// <summary>A batch; true where its error stands out.</summary>
     /// <param name="values">[rows].</param>
@@ -32,32 +32,32 @@ internal sealed class RegionWatch(int regionCount) : IRemembered
         for (var row = 0; row < values.Length; row++)
         {
             error += Math.Abs(predicted[row] - values[row]) / values.Length;
-            recall[labels[row]] += ((found[row] == labels[row] ? 1 : 0) - recall[labels[row]]) / Math.Min(seen(labels[row]) + 1, RecallMemory);
+            _recall[labels[row]] += ((found[row] == labels[row] ? 1 : 0) - _recall[labels[row]]) / Math.Min(seen(labels[row]) + 1, RecallMemory);
         }
 
-        var alarm = batches > 0 && trigger.Add(error / UsualError);
-        batches++;
-        usual += (error - usual) / Math.Min(batches, Memory);
+        var alarm = _batches > 0 && _trigger.Add(error / UsualError);
+        _batches++;
+        _usual += (error - _usual) / Math.Min(_batches, Memory);
         return alarm;
     }
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        ((IRemembered)trigger).Write(writer);
-        writer.Items(recall, writer.Number);
-        writer.Number(usual);
-        writer.Long(batches);
+        ((IRemembered)_trigger).Write(writer);
+        writer.Items(_recall, writer.Number);
+        writer.Number(_usual);
+        writer.Long(_batches);
     }
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        ((IRemembered)trigger).Read(reader);
+        ((IRemembered)_trigger).Read(reader);
         foreach (var (region, value) in reader.Items(reader.Number).Index())
         {
-            SnapshotReader.Require(region < recall.Length, "it has other regions");
-            recall[region] = value;
+            SnapshotReader.Require(region < _recall.Length, "it has other regions");
+            _recall[region] = value;
         }
 
-        (usual, batches) = (reader.Number(), reader.Long());
+        (_usual, _batches) = (reader.Number(), reader.Long());
     }
 }

@@ -8,10 +8,10 @@ namespace FlameEdge.Collaborative.Streams;
 /// <summary>A dataset whose labels are bands of a measured value, taken as a stream of values: the bands are the regions.</summary>
 public sealed class ValueBatches : IBatchSource
 {
-    private readonly DatasetBatches rows;
-    private readonly float[] values;
-    private readonly Dataset? test;
-    private readonly float[] testValues;
+    private readonly DatasetBatches _rows;
+    private readonly float[] _values;
+    private readonly Dataset? _test;
+    private readonly float[] _testValues;
 
     /// <summary>The stream of <paramref name="data"/> as <paramref name="job"/> wants it.</summary>
     /// <param name="data">The site's rows.</param>
@@ -22,9 +22,9 @@ public sealed class ValueBatches : IBatchSource
     public ValueBatches(Dataset data, Dataset? test, ValueSpec value, JobSpec job)
     {
         var measured = Measured(data);
-        rows = new DatasetBatches(data, test, job);
-        values = Scaled(measured, value);
-        (this.test, testValues) = (test, test is null ? [] : Scaled(Measured(test), value));
+        _rows = new DatasetBatches(data, test, job);
+        _values = Scaled(measured, value);
+        (_test, _testValues) = (test, test is null ? [] : Scaled(Measured(test), value));
         if (test is not null && !Measured(test).Limits.SequenceEqual(measured.Limits))
         {
             throw new DatasetException($"'{test.Name}' has other bands than '{data.Name}'; give both the same");
@@ -42,26 +42,26 @@ public sealed class ValueBatches : IBatchSource
     public IReadOnlyList<string> Classes { get; }
 
     /// <inheritdoc/>
-    public IReadOnlyList<int> SampleShape => rows.SampleShape;
+    public IReadOnlyList<int> SampleShape => _rows.SampleShape;
 
     /// <inheritdoc/>
-    public int WarmUp => rows.WarmUp;
+    public int WarmUp => _rows.WarmUp;
 
     /// <inheritdoc/>
-    public long? Length => rows.Length;
+    public long? Length => _rows.Length;
 
     /// <inheritdoc/>
-    public bool MayAsk(long index) => rows.MayAsk(index);
+    public bool MayAsk(long index) => _rows.MayAsk(index);
 
     /// <inheritdoc/>
     public Batch At(long index)
     {
-        var batch = rows.At(index);
-        return batch with { Values = values.AsMemory(rows.First(index), batch.Labels.Length) };
+        var batch = _rows.At(index);
+        return batch with { Values = _values.AsMemory(_rows.First(index), batch.Labels.Length) };
     }
 
     /// <inheritdoc/>
-    public TestRows? Test(long index) => test is null ? null : rows.Test(index)! with { Values = testValues }; // There are test rows.
+    public TestRows? Test(long index) => _test is null ? null : _rows.Test(index)! with { Values = _testValues }; // There are test rows.
 
     private static MeasuredLabels Measured(Dataset data) => data.Measured ?? throw new DatasetException(
         $"the labels of '{data.Name}' are classes, but canoe.value is to be predicted; name the measured column as label, and its bands: bands: [10, 20]");

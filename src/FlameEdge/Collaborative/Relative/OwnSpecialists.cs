@@ -11,7 +11,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
 {
     // A cut takes some milliseconds, and a label may come with each window. So rows must have changed by a part of them.
     private const double ChangedPart = 0.5;
-    private static readonly TimeSpan Lasts = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_lasts = TimeSpan.FromDays(1);
     private readonly Basis?[] _bases = new Basis?[setup.Classes.Count];
     private readonly int[] _newRows = new int[setup.Classes.Count];
 
@@ -48,7 +48,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         || now.Classes != before.Classes
         || Math.Max(_newRows[label], Math.Abs(now.Rows - before.Rows)) >= ChangedPart * before.Rows
         || Math.Abs(now.Usual - before.Usual) >= ChangedPart * before.Usual
-        || time.GetElapsedTime(before.At) >= Lasts;
+        || time.GetElapsedTime(before.At) >= s_lasts;
 
     private IEnumerable<(string Device, IReadOnlyList<float[]> Usual)> TrustedOf(IEnumerable<(string Device, float[] Values)> rows) =>
         rows.Select(static row => row.Device).Distinct(StringComparer.Ordinal)

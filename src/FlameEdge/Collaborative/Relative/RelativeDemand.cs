@@ -10,9 +10,9 @@ namespace FlameEdge.Collaborative.Relative;
 /// <param name="time">The clock.</param>
 internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemembered
 {
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromDays(1);
-    private static readonly TimeSpan Refused = TimeSpan.FromDays(30);
+    private static readonly TimeSpan s_firstPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_longestPause = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_refused = TimeSpan.FromDays(30);
     private readonly Dictionary<(int Label, string Helper), Pause> _pauses = [];
     private readonly string?[] _asked = new string?[classCount];
 
@@ -40,8 +40,8 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
         _asked[label] = null;
         if (!IsRefused(label, helper))
         {
-            var doubled = _pauses.TryGetValue((label, helper), out var before) ? before.Length * 2 : FirstPause;
-            Set(label, helper, doubled < LongestPause ? doubled : LongestPause);
+            var doubled = _pauses.TryGetValue((label, helper), out var before) ? before.Length * 2 : s_firstPause;
+            Set(label, helper, doubled < s_longestPause ? doubled : s_longestPause);
         }
     }
 
@@ -49,14 +49,14 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
     public void Take(int label, string helper) => _pauses.Remove((label, helper));
 
     /// <summary>A helper's specialist was wrong here. The helper is left out for 30 days.</summary>
-    public void Refuse(int label, string helper) => Set(label, helper, Refused);
+    public void Refuse(int label, string helper) => Set(label, helper, s_refused);
 
     /// <summary>True for such a helper.</summary>
     public bool IsRefused(int label, string helper) =>
-        _pauses.TryGetValue((label, helper), out var pause) && pause.Length == Refused && pause.Lasts(time.GetUtcNow());
+        _pauses.TryGetValue((label, helper), out var pause) && pause.Length == s_refused && pause.Lasts(time.GetUtcNow());
 
     /// <inheritdoc/>
-    public void Write(SnapshotWriter writer) => writer.Items([.. _pauses.Where(static pause => pause.Value.Length == Refused)], pause =>
+    public void Write(SnapshotWriter writer) => writer.Items([.. _pauses.Where(static pause => pause.Value.Length == s_refused)], pause =>
     {
         writer.Whole(pause.Key.Label);
         writer.Text(pause.Key.Helper);
@@ -69,7 +69,7 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
         foreach (var (label, helper, since) in reader.Items(() => (reader.Whole(), reader.Text(), reader.Long())))
         {
             SnapshotReader.Require(since >= 0 && since <= DateTimeOffset.MaxValue.ToUnixTimeSeconds(), "a time cannot be");
-            _pauses[(label, helper)] = new(DateTimeOffset.FromUnixTimeSeconds(since), Refused);
+            _pauses[(label, helper)] = new(DateTimeOffset.FromUnixTimeSeconds(since), s_refused);
         }
     }
 
@@ -77,7 +77,7 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
     private void Set(int label, string helper, TimeSpan length)
     {
         var now = time.GetUtcNow();
-        foreach (var key in _pauses.Where(pause => (now - pause.Value.Since).Duration() > Refused)
+        foreach (var key in _pauses.Where(pause => (now - pause.Value.Since).Duration() > s_refused)
             .Select(static pause => pause.Key).ToList())
         {
             _pauses.Remove(key);

@@ -8,8 +8,8 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>What a site says of itself on the metadata channel: its record when it has changed, to whoever joins, and on demand; and that its stream is over.</summary>
 internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox, RecordPublisher publisher)
 {
-    private readonly HashSet<(WorkerId Worker, long Incarnation)> heard = [];
-    private bool isHeldBack;
+    private readonly HashSet<(WorkerId Worker, long Incarnation)> _heard = [];
+    private bool _isHeldBack;
 
     /// <summary>True once the site's stream is over.</summary>
     public bool IsDone { get; private set; }
@@ -17,21 +17,21 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     /// <summary>Tells everybody, where there is something to tell.</summary>
     public void Announce()
     {
-        isHeldBack = publisher.IsPausing;
-        if (isHeldBack || site.Record() is not { } record || !publisher.IsDue(record))
+        _isHeldBack = publisher.IsPausing;
+        if (_isHeldBack || site.Record() is not { } record || !publisher.IsDue(record))
         {
             return;
         }
 
         // A worker that arrives after the stream's end must still be greeted, because the greeting reports that end.
-        heard.UnionWith(IsDone ? [] : metadata.Peers.Select(static peer => (peer.Worker, peer.Incarnation)));
+        _heard.UnionWith(IsDone ? [] : metadata.Peers.Select(static peer => (peer.Worker, peer.Incarnation)));
         outbox.SendToAll(metadata, MessageKind.Record, RecordMessage.Write(record), isLast: false);
     }
 
     /// <summary>Sends a record that had to wait for the end of the pause, also if no further batch comes.</summary>
     public void CatchUp()
     {
-        if (isHeldBack)
+        if (_isHeldBack)
         {
             Announce();
         }
@@ -40,7 +40,7 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     /// <summary>Tells who has just come. A record says the same to everybody; a new run of a worker has heard none.</summary>
     public void Greet(Peer peer)
     {
-        if (!heard.Add((peer.Worker, peer.Incarnation)))
+        if (!_heard.Add((peer.Worker, peer.Incarnation)))
         {
             return;
         }
@@ -56,7 +56,7 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     public void Tell(WorkerId to, long batch = -1) => outbox.Send(metadata, to, MessageKind.Record, RecordMessage.Write(site.Record()), batch);
 
     /// <summary>A worker has gone: should it come back, it has heard nothing.</summary>
-    public void Forget(WorkerId worker) => heard.RemoveWhere(run => run.Worker == worker);
+    public void Forget(WorkerId worker) => _heard.RemoveWhere(run => run.Worker == worker);
 
     /// <summary>The stream is over.</summary>
     public void Done()

@@ -12,52 +12,52 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>The directory of a Canoe job: hears what sites know, ranks helpers, keeps trust, and says when all streams are over. It never sees a row or a model. Steps: <c>open &gt;&gt; (serve)* &gt;&gt; leave</c>.</summary>
 public sealed class DirectoryRole(RoleContext context) : IRole
 {
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
-    private readonly IChannel metadata = context.ChannelOf(FunctionTags.Collect);
-    private readonly IChannel requests = context.ChannelOf(FunctionTags.Rank);
-    private readonly RetryingSender courier = new(context.Time, context.Logger);
-    private readonly SiteEvents story = new(context, context.Job.Canoe.Classes);
-    private readonly TrustStore trust = new(context.State, context.Worker.Id);
-    private readonly Dictionary<WorkerId, int> looked = [];
-    private readonly Queue<MessageArrived> held = new();
-    private readonly TravellingClass? travel = context.Job.Canoe is { Lockstep: not null, Stream: { } stream } canoe ? TravellingClass.Of(canoe.Folder, stream) : null;
-    private ExpectedWorkers? attendance;
-    private HelperDirectory? directory;
-    private Inbox? inbox;
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(10);
+    private readonly IChannel _metadata = context.ChannelOf(FunctionTags.Collect);
+    private readonly IChannel _requests = context.ChannelOf(FunctionTags.Rank);
+    private readonly RetryingSender _courier = new(context.Time, context.Logger);
+    private readonly SiteEvents _story = new(context, context.Job.Canoe.Classes);
+    private readonly TrustStore _trust = new(context.State, context.Worker.Id);
+    private readonly Dictionary<WorkerId, int> _looked = [];
+    private readonly Queue<MessageArrived> _held = new();
+    private readonly TravellingClass? _travel = context.Job.Canoe is { Lockstep: not null, Stream: { } stream } canoe ? TravellingClass.Of(canoe.Folder, stream) : null;
+    private ExpectedWorkers? _attendance;
+    private HelperDirectory? _directory;
+    private Inbox? _inbox;
 
     private TimeSpan Patience => context.Job.Rounds.Patience;
 
     /// <inheritdoc/>
-    public Step Compose() => new Tasklet("open", OpenAsync) >> Loop.Until(() => !context.Job.Canoe.IsLive && attendance is { IsOver: true }, new Tasklet("serve", ServeAsync)) >> new Tasklet("leave", LeaveAsync);
+    public Step Compose() => new Tasklet("open", OpenAsync) >> Loop.Until(() => !context.Job.Canoe.IsLive && _attendance is { IsOver: true }, new Tasklet("serve", ServeAsync)) >> new Tasklet("leave", LeaveAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await courier.DisposeAsync();
-        if (inbox is not null)
+        await _courier.DisposeAsync();
+        if (_inbox is not null)
         {
-            await inbox.DisposeAsync();
+            await _inbox.DisposeAsync();
         }
     }
 
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
-        attendance = new ExpectedWorkers(() => context.CohortOf(metadata).Select(worker => worker.Id), context.Time, Patience);
-        directory = new HelperDirectory(context.Worker.Role.Value, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, site => attendance.IsHere(new WorkerId(site)));
-        await trust.LoadAsync(directory, cancellationToken);
-        inbox = new Inbox([metadata, requests], context.Time);
-        await requests.JoinAsync(new PeerCard(0), cancellationToken);
-        await metadata.JoinAsync(new PeerCard(0), cancellationToken);
+        _attendance = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id), context.Time, Patience);
+        _directory = new HelperDirectory(context.Worker.Role.Value, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, site => _attendance.IsHere(new WorkerId(site)));
+        await _trust.LoadAsync(_directory, cancellationToken);
+        _inbox = new Inbox([_metadata, _requests], context.Time);
+        await _requests.JoinAsync(new PeerCard(0), cancellationToken);
+        await _metadata.JoinAsync(new PeerCard(0), cancellationToken);
     }
 
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
-        if (held.TryDequeue(out var waiting))
+        if (_held.TryDequeue(out var waiting))
         {
             await TakeAsync(waiting, cancellationToken);
         }
-        else if (await inbox!.NextAsync(Look, cancellationToken) is { } next)
+        else if (await _inbox!.NextAsync(s_look, cancellationToken) is { } next)
         {
             await TakeAsync(next, cancellationToken);
         }
@@ -65,9 +65,9 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private async Task TakeAsync((IChannel From, ChannelEvent Event) next, CancellationToken cancellationToken)
     {
-        if (next.From == metadata)
+        if (next.From == _metadata)
         {
-            attendance!.Note(next.Event);
+            _attendance!.Note(next.Event);
         }
 
         if (next.Event is MessageArrived arrived)
@@ -92,31 +92,31 @@ public sealed class DirectoryRole(RoleContext context) : IRole
                         await RankAsync(RequestMessage.Read(arrived.Message.Head.Span, site), arrived.Message.Round, cancellationToken);
                         break;
                     case MessageKind.Judgement:
-                        directory!.Take(JudgementMessage.Read(arrived.Message.Head.Span, site));
-                        await trust.SaveAsync(directory, cancellationToken);
+                        _directory!.Take(JudgementMessage.Read(arrived.Message.Head.Span, site));
+                        await _trust.SaveAsync(_directory, cancellationToken);
                         CrashPoint.Reach("trust-kept");
                         break;
                     case MessageKind.Done:
-                        attendance!.Done(arrived.Worker);
+                        _attendance!.Done(arrived.Worker);
                         break;
                 }
             }
             catch (PayloadException error)
             {
-                story.Refused(0, site, error.Message);
+                _story.Refused(0, site, error.Message);
             }
         }
     }
 
     private void Publish(MessageArrived arrived, SiteRecord record)
     {
-        looked[arrived.Worker] = arrived.Message.Round;
-        if (travel is not null && arrived.Message.Round == 0)
+        _looked[arrived.Worker] = arrived.Message.Round;
+        if (_travel is not null && arrived.Message.Round == 0)
         {
             return; // Where a class travels, only those count who were asked.
         }
 
-        foreach (var (request, helper) in directory!.Publish(record))
+        foreach (var (request, helper) in _directory!.Publish(record))
         {
             if (context.Job.Canoe.Lockstep is null)
             {
@@ -138,48 +138,48 @@ public sealed class DirectoryRole(RoleContext context) : IRole
             await GatherAsync(new WorkerId(request.Target), round, lockstep.Wait, cancellationToken);
         }
 
-        var helpers = directory!.Ask(request);
+        var helpers = _directory!.Ask(request);
         CrashPoint.Reach("helpers-ranked");
         Answer(request, round, helpers);
     }
 
     // A stream with bad packets says who sends them, however little it is trusted by then.
     private RankedHelper[] Offering(KnowledgeRequest request) =>
-        [.. context.CohortOf(metadata).Where(worker => StoredSites.NumberOf(worker.Id) == StoredOffers.Helper).Select(worker => new RankedHelper(worker.Id.Value, [.. request.Classes.Select(demand => demand.LabelId)], 1))];
+        [.. context.CohortOf(_metadata).Where(worker => StoredSites.NumberOf(worker.Id) == StoredOffers.Helper).Select(worker => new RankedHelper(worker.Id.Value, [.. request.Classes.Select(demand => demand.LabelId)], 1))];
 
     private void Answer(KnowledgeRequest request, int round, IReadOnlyList<RankedHelper> helpers)
     {
-        courier.Post(requests, new WorkerId(request.Target), new Message { Kind = MessageKind.Ranking, Round = round, Head = RankingMessage.Write(request.Number, helpers) }, Patience);
-        story.Ranking(round - 1, request.Number, request.Target, helpers);
+        _courier.Post(_requests, new WorkerId(request.Target), new Message { Kind = MessageKind.Ranking, Round = round, Head = RankingMessage.Write(request.Number, helpers) }, Patience);
+        _story.Ranking(round - 1, request.Number, request.Target, helpers);
     }
 
     // In step with the target: every other site comes to its batch and says what it knows then. A site that does not in time counts with its last record.
     private async Task GatherAsync(WorkerId target, int round, TimeSpan wait, CancellationToken cancellationToken)
     {
         var start = context.Time.GetTimestamp();
-        WorkerId[] others = [.. context.CohortOf(metadata).Select(worker => worker.Id).Where(worker => travel is null ? worker != target : StoredSites.NumberOf(worker) == travel.Candidate(round - 1))];
+        WorkerId[] others = [.. context.CohortOf(_metadata).Select(worker => worker.Id).Where(worker => _travel is null ? worker != target : StoredSites.NumberOf(worker) == _travel.Candidate(round - 1))];
         foreach (var other in others)
         {
-            courier.Post(metadata, other, new Message { Kind = MessageKind.Look, Round = round }, wait);
+            _courier.Post(_metadata, other, new Message { Kind = MessageKind.Look, Round = round }, wait);
         }
 
-        while (!others.All(other => looked.GetValueOrDefault(other) == round))
+        while (!others.All(other => _looked.GetValueOrDefault(other) == round))
         {
             var left = wait - context.Time.GetElapsedTime(start);
             if (left <= TimeSpan.Zero)
             {
-                story.OutOfStep(round - 1, $"no record of {string.Join(", ", others.Where(other => looked.GetValueOrDefault(other) != round))} came in time");
+                _story.OutOfStep(round - 1, $"no record of {string.Join(", ", others.Where(other => _looked.GetValueOrDefault(other) != round))} came in time");
                 return;
             }
 
-            if (await inbox!.NextAsync(left, cancellationToken) is not { } next)
+            if (await _inbox!.NextAsync(left, cancellationToken) is not { } next)
             {
                 continue;
             }
 
             if (next.Event is MessageArrived { Message.Kind: MessageKind.Request } another)
             {
-                held.Enqueue(another);
+                _held.Enqueue(another);
             }
             else
             {
@@ -190,19 +190,19 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        foreach (var absent in attendance!.Unfinished)
+        foreach (var absent in _attendance!.Unfinished)
         {
             context.Observer.Say(
                 context.Worker.Id, $"ends without {absent}, which was away for longer than rounds.patience ({Durations.Text(Patience)})");
         }
 
-        foreach (var site in metadata.Peers)
+        foreach (var site in _metadata.Peers)
         {
-            courier.Post(metadata, site.Worker, new Message { Kind = MessageKind.End }, Farewell);
+            _courier.Post(_metadata, site.Worker, new Message { Kind = MessageKind.End }, s_farewell);
         }
 
-        await courier.FinishAsync(Farewell);
-        await metadata.LeaveAsync(cancellationToken);
-        await requests.LeaveAsync(cancellationToken);
+        await _courier.FinishAsync(s_farewell);
+        await _metadata.LeaveAsync(cancellationToken);
+        await _requests.LeaveAsync(cancellationToken);
     }
 }

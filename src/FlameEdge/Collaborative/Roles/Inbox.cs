@@ -10,17 +10,17 @@ internal sealed class Inbox : IAsyncDisposable
 {
     // A slow site must slow its channels, not fill memory.
     private const int Capacity = 64;
-    private readonly Channel<(IChannel From, ChannelEvent Event)> queue = Channel.CreateBounded<(IChannel, ChannelEvent)>(new BoundedChannelOptions(Capacity) { SingleReader = true });
-    private readonly TimeProvider time;
-    private readonly TaskGroup pumps;
+    private readonly Channel<(IChannel From, ChannelEvent Event)> _queue = Channel.CreateBounded<(IChannel, ChannelEvent)>(new BoundedChannelOptions(Capacity) { SingleReader = true });
+    private readonly TimeProvider _time;
+    private readonly TaskGroup _pumps;
 
     public Inbox(IEnumerable<IChannel> channels, TimeProvider time)
     {
-        this.time = time;
-        pumps = new TaskGroup(onFailure: error => queue.Writer.TryComplete(error));
+        _time = time;
+        _pumps = new TaskGroup(onFailure: error => _queue.Writer.TryComplete(error));
         foreach (var channel in channels)
         {
-            pumps.Add(stopping => PumpAsync(channel, stopping));
+            _pumps.Add(stopping => PumpAsync(channel, stopping));
         }
     }
 
@@ -28,7 +28,7 @@ internal sealed class Inbox : IAsyncDisposable
     /// <exception cref="ChannelException">A channel has ended.</exception>
     public async Task<(IChannel From, ChannelEvent Event)?> NextAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
-        if (queue.Reader.TryRead(out var item))
+        if (_queue.Reader.TryRead(out var item))
         {
             return item;
         }
@@ -38,10 +38,10 @@ internal sealed class Inbox : IAsyncDisposable
             return null;
         }
 
-        using var deadline = new Deadline(wait.Bounded(), time, cancellationToken);
+        using var deadline = new Deadline(wait.Bounded(), _time, cancellationToken);
         try
         {
-            return await queue.Reader.ReadAsync(deadline.Token);
+            return await _queue.Reader.ReadAsync(deadline.Token);
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
@@ -55,9 +55,9 @@ internal sealed class Inbox : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await pumps.DisposeAsync();
-        queue.Writer.TryComplete();
-        while (queue.Reader.TryRead(out var item))
+        await _pumps.DisposeAsync();
+        _queue.Writer.TryComplete();
+        while (_queue.Reader.TryRead(out var item))
         {
             (item.Event as IDisposable)?.Dispose();
         }
@@ -67,7 +67,7 @@ internal sealed class Inbox : IAsyncDisposable
     {
         await foreach (var item in channel.ReceiveAsync(stopping))
         {
-            await queue.Writer.WriteAsync((channel, item), stopping);
+            await _queue.Writer.WriteAsync((channel, item), stopping);
         }
 
         throw new InvalidOperationException($"'{channel.Endpoint.Channel}' was closed");

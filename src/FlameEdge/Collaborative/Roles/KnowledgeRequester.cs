@@ -23,7 +23,7 @@ internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadO
 {
     private const int MostPacketBytes = 16 << 20;
     private const int QuietBatches = 20;
-    private long alarmed = long.MinValue / 2;
+    private long _alarmed = long.MinValue / 2;
 
     /// <summary>Requests under way; numbers begin with the run of the worker, so that an answer to its former life fits nothing.</summary>
     public PendingRequests Errands { get; } = new(context.Time) { Last = (uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16 };
@@ -35,8 +35,8 @@ internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadO
     {
         if (step.Alarm && batch >= 0)
         {
-            story.Drift(batch, isNews: batch - alarmed > QuietBatches);
-            alarmed = batch;
+            story.Drift(batch, isNews: batch - _alarmed > QuietBatches);
+            _alarmed = batch;
         }
 
         foreach (var verdict in step.Verdicts)

@@ -21,7 +21,7 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class KnowledgeResponder(RoleContext context, ISite site, SiteEvents story, Outbox outbox, IChannel packets, Func<long, CancellationToken, Task> comeTo, StoredOffers? offers)
 {
     private const int PullsPerMinute = 60;
-    private readonly PullLimit limit = new(context.Time, PullsPerMinute);
+    private readonly PullLimit _limit = new(context.Time, PullsPerMinute);
 
     /// <summary>Answers a request; with an empty packet where the site knows too little, or is asked too often.</summary>
     /// <param name="target">Who asks.</param>
@@ -32,7 +32,7 @@ internal sealed class KnowledgeResponder(RoleContext context, ISite site, SiteEv
     public async Task HelpAsync(WorkerId target, KnowledgeRequest request, long batch, Func<long> here, CancellationToken cancellationToken)
     {
         byte[]? packet = null;
-        if (limit.Take(target))
+        if (_limit.Take(target))
         {
             if (context.Job.Canoe.Lockstep is not null)
             {

@@ -24,14 +24,14 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
 
     // Requests for packets count from 0, and readers of the events tell requests apart by their number.
     private const uint FirstNumber = 0x8000;
-    private readonly PullLimit limit = new(context.Time, PerMinute);
-    private readonly ulong[] labelIds = setup.LabelIds;
-    private uint last = ((uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16) + FirstNumber;
-    private (uint Number, string Helper, long Since)? asked;
-    private Tally today = new(default, 0, 0);
+    private readonly PullLimit _limit = new(context.Time, PerMinute);
+    private readonly ulong[] _labelIds = setup.LabelIds;
+    private uint _last = ((uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16) + FirstNumber;
+    private (uint Number, string Helper, long Since)? _asked;
+    private Tally _today = new(default, 0, 0);
 
     /// <summary>Bytes of models that came today. Can be asked from any thread.</summary>
-    public long BytesToday => today is var (day, _, bytes) && day == Day ? bytes : 0;
+    public long BytesToday => _today is var (day, _, bytes) && day == Day ? bytes : 0;
 
     private DateOnly Day => DateOnly.FromDateTime(context.Time.GetUtcNow().UtcDateTime);
 
@@ -40,23 +40,23 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
     {
         // The number of neighbours is that of the moment: they come and go.
         string[] helpers = [.. packets.Peers.Select(static peer => peer.Worker.Value).Except(context.Job.Canoe.Denied).Order(StringComparer.Ordinal)];
-        if (asked is { } open)
+        if (_asked is { } open)
         {
             if (context.Time.GetElapsedTime(open.Since) < context.Job.Rounds.Patience)
             {
                 return;
             }
 
-            asked = null;
+            _asked = null;
             site.Receive(open.Helper, null, helpers.Length);
         }
 
         if (Today().Requests < MostADay && site.Ask(helpers) is var (helper, wish))
         {
-            today = today with { Requests = today.Requests + 1 };
-            asked = (++last, helper, context.Time.GetTimestamp());
-            outbox.Send(packets, new WorkerId(helper), MessageKind.Wish, WishMessage.Write(last, wish), batch);
-            story.Wish(batch, last, helper);
+            _today = _today with { Requests = _today.Requests + 1 };
+            _asked = (++_last, helper, context.Time.GetTimestamp());
+            outbox.Send(packets, new WorkerId(helper), MessageKind.Wish, WishMessage.Write(_last, wish), batch);
+            story.Wish(batch, _last, helper);
         }
     }
 
@@ -65,7 +65,7 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
     public void Answer(WorkerId target, Message message, long batch)
     {
         var (number, wish) = WishMessage.Read(message.Head.Span, setup.RowSize);
-        var model = limit.Take(target) ? site.Lend(wish) : null;
+        var model = _limit.Take(target) ? site.Lend(wish) : null;
         var body = model is null ? null : PacketWriter.Write(model.Model);
         outbox.Send(packets, target, MessageKind.Loan, WishMessage.Write(number, new(model?.Conditions ?? new([]), 0)), batch, body);
         story.Lent(batch, number, target.Value, body?.Length ?? 0, body is null ? null : SiteEvents.Hex(PacketWriter.ContentHash(body)));
@@ -76,12 +76,12 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
     public void Receive(WorkerId helper, Message message, long batch)
     {
         var (number, about) = WishMessage.Read(message.Head.Span, setup.RowSize);
-        if (asked is not { } open || open.Number != number || open.Helper != helper.Value)
+        if (_asked is not { } open || open.Number != number || open.Helper != helper.Value)
         {
             throw new PayloadException("no model was asked of it");
         }
 
-        asked = null;
+        _asked = null;
         if (message.Body.IsEmpty)
         {
             site.Receive(helper.Value, null, packets.Peers.Count);
@@ -91,12 +91,12 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
         try
         {
             var bytes = message.Body.Length <= MostModelBytes ? message.Body.ToArray() : throw new PayloadException($"a model of {message.Body.Length} bytes is larger than {MostModelBytes}");
-            if (PacketReader.Read(bytes).Model is not { } sent || ModelOrder.Of(sent, labelIds, site.Classes.Common) is not { } model || model.InputContract != setup.InputContract || model.Layers[0].Inputs != setup.RowSize || about.Conditions.Means.Count == 0)
+            if (PacketReader.Read(bytes).Model is not { } sent || ModelOrder.Of(sent, _labelIds, site.Classes.Common) is not { } model || model.InputContract != setup.InputContract || model.Layers[0].Inputs != setup.RowSize || about.Conditions.Means.Count == 0)
             {
                 throw new PayloadException("its model is for other values or classes");
             }
 
-            today = Today() with { Bytes = today.Bytes + bytes.Length };
+            _today = Today() with { Bytes = _today.Bytes + bytes.Length };
             story.Received(batch, number, helper.Value, bytes.Length, SiteEvents.Hex(PacketWriter.ContentHash(bytes)));
             site.Receive(helper.Value, new(about.Conditions, model), packets.Peers.Count);
         }
@@ -107,7 +107,7 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
         }
     }
 
-    private Tally Today() => today = Day is var day && day == today.Day ? today : new(day, 0, 0);
+    private Tally Today() => _today = Day is var day && day == _today.Day ? _today : new(day, 0, 0);
 
     private sealed record Tally(DateOnly Day, int Requests, long Bytes);
 }

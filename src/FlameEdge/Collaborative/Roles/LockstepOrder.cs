@@ -8,18 +8,18 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Keeps several targets in step: they learn each batch one after the other, and a site passes its turn on when everything it asked for has been answered.</summary>
 internal sealed class LockstepOrder
 {
-    private readonly Outbox outbox;
-    private readonly IChannel packets;
-    private readonly WorkerId next;
-    private readonly bool isLast;
-    private long turn;
+    private readonly Outbox _outbox;
+    private readonly IChannel _packets;
+    private readonly WorkerId _next;
+    private readonly bool _isLast;
+    private long _turn;
 
     private LockstepOrder(Outbox outbox, IChannel packets, WorkerId next, bool isFirst, bool isLast) {
-this.outbox = outbox;
-this.packets = packets;
-this.next = next;
-this.isLast = isLast;
-turn = isFirst ? 0 : -1;
+_outbox = outbox;
+_packets = packets;
+_next = next;
+_isLast = isLast;
+_turn = isFirst ? 0 : -1;
 }
 
     /// <summary>A site's place in the order; null for one that learns only as others need it, and where there is one target.</summary>
@@ -35,11 +35,11 @@ turn = isFirst ? 0 : -1;
     }
 
     /// <summary>True from when on the site may learn a batch.</summary>
-    public bool IsDue(long batch) => turn >= batch;
+    public bool IsDue(long batch) => _turn >= batch;
 
     /// <summary>Somebody has passed the turn on.</summary>
-    public void Take(Message message) => turn = Math.Max(turn, message.Round - 1);
+    public void Take(Message message) => _turn = Math.Max(_turn, message.Round - 1);
 
     /// <summary>Passes the turn on; the last site begins the next batch with the first.</summary>
-    public void Pass(long batch) => outbox.Send(packets, next, MessageKind.Turn, ReadOnlyMemory<byte>.Empty, isLast ? batch + 1 : batch);
+    public void Pass(long batch) => _outbox.Send(_packets, _next, MessageKind.Turn, ReadOnlyMemory<byte>.Empty, _isLast ? batch + 1 : batch);
 }

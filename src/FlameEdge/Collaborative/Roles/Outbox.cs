@@ -10,7 +10,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>What a site sends: each message with the batch it belongs to, handed to the courier for as long as the job has patience.</summary>
 internal sealed class Outbox(RoleContext context) : IAsyncDisposable
 {
-    private readonly RetryingSender courier = new(context.Time, context.Logger);
+    private readonly RetryingSender _courier = new(context.Time, context.Logger);
 
     /// <summary>Sends a message about a batch; -1 for none in particular.</summary>
     public void Send(
@@ -18,7 +18,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
     {
         channel.Endpoint.Wanted?.Add(to);
         var message = new Message { Kind = kind, Round = (int)(batch + 1), Head = head, Body = new ReadOnlySequence<byte>(body) };
-        courier.Post(channel, to, message, context.Job.Rounds.Patience);
+        _courier.Post(channel, to, message, context.Job.Rounds.Patience);
     }
 
     /// <summary>Sends a message to all peers: once for their role, or to each in lockstep, where its order among others counts.</summary>
@@ -31,7 +31,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
         var peers = channel.Peers;
         if (peers.Count > 1 && context.Job.Canoe.Lockstep is null)
         {
-            courier.Broadcast(channel, new Message { Kind = kind, Head = head }, isLast ? int.MaxValue : 1, context.Job.Rounds.Patience);
+            _courier.Broadcast(channel, new Message { Kind = kind, Head = head }, isLast ? int.MaxValue : 1, context.Job.Rounds.Patience);
             return;
         }
 
@@ -51,7 +51,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
     }
 
     /// <summary>Waits until everything has been handed over or given up, at most so long.</summary>
-    public Task FinishAsync(TimeSpan bound) => courier.FinishAsync(bound);
+    public Task FinishAsync(TimeSpan bound) => _courier.FinishAsync(bound);
 
-    public ValueTask DisposeAsync() => courier.DisposeAsync();
+    public ValueTask DisposeAsync() => _courier.DisposeAsync();
 }

@@ -8,17 +8,17 @@ internal sealed class PendingRequests(TimeProvider time)
 {
     private const int MostOpen = 16;
     private static readonly TimeSpan s_courtesy = TimeSpan.FromSeconds(10);
-    private readonly List<Errand> open = [];
-    private uint last;
+    private readonly List<Errand> _open = [];
+    private uint _last;
 
     /// <summary>The number before the first that is given.</summary>
     public uint Last
     {
-        init => last = value;
+        init => _last = value;
     }
 
     /// <summary>True where the same was asked less than ten seconds ago and has not been answered: a site that learns fast must not besiege helpers that need a moment.</summary>
-    public bool IsUnderWay(KnowledgeRequest request) => open.Exists(errand =>
+    public bool IsUnderWay(KnowledgeRequest request) => _open.Exists(errand =>
         !errand.IsComplete && time.GetElapsedTime(errand.Since) < s_courtesy && errand.Request.WantsModel == request.WantsModel
         && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId))
             && errand.Request.Excluded.SequenceEqual(request.Excluded)
@@ -30,33 +30,33 @@ internal sealed class PendingRequests(TimeProvider time)
         if (request.IsRelative)
         {
             // These stay open for months. As in the directory, the newer request for a class replaces the older one.
-            open.ForEach(errand => errand.Withdraw(request.Classes));
-            open.RemoveAll(static errand =>
+            _open.ForEach(errand => errand.Withdraw(request.Classes));
+            _open.RemoveAll(static errand =>
                 errand.IsComplete && !errand.IsStanding && errand.Parts.TrueForAll(static part => part.IsTaken));
         }
 
-        if (open.Count >= MostOpen)
+        if (_open.Count >= MostOpen)
         {
-            open.RemoveAt(0);
+            _open.RemoveAt(0);
             Queues.CountDrop("Canoe requests");
         }
 
-        var numbered = request with { Number = ++last };
-        open.Add(new Errand(numbered, batch, time.GetTimestamp()));
+        var numbered = request with { Number = ++_last };
+        _open.Add(new Errand(numbered, batch, time.GetTimestamp()));
         return numbered;
     }
 
     /// <summary>Requests, or what is left of them, that no directory has an answer for yet: one that has come back has forgotten them.</summary>
-    public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered => [.. open.Where(errand => !errand.IsRanked || errand.IsStanding).Select(errand => (errand.Unhelped, errand.Batch))];
+    public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered => [.. _open.Where(errand => !errand.IsRanked || errand.IsStanding).Select(errand => (errand.Unhelped, errand.Batch))];
 
     /// <summary>What <paramref name="helper"/> was asked for and has not answered: one that has come back has forgotten it.</summary>
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Owed(string helper) =>
-        [.. open.SelectMany(errand => errand.Parts.Where(part => part.Helper == helper && !part.IsAnswered).Select(part => (part.Request, errand.Batch)))];
+        [.. _open.SelectMany(errand => errand.Parts.Where(part => part.Helper == helper && !part.IsAnswered).Select(part => (part.Request, errand.Batch)))];
 
     /// <summary>The directory has named helpers: the parts that each is to be asked for, in order. Nothing where the request is unknown, or was answered before.</summary>
     public IReadOnlyList<Part> Rank(uint number, IReadOnlyList<RankedHelper> helpers)
     {
-        if (open.Find(errand => errand.Number == number) is not { } errand || (errand.IsRanked && !errand.IsStanding))
+        if (_open.Find(errand => errand.Number == number) is not { } errand || (errand.IsRanked && !errand.IsStanding))
         {
             return [];
         }
@@ -70,7 +70,7 @@ internal sealed class PendingRequests(TimeProvider time)
     /// <summary>A helper has answered; empty where it cannot help. False where it was not asked for this.</summary>
     public bool Answer(uint number, string helper, ReadOnlyMemory<byte> packet)
     {
-        var part = open.Find(errand => errand.Number == number)?.Parts.FirstOrDefault(part => part.Helper == helper && !part.IsAnswered);
+        var part = _open.Find(errand => errand.Number == number)?.Parts.FirstOrDefault(part => part.Helper == helper && !part.IsAnswered);
         if (part is null)
         {
             return false;
@@ -83,25 +83,25 @@ part.IsAnswered = true;
 
     /// <summary>True if a helper's answer has come that the site has not taken.</summary>
     public bool HasAnswers =>
-        open.Exists(static errand => errand.Parts.Exists(static part => part is { IsAnswered: true, IsTaken: false, Helper: not null }));
+        _open.Exists(static errand => errand.Parts.Exists(static part => part is { IsAnswered: true, IsTaken: false, Helper: not null }));
 
     /// <summary>Counts a request for relative specialists as answered with nothing if its helper has been silent for so long.</summary>
     public void GiveUpAfter(TimeSpan patience)
     {
-        foreach (var part in open.SelectMany(static errand => errand.Parts).Where(static part => part.Request.IsRelative))
+        foreach (var part in _open.SelectMany(static errand => errand.Parts).Where(static part => part.Request.IsRelative))
         {
             part.IsAnswered |= time.GetElapsedTime(part.Since) >= patience;
         }
     }
 
     /// <summary>True where an errand begun at <paramref name="batch"/> or before is not at its end.</summary>
-    public bool IsWaiting(long batch) => open.Exists(errand => errand.Batch <= batch && !errand.IsComplete);
+    public bool IsWaiting(long batch) => _open.Exists(errand => errand.Batch <= batch && !errand.IsComplete);
 
     /// <summary>Takes what has come back for errands begun at <paramref name="batch"/> or before, in the order in which they were begun. A late answer is one all the same.</summary>
     public IReadOnlyList<Part> Take(long batch)
     {
         List<Part> taken = [];
-        foreach (var errand in open.Where(errand => errand.Batch <= batch))
+        foreach (var errand in _open.Where(errand => errand.Batch <= batch))
         {
             taken.AddRange(errand.Parts.Where(part => part.IsAnswered && !part.IsTaken));
             foreach (var part in errand.Parts)
@@ -110,7 +110,7 @@ part.IsAnswered = true;
             }
         }
 
-        open.RemoveAll(errand => errand.Batch <= batch && !errand.IsStanding && errand.IsComplete);
+        _open.RemoveAll(errand => errand.Batch <= batch && !errand.IsStanding && errand.IsComplete);
         return taken;
     }
 

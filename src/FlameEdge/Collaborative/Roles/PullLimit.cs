@@ -6,20 +6,20 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class PullLimit(TimeProvider time, int mostPerMinute)
 {
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
-    private readonly Dictionary<WorkerId, Queue<long>> pulls = [];
+    private readonly Dictionary<WorkerId, Queue<long>> _pulls = [];
 
     /// <summary>True where the worker may be served now; it has used up one of its turns then.</summary>
     public bool Take(WorkerId worker)
     {
-        if (!pulls.TryGetValue(worker, out var times))
+        if (!_pulls.TryGetValue(worker, out var times))
         {
             // Sites come and go for years, each under a new name.
-            foreach (var gone in pulls.Where(pair => time.GetElapsedTime(pair.Value.Last()) > s_minute).Select(static pair => pair.Key).ToList())
+            foreach (var gone in _pulls.Where(pair => time.GetElapsedTime(pair.Value.Last()) > s_minute).Select(static pair => pair.Key).ToList())
             {
-                pulls.Remove(gone);
+                _pulls.Remove(gone);
             }
 
-            pulls[worker] = times = new Queue<long>();
+            _pulls[worker] = times = new Queue<long>();
         }
 
         while (times.TryPeek(out var oldest) && time.GetElapsedTime(oldest) > s_minute)

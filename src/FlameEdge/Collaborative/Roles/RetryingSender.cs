@@ -12,10 +12,10 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
 {
     private const int MostWaiting = 64;
     private const int FewQueues = 64;
-    private static readonly TimeSpan Idle = TimeSpan.FromHours(1);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
-    private readonly TaskGroup tasks = new(FailureLog.Of(logger, "Sending a Canoe message"));
-    private readonly Dictionary<(IChannel Channel, WorkerId? To), (ChannelWriter<Outgoing> Writer, long LastUsed)> queues = [];
+    private static readonly TimeSpan s_idle = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
+    private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "Sending a Canoe message"));
+    private readonly Dictionary<(IChannel Channel, WorkerId? To), (ChannelWriter<Outgoing> Writer, long LastUsed)> _queues = [];
 
     /// <summary>Sends a message, for at most <paramref name="patience"/>. Of too many that wait for one worker the oldest are dropped: newer ones say more.</summary>
     public void Post(IChannel channel, WorkerId to, Message message, TimeSpan patience) =>
@@ -28,45 +28,45 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
     /// <summary>Waits until every message is sent or given up, at most so long. Nothing is sent afterwards.</summary>
     public async Task FinishAsync(TimeSpan bound)
     {
-        foreach (var (writer, _) in queues.Values)
+        foreach (var (writer, _) in _queues.Values)
         {
             writer.TryComplete();
         }
 
-        await Deadline.TryAsync(bound, time, token => tasks.WaitAsync().WaitAsync(token), CancellationToken.None);
-        await tasks.DisposeAsync();
+        await Deadline.TryAsync(bound, time, token => _tasks.WaitAsync().WaitAsync(token), CancellationToken.None);
+        await _tasks.DisposeAsync();
     }
 
-    public ValueTask DisposeAsync() => tasks.DisposeAsync();
+    public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 
     private void Add(IChannel channel, WorkerId? to, Outgoing outgoing)
     {
-        if (!queues.TryGetValue((channel, to), out var queue))
+        if (!_queues.TryGetValue((channel, to), out var queue))
         {
             var messages = Queues.DropOldest<Outgoing>(MostWaiting, "Canoe");
             queue.Writer = messages.Writer;
-            tasks.Add(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
+            _tasks.Add(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
             EndIdle();
         }
 
-        queues[(channel, to)] = (queue.Writer, time.GetTimestamp());
+        _queues[(channel, to)] = (queue.Writer, time.GetTimestamp());
         queue.Writer.TryWrite(outgoing);
     }
 
     // Sites come and go for years, each under a new name.
     private void EndIdle()
     {
-        if (queues.Count < FewQueues)
+        if (_queues.Count < FewQueues)
         {
             return;
         }
 
-        foreach (var (key, queue) in queues)
+        foreach (var (key, queue) in _queues)
         {
-            if (time.GetElapsedTime(queue.LastUsed) > Idle)
+            if (time.GetElapsedTime(queue.LastUsed) > s_idle)
             {
                 queue.Writer.TryComplete();
-                queues.Remove(key);
+                _queues.Remove(key);
             }
         }
     }
@@ -78,13 +78,13 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
             stopping.ThrowIfCancellationRequested();
 
             // The group logs a failure, and the next message is still sent.
-            await tasks.Start(token => SendAsync(channel, to, outgoing, token));
+            await _tasks.Start(token => SendAsync(channel, to, outgoing, token));
         }
     }
 
     private async Task SendAsync(IChannel channel, WorkerId? to, Outgoing outgoing, CancellationToken stopping)
     {
-        var retry = Retry.While<ChannelException>(_ => time.GetElapsedTime(outgoing.Since) <= outgoing.Patience, Pause, time);
+        var retry = Retry.While<ChannelException>(_ => time.GetElapsedTime(outgoing.Since) <= outgoing.Patience, s_pause, time);
         try
         {
             await retry.ExecuteAsync(

@@ -12,10 +12,10 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     // By then the help has shown what it is worth, and the site has not learned much by itself.
     private const int BatchesWithHelp = 20;
 
-    private readonly Dictionary<ulong, string> names = classes.ToDictionary(SiteSetup.LabelId, name => name);
-    private readonly Dictionary<string, long> refused = new(StringComparer.Ordinal);
-    private readonly string self = context.Worker.Id.Value;
-    private long? publicScore;
+    private readonly Dictionary<ulong, string> _names = classes.ToDictionary(SiteSetup.LabelId, name => name);
+    private readonly Dictionary<string, long> _refused = new(StringComparer.Ordinal);
+    private readonly string _self = context.Worker.Id.Value;
+    private long? _publicScore;
 
     /// <summary>A live site lacks something else than before.</summary>
     public void Waiting(long batch, string agent, string needs) =>
@@ -32,9 +32,9 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     /// <summary>Takes the names of classes that came later.</summary>
     public void Know(IReadOnlyList<string> later)
     {
-        foreach (var name in later.Count > names.Count ? later : [])
+        foreach (var name in later.Count > _names.Count ? later : [])
         {
-            names.TryAdd(SiteSetup.LabelId(name), name);
+            _names.TryAdd(SiteSetup.LabelId(name), name);
         }
     }
 
@@ -43,7 +43,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     public void Request(long batch, uint number, KnowledgeRequest request)
     {
-        publicScore = batch;
+        _publicScore = batch;
         var wantsMore = request.IsRelative && request.Classes.All(static demand => demand.Held > RelativeHelp.HeldOf(0));
         var classes = string.Join(", ", Names(request.Classes.Select(demand => demand.LabelId)));
         Tell(
@@ -88,7 +88,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     {
         if (verdict.IsAccepted)
 {
-publicScore = batch + BatchesWithHelp;
+_publicScore = batch + BatchesWithHelp;
 }
 
         Tell(
@@ -117,7 +117,7 @@ publicScore = batch + BatchesWithHelp;
     /// <summary>Tells the first refused message of a peer, the tenth, the hundredth and so on: who floods us must not make us flood others.</summary>
     public void Refused(long batch, string peer, string why)
     {
-        var count = refused[peer] = refused.GetValueOrDefault(peer) + 1;
+        var count = _refused[peer] = _refused.GetValueOrDefault(peer) + 1;
         if (Math.Log10(count) % 1 == 0)
         {
             Tell(Event("refused", batch) with { Peer = peer, Reason = why, Count = count },
@@ -136,10 +136,10 @@ publicScore = batch + BatchesWithHelp;
     /// <summary>A figure a batch is no news for a broker: it gets the one when the site asks for help, and the one when it has used help for a while.</summary>
     public void Score(long batch, SiteScore score)
     {
-        var isForAll = batch >= publicScore;
+        var isForAll = batch >= _publicScore;
         if (isForAll)
 {
-publicScore = null;
+_publicScore = null;
 }
 
         Tell(Event("score", batch) with { Accuracy = score.Accuracy, Error = score.Error }, null, isForAll);
@@ -150,7 +150,7 @@ publicScore = null;
     public static string Hex(ulong hash) => hash.ToString("x16", CultureInfo.InvariantCulture);
 
     private CanoeEvent Event(string kind, long batch, bool isRelative = false) =>
-        new() { Event = kind, Site = self, Batch = batch, Relative = isRelative ? true : null };
+        new() { Event = kind, Site = _self, Batch = batch, Relative = isRelative ? true : null };
 
     // A live site says itself what it waits for.
     private string? RankingLine(string target, IReadOnlyList<RankedHelper> helpers)
@@ -167,13 +167,13 @@ publicScore = null;
 
     private string[] Names(IEnumerable<ulong> labels) => [.. labels.Select(Name)];
 
-    private string Name(ulong label) => names.GetValueOrDefault(label) ?? Hex(label);
+    private string Name(ulong label) => _names.GetValueOrDefault(label) ?? Hex(label);
 
     private void Tell(CanoeEvent happened, string? line, bool isForAll = true)
     {
         if (context.Job.Canoe.IsLive)
         {
-            happened = happened with { Agent = Agent(self), PeerAgent = happened.Peer is { } peer ? Agent(peer) : null };
+            happened = happened with { Agent = Agent(_self), PeerAgent = happened.Peer is { } peer ? Agent(peer) : null };
         }
 
         context.Observer.Happened(context.Worker.Id, new JobEvent(happened.ToJson(), isForAll));

@@ -18,7 +18,7 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
     // 1, or none said: no other form was ever released. What another program wrote differently must not be taken for damage.
     private const int Format = 1;
 
-    private string? blob;
+    private string? _blob;
 
     /// <summary>Brings a fresh site to where it was; false where nothing is remembered.</summary>
     /// <exception cref="StateException">What is stored belongs to another job, is of a later form, or its file is gone.</exception>
@@ -35,8 +35,8 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
             throw new StateException($"the stored state of {owner} was written by a later version of FlameEdge (format {entry.Format}, this one reads {Format}). Use that version, or start in another folder to learn from the beginning");
         }
 
-        blob = entry?.Blob;
-        var bytes = blob is null ? null : await state.BlobsOf(owner).ReadAsync(blob, cancellationToken);
+        _blob = entry?.Blob;
+        var bytes = _blob is null ? null : await state.BlobsOf(owner).ReadAsync(_blob, cancellationToken);
         var reader = new SnapshotReader(bytes ?? throw new StateException(
             $"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning"));
         StoredContent.Read(owner.Value, () => site.Read(reader));
@@ -56,12 +56,12 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
         var latest = await state.BlobsOf(owner).PutAsync(writer.Bytes, cancellationToken);
         var entry = new StoredSite(latest, site.Batches, directory?.TrustCounts, Format);
         await state.CommitAsync([new StateChange(Collection, owner.Value, JsonSerializer.SerializeToUtf8Bytes(entry, SiteMemoryJson.Default.StoredSite), IsManifest: true)], cancellationToken);
-        if (blob is { } former && former != latest)
+        if (_blob is { } former && former != latest)
         {
             await state.BlobsOf(owner).DeleteAsync(former, cancellationToken);
         }
 
-        blob = latest;
+        _blob = latest;
     }
 }
 

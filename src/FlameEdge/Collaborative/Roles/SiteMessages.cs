@@ -14,50 +14,50 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class SiteMessages : IAsyncDisposable
 {
     private const int MostTaken = 64;
-    private static readonly TimeSpan LongestLastSend = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan LongestLeave = TimeSpan.FromSeconds(10);
-    private readonly RoleContext context;
-    private readonly ISite site;
-    private readonly SiteEvents story;
-    private readonly Func<long, CancellationToken, Task> comeTo;
-    private readonly IChannel metadata;
-    private readonly IChannel? requests;
-    private readonly IChannel packets;
-    private readonly Outbox outbox;
-    private readonly Inbox inbox;
-    private readonly ExpectedWorkers attendance;
-    private readonly Announcements announcements;
-    private readonly KnowledgeRequester target;
-    private readonly KnowledgeResponder helper;
-    private readonly Revocations revocations;
-    private readonly LockstepOrder? turns;
-    private readonly LendingDuty? lending;
-    private readonly ClassNews? classNews;
-    private readonly HashSet<WorkerId> met = [];
-    private bool isEnded;
+    private static readonly TimeSpan s_longestLastSend = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_longestLeave = TimeSpan.FromSeconds(10);
+    private readonly RoleContext _context;
+    private readonly ISite _site;
+    private readonly SiteEvents _story;
+    private readonly Func<long, CancellationToken, Task> _comeTo;
+    private readonly IChannel _metadata;
+    private readonly IChannel? _requests;
+    private readonly IChannel _packets;
+    private readonly Outbox _outbox;
+    private readonly Inbox _inbox;
+    private readonly ExpectedWorkers _attendance;
+    private readonly Announcements _announcements;
+    private readonly KnowledgeRequester _target;
+    private readonly KnowledgeResponder _helper;
+    private readonly Revocations _revocations;
+    private readonly LockstepOrder? _turns;
+    private readonly LendingDuty? _lending;
+    private readonly ClassNews? _classNews;
+    private readonly HashSet<WorkerId> _met = [];
+    private bool _isEnded;
 
     public SiteMessages(RoleContext context, ISite site, SiteSetup setup, SiteEvents story, StoredOffers? offers, Func<long, CancellationToken, Task> comeTo, Func<CancellationToken, Task> keep)
     {
-        this.context = context;
-this.site = site;
-this.story = story;
-this.comeTo = comeTo;
-        metadata = context.ChannelOf(FunctionTags.Announce);
-        packets = context.ChannelOf(FunctionTags.Exchange);
-        requests = metadata.Endpoint.OtherRole == context.Worker.Role ? null : context.ChannelOf(FunctionTags.Ask);
-        outbox = new Outbox(context);
-        inbox = new Inbox(Channels, context.Time);
-        attendance = new ExpectedWorkers(() => context.CohortOf(metadata).Select(worker => worker.Id).Where(worker => worker != context.Worker.Id), context.Time, context.Job.Rounds.Patience);
-        Own = requests is null ? new HelperDirectory(site.Name, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, peer => attendance.IsHere(new WorkerId(peer))) : null;
+        _context = context;
+_site = site;
+_story = story;
+_comeTo = comeTo;
+        _metadata = context.ChannelOf(FunctionTags.Announce);
+        _packets = context.ChannelOf(FunctionTags.Exchange);
+        _requests = _metadata.Endpoint.OtherRole == context.Worker.Role ? null : context.ChannelOf(FunctionTags.Ask);
+        _outbox = new Outbox(context);
+        _inbox = new Inbox(Channels, context.Time);
+        _attendance = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id).Where(worker => worker != context.Worker.Id), context.Time, context.Job.Rounds.Patience);
+        Own = _requests is null ? new HelperDirectory(site.Name, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, peer => _attendance.IsHere(new WorkerId(peer))) : null;
         var counted = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MostRows, CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount) : 0;
         var pause = ManySites.Has(context.Plan, context.Worker) ? ManySites.RecordPause : TimeSpan.Zero;
-        announcements = new(metadata, site, outbox, new RecordPublisher(context.Time) { CountedUpTo = counted, Pause = pause });
-        target = new KnowledgeRequester(context, site, setup.LabelIds, story, outbox, requests, packets, Own);
-        helper = new KnowledgeResponder(context, site, story, outbox, packets, comeTo, offers);
-        revocations = new Revocations(site, story, outbox, packets, keep);
-        turns = LockstepOrder.Of(context, packets, outbox);
-        lending = site is SharedSite live ? new LendingDuty(context, live, setup, story, outbox, packets) : null;
-        classNews = site is SharedSite { Classes: var classes } ? new(classes, story, outbox, packets) : null;
+        _announcements = new(_metadata, site, _outbox, new RecordPublisher(context.Time) { CountedUpTo = counted, Pause = pause });
+        _target = new KnowledgeRequester(context, site, setup.LabelIds, story, _outbox, _requests, _packets, Own);
+        _helper = new KnowledgeResponder(context, site, story, _outbox, _packets, comeTo, offers);
+        _revocations = new Revocations(site, story, _outbox, _packets, keep);
+        _turns = LockstepOrder.Of(context, _packets, _outbox);
+        _lending = site is SharedSite live ? new LendingDuty(context, live, setup, story, _outbox, _packets) : null;
+        _classNews = site is SharedSite { Classes: var classes } ? new(classes, story, _outbox, _packets) : null;
     }
 
     /// <summary>The site's own ranking; null where a directory ranks.</summary>
@@ -67,11 +67,11 @@ this.comeTo = comeTo;
     public required int WarmUp { get; init; }
 
     /// <summary>True where the job is over: the directory has said so or is gone for good, or all sites are done.</summary>
-    public bool IsOver => isEnded || (announcements.IsDone && attendance.IsOver);
+    public bool IsOver => _isEnded || (_announcements.IsDone && _attendance.IsOver);
 
-    private long Batch => site.Batches - WarmUp;
+    private long Batch => _site.Batches - WarmUp;
 
-    private IEnumerable<IChannel> Channels => new[] { metadata, requests, packets }.OfType<IChannel>();
+    private IEnumerable<IChannel> Channels => new[] { _metadata, _requests, _packets }.OfType<IChannel>();
 
     /// <summary>Announces the site, so many batches strong.</summary>
     public async Task JoinAsync(long? samples, CancellationToken cancellationToken)
@@ -84,7 +84,7 @@ this.comeTo = comeTo;
 
     /// <summary>Waits until everybody of the plan is there, as long as lockstep waits.</summary>
     public Task MeetAllAsync(CancellationToken cancellationToken) => AwaitAsync(
-        () => attendance.IsComplete && context.CohortOf(packets).All(worker => worker.Id == context.Worker.Id || packets.Peers.Any(peer => peer.Worker == worker.Id)),
+        () => _attendance.IsComplete && _context.CohortOf(_packets).All(worker => worker.Id == _context.Worker.Id || _packets.Peers.Any(peer => peer.Worker == worker.Id)),
         Batch, "some sites have not joined yet", cancellationToken);
 
     /// <summary>Takes what has come, and what comes while time is left.</summary>
@@ -103,15 +103,15 @@ this.comeTo = comeTo;
     /// <summary>Takes one event; false where none came in time.</summary>
     public async Task<bool> TakeAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
-        announcements.CatchUp();
-        if (await inbox.NextAsync(wait, cancellationToken) is not var (from, item))
+        _announcements.CatchUp();
+        if (await _inbox.NextAsync(wait, cancellationToken) is not var (from, item))
         {
             return false;
         }
 
-        if (from == metadata)
+        if (from == _metadata)
         {
-            attendance.Note(item);
+            _attendance.Note(item);
         }
 
         if (item is MessageArrived arrived)
@@ -131,15 +131,15 @@ this.comeTo = comeTo;
 
     /// <summary>Waits where several targets are kept in step until this one may learn a batch.</summary>
     public Task AwaitTurnAsync(long batch, CancellationToken cancellationToken) =>
-        turns is null ? Task.CompletedTask : AwaitAsync(() => turns.IsDue(batch), batch, "another site is first", cancellationToken);
+        _turns is null ? Task.CompletedTask : AwaitAsync(() => _turns.IsDue(batch), batch, "another site is first", cancellationToken);
 
     /// <summary>Lets the next target learn once everything asked for here has been answered.</summary>
     public async Task PassTurnAsync(long batch, CancellationToken cancellationToken)
     {
-        if (turns is not null)
+        if (_turns is not null)
         {
-            await AwaitAsync(() => !target.Errands.IsWaiting(batch), batch, "an answer is missing", cancellationToken);
-            turns.Pass(batch);
+            await AwaitAsync(() => !_target.Errands.IsWaiting(batch), batch, "an answer is missing", cancellationToken);
+            _turns.Pass(batch);
         }
     }
 
@@ -147,61 +147,61 @@ this.comeTo = comeTo;
     public async Task DeliverAsync(long batch, CancellationToken cancellationToken)
     {
         var due = batch - 1;
-        if (context.Job.Canoe.Lockstep is { } lockstep)
+        if (_context.Job.Canoe.Lockstep is { } lockstep)
         {
             due = batch - lockstep.Delay;
-            await AwaitAsync(() => !target.Errands.IsWaiting(due), batch, "an answer is overdue", cancellationToken);
+            await AwaitAsync(() => !_target.Errands.IsWaiting(due), batch, "an answer is overdue", cancellationToken);
         }
 
-        target.Deliver(due, batch);
+        _target.Deliver(due, batch);
     }
 
     /// <summary>Tells what came of a batch, and asks where the site wants to.</summary>
     public void Tell(SiteStep step, long batch)
     {
-        target.Tell(step, batch);
+        _target.Tell(step, batch);
         if (batch >= -1)
         {
-            announcements.Announce();
+            _announcements.Announce();
         }
     }
 
     /// <summary>The stream is over; the site goes on helping until all are.</summary>
     public void Done(long batch)
     {
-        story.Done(batch);
-        announcements.Done();
+        _story.Done(batch);
+        _announcements.Done();
     }
 
     /// <summary>True if a helper's answer has come that the site has not taken.</summary>
-    public bool HasAnswers => target.Errands.HasAnswers;
+    public bool HasAnswers => _target.Errands.HasAnswers;
 
     /// <summary>Sends requests for relative specialists, and gives up those whose helper does not answer.</summary>
     public void Ask(IReadOnlyList<KnowledgeRequest> relative)
     {
-        target.Errands.GiveUpAfter(context.Job.Rounds.Patience);
-        target.Tell(new(Alarm: false, relative, []), Batch - 1);
+        _target.Errands.GiveUpAfter(_context.Job.Rounds.Patience);
+        _target.Tell(new(Alarm: false, relative, []), Batch - 1);
     }
 
     /// <summary>Bytes of models that neighbours have sent today.</summary>
-    public long BytesToday => lending?.BytesToday ?? 0;
+    public long BytesToday => _lending?.BytesToday ?? 0;
 
     /// <summary>Asks a neighbour for a model where a live site needs one.</summary>
-    public void AskForModel() => lending?.Ask(Batch);
+    public void AskForModel() => _lending?.Ask(Batch);
 
     /// <summary>Sends the classes that people have added to the other live sites.</summary>
-    public void SpreadClasses() => classNews?.Spread();
+    public void SpreadClasses() => _classNews?.Spread();
 
     /// <summary>Believes a model no longer, and tells those to whom something of it may have gone.</summary>
-    public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) => revocations.RevokeAsync(source, by, Batch, cancellationToken);
+    public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) => _revocations.RevokeAsync(source, by, Batch, cancellationToken);
 
     /// <summary>Sends what still waits and leaves the channels. It returns after ten seconds also if the broker is gone.</summary>
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        using var deadline = new Deadline(LongestLeave, context.Time, cancellationToken);
+        using var deadline = new Deadline(s_longestLeave, _context.Time, cancellationToken);
         try
         {
-            await outbox.FinishAsync(LongestLastSend);
+            await _outbox.FinishAsync(s_longestLastSend);
             foreach (var channel in Channels)
             {
                 await channel.LeaveAsync(deadline.Token);
@@ -216,47 +216,47 @@ this.comeTo = comeTo;
 
     public async ValueTask DisposeAsync()
     {
-        await outbox.DisposeAsync();
-        await inbox.DisposeAsync();
+        await _outbox.DisposeAsync();
+        await _inbox.DisposeAsync();
     }
 
     // Goes on taking what comes, as long as lockstep waits.
     private async Task AwaitAsync(Func<bool> isSo, long batch, string complaint, CancellationToken cancellationToken)
     {
-        var start = context.Time.GetTimestamp();
-var wait = context.Job.Canoe.Lockstep!.Wait; // Only in lockstep does anybody wait.
-        await TakeUntilAsync(() => isSo() ? TimeSpan.Zero : wait - context.Time.GetElapsedTime(start), cancellationToken);
+        var start = _context.Time.GetTimestamp();
+var wait = _context.Job.Canoe.Lockstep!.Wait; // Only in lockstep does anybody wait.
+        await TakeUntilAsync(() => isSo() ? TimeSpan.Zero : wait - _context.Time.GetElapsedTime(start), cancellationToken);
         if (!isSo())
         {
-            story.OutOfStep(batch, complaint);
+            _story.OutOfStep(batch, complaint);
         }
     }
 
     // Somebody came or went. Who has come back has forgotten what it was asked.
     private void Meet(IChannel from, ChannelEvent item)
     {
-        if (item is PeerLeft && from == metadata)
+        if (item is PeerLeft && from == _metadata)
         {
-            announcements.Forget(item.Worker);
+            _announcements.Forget(item.Worker);
         }
-        else if (item is PeerJoined { Peer: var peer } && from == metadata && Batch >= 0)
+        else if (item is PeerJoined { Peer: var peer } && from == _metadata && Batch >= 0)
         {
-            announcements.Greet(peer);
+            _announcements.Greet(peer);
         }
-        else if (item is PeerJoined && from == packets)
+        else if (item is PeerJoined && from == _packets)
         {
-            revocations.Greet(item.Worker);
-            classNews?.Greet(item.Worker);
+            _revocations.Greet(item.Worker);
+            _classNews?.Greet(item.Worker);
 
             // A helper that is watched on demand appears because of a request, which is still on its way.
-            if (packets.Endpoint.Wanted is not { AreAll: false } || !met.Add(item.Worker))
+            if (_packets.Endpoint.Wanted is not { AreAll: false } || !_met.Add(item.Worker))
             {
-                outbox.Repeat(packets, item.Worker, MessageKind.Pull, target.Errands.Owed(item.Worker.Value));
+                _outbox.Repeat(_packets, item.Worker, MessageKind.Pull, _target.Errands.Owed(item.Worker.Value));
             }
         }
-        else if (item is PeerJoined && from == requests)
+        else if (item is PeerJoined && from == _requests)
         {
-            outbox.Repeat(requests, item.Worker, MessageKind.Request, target.Errands.Unanswered);
+            _outbox.Repeat(_requests, item.Worker, MessageKind.Request, _target.Errands.Unanswered);
         }
     }
 
@@ -268,49 +268,49 @@ var message = arrived.Message;
         {
             switch (message.Kind)
             {
-                case MessageKind.Look when from == metadata && Own is null:
-                    await comeTo(message.Round - 1, cancellationToken);
-                    announcements.Tell(sender, message.Round - 1);
+                case MessageKind.Look when from == _metadata && Own is null:
+                    await _comeTo(message.Round - 1, cancellationToken);
+                    _announcements.Tell(sender, message.Round - 1);
                     break;
                 case MessageKind.Record when Own is not null:
-                    target.Publish(RecordMessage.Read(message.Head.Span, sender.Value, arrived.Incarnation), Batch);
+                    _target.Publish(RecordMessage.Read(message.Head.Span, sender.Value, arrived.Incarnation), Batch);
                     break;
-                case MessageKind.Ranking when from == requests:
+                case MessageKind.Ranking when from == _requests:
                     var (number, helpers) = RankingMessage.Read(message.Head.Span);
-                    target.Pull(number, helpers, Batch - 1);
+                    _target.Pull(number, helpers, Batch - 1);
                     break;
-                case MessageKind.Pull when from == packets:
-                    await helper.HelpAsync(sender, RequestMessage.Read(message.Head.Span, sender.Value), message.Round - 1, () => Batch, cancellationToken);
+                case MessageKind.Pull when from == _packets:
+                    await _helper.HelpAsync(sender, RequestMessage.Read(message.Head.Span, sender.Value), message.Round - 1, () => Batch, cancellationToken);
                     break;
-                case MessageKind.Packet when from == packets:
-                    target.Receive(sender, message, Batch);
+                case MessageKind.Packet when from == _packets:
+                    _target.Receive(sender, message, Batch);
                     break;
-                case MessageKind.Wish when from == packets && lending is not null:
-                    lending.Answer(sender, message, Batch);
+                case MessageKind.Wish when from == _packets && _lending is not null:
+                    _lending.Answer(sender, message, Batch);
                     break;
-                case MessageKind.Loan when from == packets && lending is not null:
-                    lending.Receive(sender, message, Batch);
+                case MessageKind.Loan when from == _packets && _lending is not null:
+                    _lending.Receive(sender, message, Batch);
                     break;
-                case MessageKind.Classes when from == packets && !context.Job.Canoe.Denied.Contains(sender.Value):
-                    classNews?.Hear(sender, message.Head.Span, Batch);
+                case MessageKind.Classes when from == _packets && !_context.Job.Canoe.Denied.Contains(sender.Value):
+                    _classNews?.Hear(sender, message.Head.Span, Batch);
                     break;
-                case MessageKind.Turn when from == packets:
-                    turns?.Take(message);
+                case MessageKind.Turn when from == _packets:
+                    _turns?.Take(message);
                     break;
-                case MessageKind.Revoke when from == packets:
-                    await revocations.HearAsync(sender, message.Head, Batch, cancellationToken);
+                case MessageKind.Revoke when from == _packets:
+                    await _revocations.HearAsync(sender, message.Head, Batch, cancellationToken);
                     break;
                 case MessageKind.Done when Own is not null:
-                    attendance.Done(sender);
+                    _attendance.Done(sender);
                     break;
-                case MessageKind.End when from == metadata && Own is null:
-                    isEnded = true;
+                case MessageKind.End when from == _metadata && Own is null:
+                    _isEnded = true;
                     break;
             }
         }
         catch (PayloadException error)
         {
-            story.Refused(Batch, sender.Value, error.Message);
+            _story.Refused(Batch, sender.Value, error.Message);
         }
     }
 }

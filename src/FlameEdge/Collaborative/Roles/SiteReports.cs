@@ -14,7 +14,7 @@ internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows
     // A dataset's label gives rows without end, and some lines cost money. So a small change waits, and in many rows it does not count.
     private const int ChangedShare = 10;
     private const int ManyRows = 500;
-    private static readonly TimeSpan SmallChangeWaits = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_smallChangeWaits = TimeSpan.FromMinutes(1);
     private readonly double _leastCount = CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount;
     private string _needs = string.Empty;
     private IReadOnlyList<SiteClass> _known = [];
@@ -25,7 +25,7 @@ internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows
     {
         ReportNeeds();
         var known = site.Known(_leastCount, rows.AgentOf);
-        var mayBeSmall = context.Time.GetElapsedTime(_knownAt) >= SmallChangeWaits;
+        var mayBeSmall = context.Time.GetElapsedTime(_knownAt) >= s_smallChangeWaits;
         if (known.Count != _known.Count || _known.Zip(known).Any(pair => IsNews(pair.First, pair.Second, mayBeSmall)))
         {
             _known = known;

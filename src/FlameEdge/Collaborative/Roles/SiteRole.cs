@@ -16,26 +16,26 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="rows">Opens the rows it learns from; the job's dataset or stored stream where null.</param>
 public sealed class SiteRole(RoleContext context, Func<RoleContext, CancellationToken, Task<IBatchSource>>? rows = null) : IRole
 {
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
-    private readonly CanoeSpec terms = context.Job.Canoe;
-    private IBatchSource? source;
-    private ISiteModel? model;
-    private ISite? site;
-    private SiteEvents? events;
-    private SiteMessages? messages;
-    private readonly SiteMemory memory = new(context.State, context.Worker.Id);
-    private SiteStep? step;
-    private long kept;
-    private long started;
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private readonly CanoeSpec _terms = context.Job.Canoe;
+    private IBatchSource? _source;
+    private ISiteModel? _model;
+    private ISite? _site;
+    private SiteEvents? _events;
+    private SiteMessages? _messages;
+    private readonly SiteMemory _memory = new(context.State, context.Worker.Id);
+    private SiteStep? _step;
+    private long _kept;
+    private long _started;
 
-    private long Index => site!.Batches; // Open since the first step.
+    private long Index => _site!.Batches; // Open since the first step.
 
-    private long Batch => Index - source!.WarmUp;
+    private long Batch => Index - _source!.WarmUp;
 
     /// <summary>True in lockstep where the stream has no rows for this site: it learns only as far as others need it.</summary>
-    private bool IsFollower => terms.Lockstep is not null && source is Stored.StoredBatches { HasStream: false };
+    private bool IsFollower => _terms.Lockstep is not null && _source is Stored.StoredBatches { HasStream: false };
 
-    private bool IsStreamOver => source!.Length is { } length && Index >= length;
+    private bool IsStreamOver => _source!.Length is { } length && Index >= length;
 
     /// <summary>True where a site has stored what it learned.</summary>
     public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) => (await state.ListAsync(SiteMemory.Collection, cancellationToken)).Count > 0;
@@ -44,48 +44,48 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
         >> Loop.Until(
-            () => IsStreamOver || messages!.IsOver || (IsFollower && Batch >= 0),
+            () => IsStreamOver || _messages!.IsOver || (IsFollower && Batch >= 0),
             new Tasklet("meet", MeetAsync) >> new Tasklet("learn", LearnAsync)
             >> new Tasklet("keep", RememberAsync) >> new Tasklet("tell", TellAsync))
         >> new Tasklet("serve", ServeAsync)
-        >> new Tasklet("leave", token => messages!.LeaveAsync(token));
+        >> new Tasklet("leave", token => _messages!.LeaveAsync(token));
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (messages is not null)
+        if (_messages is not null)
         {
-            await messages.DisposeAsync();
+            await _messages.DisposeAsync();
         }
 
-        model?.Dispose();
+        _model?.Dispose();
     }
 
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
-        source = await (rows ?? SiteFactory.OpenAsync)(context, cancellationToken);
-        var setup = SiteFactory.SetupOf(context, source);
-        model = SiteFactory.ModelOf(context, source);
-        site = SiteFactory.SiteOf(context, source, model);
-        events = new SiteEvents(context, source.Classes);
-        messages = new SiteMessages(context, site, setup, events, SiteFactory.OffersOf(context, source), ComeToAsync, KeepAsync)
+        _source = await (rows ?? SiteFactory.OpenAsync)(context, cancellationToken);
+        var setup = SiteFactory.SetupOf(context, _source);
+        _model = SiteFactory.ModelOf(context, _source);
+        _site = SiteFactory.SiteOf(context, _source, _model);
+        _events = new SiteEvents(context, _source.Classes);
+        _messages = new SiteMessages(context, _site, setup, _events, SiteFactory.OffersOf(context, _source), ComeToAsync, KeepAsync)
         {
-            WarmUp = source.WarmUp,
+            WarmUp = _source.WarmUp,
         };
-        if (await memory.RecallAsync(site, messages.Own, cancellationToken))
+        if (await _memory.RecallAsync(_site, _messages.Own, cancellationToken))
         {
-            events.Restored(Batch, site.Specialists.Select(held => SiteSetup.LabelId(source.Classes[held.Label])));
+            _events.Restored(Batch, _site.Specialists.Select(held => SiteSetup.LabelId(_source.Classes[held.Label])));
         }
 
-        foreach (var hash in terms.Revoked)
+        foreach (var hash in _terms.Revoked)
         {
-            await messages.RevokeAsync(hash, "the job", cancellationToken);
+            await _messages.RevokeAsync(hash, "the job", cancellationToken);
         }
 
-        await messages.JoinAsync(source.Length, cancellationToken);
-        if (terms.Lockstep is not null)
+        await _messages.JoinAsync(_source.Length, cancellationToken);
+        if (_terms.Lockstep is not null)
         {
-            await messages.MeetAllAsync(cancellationToken);
+            await _messages.MeetAllAsync(cancellationToken);
         }
     }
 
@@ -97,34 +97,34 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
             return;
         }
 
-        if (started == 0)
+        if (_started == 0)
         {
-            started = context.Time.GetTimestamp();
+            _started = context.Time.GetTimestamp();
             if (Batch == 0) // A restart in the middle begins nothing.
             {
-                events!.Warm(); // Open since the first step.
+                _events!.Warm(); // Open since the first step.
             }
         }
 
-        var pace = terms.BatchesPerSecond > 0 ? TimeSpan.FromSeconds(1 / terms.BatchesPerSecond) : TimeSpan.Zero;
-        await messages!.TakeUntilAsync(() => pace - context.Time.GetElapsedTime(started), cancellationToken);
-        started = context.Time.GetTimestamp();
-        await messages.AwaitTurnAsync(Batch, cancellationToken);
-        await messages.DeliverAsync(Batch, cancellationToken);
+        var pace = _terms.BatchesPerSecond > 0 ? TimeSpan.FromSeconds(1 / _terms.BatchesPerSecond) : TimeSpan.Zero;
+        await _messages!.TakeUntilAsync(() => pace - context.Time.GetElapsedTime(_started), cancellationToken);
+        _started = context.Time.GetTimestamp();
+        await _messages.AwaitTurnAsync(Batch, cancellationToken);
+        await _messages.DeliverAsync(Batch, cancellationToken);
     }
 
     private async Task LearnAsync(CancellationToken cancellationToken)
     {
         var index = Index;
-        site!.IsAsking = source!.MayAsk(index);
-        var batch = source.At(index);
-        step = await context.Compute.RunAsync(1, () => site.Learn(batch), cancellationToken);
+        _site!.IsAsking = _source!.MayAsk(index);
+        var batch = _source.At(index);
+        _step = await context.Compute.RunAsync(1, () => _site.Learn(batch), cancellationToken);
     }
 
     // Before anybody hears of a decision it is durable: who was told that a specialist is in use can rely on it.
     private async Task RememberAsync(CancellationToken cancellationToken)
     {
-        if (step is { Verdicts.Count: > 0 } or { Recalled.Count: > 0 } or { Retired.Count: > 0 } || Index - kept >= terms.SaveEvery || Batch == 0)
+        if (_step is { Verdicts.Count: > 0 } or { Recalled.Count: > 0 } or { Retired.Count: > 0 } || Index - _kept >= _terms.SaveEvery || Batch == 0)
         {
             CrashPoint.Reach("site-decided");
             await KeepAsync(cancellationToken);
@@ -134,21 +134,21 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
 
     private async Task KeepAsync(CancellationToken cancellationToken)
     {
-        await memory.KeepAsync(site!, messages!.Own, cancellationToken);
-        kept = Index;
+        await _memory.KeepAsync(_site!, _messages!.Own, cancellationToken);
+        _kept = Index;
     }
 
     private async Task TellAsync(CancellationToken cancellationToken)
     {
-        messages!.Tell(step!, Batch - 1); // Learned just now.
-        if (terms.ScoreEvery > 0 && Index % terms.ScoreEvery == 0 && source!.Test(Index - 1) is { } test)
+        _messages!.Tell(_step!, Batch - 1); // Learned just now.
+        if (_terms.ScoreEvery > 0 && Index % _terms.ScoreEvery == 0 && _source!.Test(Index - 1) is { } test)
         {
-            events!.Score(Batch - 1, site!.Score(test));
+            _events!.Score(Batch - 1, _site!.Score(test));
         }
 
         if (Batch > 0)
         {
-            await messages.PassTurnAsync(Batch - 1, cancellationToken);
+            await _messages.PassTurnAsync(Batch - 1, cancellationToken);
         }
     }
 
@@ -164,10 +164,10 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
         await KeepAsync(cancellationToken);
-        messages!.Done(Batch);
-        while (!messages.IsOver)
+        _messages!.Done(Batch);
+        while (!_messages.IsOver)
         {
-            await messages.TakeAsync(Look, cancellationToken);
+            await _messages.TakeAsync(s_look, cancellationToken);
         }
     }
 }

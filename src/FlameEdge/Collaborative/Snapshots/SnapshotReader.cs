@@ -9,9 +9,9 @@ namespace FlameEdge.Collaborative.Snapshots;
 /// <summary>Reads what <see cref="SnapshotWriter"/> wrote; lengths are checked before anything is allocated.</summary>
 internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
 {
-    private ReadOnlyMemory<byte> rest = bytes;
+    private ReadOnlyMemory<byte> _rest = bytes;
 
-    public bool IsAtEnd => this.rest.IsEmpty;
+    public bool IsAtEnd => _rest.IsEmpty;
 
     public bool Flag() => Take(1)[0] != 0;
 
@@ -69,15 +69,15 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
     private int Count()
     {
         var count = Whole();
-        Require(count >= 0 && count <= this.rest.Length, "a count is beyond its end");
+        Require(count >= 0 && count <= _rest.Length, "a count is beyond its end");
         return count;
     }
 
     private ReadOnlySpan<byte> Take(long length)
     {
-        Require(length <= this.rest.Length, "it ends too early");
-        var taken = this.rest.Span[..(int)length];
-        this.rest = this.rest[(int)length..];
+        Require(length <= _rest.Length, "it ends too early");
+        var taken = _rest.Span[..(int)length];
+        _rest = _rest[(int)length..];
         return taken;
     }
 }

@@ -9,22 +9,22 @@ namespace FlameEdge.Collaborative.Snapshots;
 /// <summary>Writes a site's whole memory, little-endian; <see cref="SnapshotReader"/> reads it back in the same order.</summary>
 internal sealed class SnapshotWriter
 {
-    private readonly ArrayBufferWriter<byte> buffer = new(1 << 16);
+    private readonly ArrayBufferWriter<byte> _buffer = new(1 << 16);
 
-    public ReadOnlySequence<byte> Bytes => new(buffer.WrittenMemory);
+    public ReadOnlySequence<byte> Bytes => new(_buffer.WrittenMemory);
 
-    public void Flag(bool value) => buffer.Write([(byte)(value ? 1 : 0)]);
+    public void Flag(bool value) => _buffer.Write([(byte)(value ? 1 : 0)]);
 
     public void Whole(int value)
     {
-        BinaryPrimitives.WriteInt32LittleEndian(buffer.GetSpan(4), value);
-        buffer.Advance(4);
+        BinaryPrimitives.WriteInt32LittleEndian(_buffer.GetSpan(4), value);
+        _buffer.Advance(4);
     }
 
     public void Long(long value)
     {
-        BinaryPrimitives.WriteInt64LittleEndian(buffer.GetSpan(8), value);
-        buffer.Advance(8);
+        BinaryPrimitives.WriteInt64LittleEndian(_buffer.GetSpan(8), value);
+        _buffer.Advance(8);
     }
 
     public void Hash(ulong value) => Long((long)value);
@@ -34,25 +34,25 @@ internal sealed class SnapshotWriter
     public void Floats(ReadOnlySpan<float> values)
     {
         Whole(values.Length);
-        buffer.Write(MemoryMarshal.AsBytes(values)); // Every platform that .NET runs on here is little-endian.
+        _buffer.Write(MemoryMarshal.AsBytes(values)); // Every platform that .NET runs on here is little-endian.
     }
 
     public void Numbers(ReadOnlySpan<double> values)
     {
         Whole(values.Length);
-        buffer.Write(MemoryMarshal.AsBytes(values));
+        _buffer.Write(MemoryMarshal.AsBytes(values));
     }
 
     public void Wholes(ReadOnlySpan<int> values)
     {
         Whole(values.Length);
-        buffer.Write(MemoryMarshal.AsBytes(values));
+        _buffer.Write(MemoryMarshal.AsBytes(values));
     }
 
     public void Blob(ReadOnlySpan<byte> bytes)
     {
         Whole(bytes.Length);
-        buffer.Write(bytes);
+        _buffer.Write(bytes);
     }
 
     public void Random(PortableRandom random)

@@ -12,7 +12,7 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
     public static readonly IReadOnlyList<string> Faults =
         ["healthy", "imbalance", "misalignment", "looseness", "outer race", "inner race", "gear wear", "lubrication", "creep", "electrical"];
 
-    private readonly double[] samples = new double[Length];
+    private readonly double[] _samples = new double[Length];
 
     /// <summary>A window of a machine in a state; noise of deviation <paramref name="noise"/> for a rotation of amplitude about 0.5.</summary>
     public static double[] Measure(SensorMachine machine, int fault, double noise, PortableRandom random)
@@ -23,10 +23,10 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
         window.AddFault(fault, random.Uniform(0.5, 1.5));
         for (var i = 0; i < Length; i++)
         {
-            window.samples[i] = (machine.Gain * (window.samples[i] + (noise * random.Normal()))) + machine.Offset;
+            window._samples[i] = (machine.Gain * (window._samples[i] + (noise * random.Normal()))) + machine.Offset;
         }
 
-        return window.samples;
+        return window._samples;
     }
 
     private void AddFault(int fault, double severity)
@@ -76,7 +76,7 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
 var beat = random.NextDouble();
         for (var i = 0; i < Length; i++)
         {
-            samples[i] += amplitude * (1 + (modulation * PortableMath.CosTurns(beat + (i * turnsPerSample)))) * PortableMath.SinTurns(phase + (i * order * turnsPerSample));
+            _samples[i] += amplitude * (1 + (modulation * PortableMath.CosTurns(beat + (i * turnsPerSample)))) * PortableMath.SinTurns(phase + (i * order * turnsPerSample));
         }
     }
 
@@ -95,7 +95,7 @@ var beat = random.NextDouble();
                 next += period * (1 + (0.02 * random.Normal()));
             }
 
-            samples[i] += ringing;
+            _samples[i] += ringing;
         }
     }
 
@@ -103,7 +103,7 @@ var beat = random.NextDouble();
     {
         for (var i = 0; i < Length; i++)
         {
-            samples[i] += level * random.Normal();
+            _samples[i] += level * random.Normal();
         }
     }
 
@@ -112,7 +112,7 @@ var beat = random.NextDouble();
         var direction = random.Below(2) == 0 ? rise : -rise;
         for (var i = 0; i < Length; i++)
         {
-            samples[i] += direction * i / Length;
+            _samples[i] += direction * i / Length;
         }
     }
 }

@@ -7,10 +7,10 @@ namespace FlameEdge.Collaborative.Stored;
 /// <summary>A site of a stored stream: the warm-up of its own rows, then the workload's, or its own again where the workload has none for it.</summary>
 internal sealed class StoredBatches(StreamData data, StreamWorkload workload, int site) : IBatchSource
 {
-    private readonly SiteStream? stream = workload.Streams.FirstOrDefault(stream => stream.Site == site);
+    private readonly SiteStream? _stream = workload.Streams.FirstOrDefault(stream => stream.Site == site);
 
     /// <summary>True where the workload has rows of its own for this site.</summary>
-    public bool HasStream => this.stream is not null;
+    public bool HasStream => _stream is not null;
 
     public string Dataset => data.Base.Dataset;
 
@@ -25,11 +25,11 @@ internal sealed class StoredBatches(StreamData data, StreamWorkload workload, in
 
     public long? Length => WarmUp + workload.Batches;
 
-    public bool MayAsk(long index) => this.stream is not null && index >= WarmUp + (this.stream.Phases.Count == 0 ? 0 : this.stream.Phases[0].Batch);
+    public bool MayAsk(long index) => _stream is not null && index >= WarmUp + (_stream.Phases.Count == 0 ? 0 : _stream.Phases[0].Batch);
 
     public Batch At(long index)
     {
-        var rows = this.stream is not null && index >= WarmUp ? data.RowsOf(this.stream, (int)index - WarmUp) : data.Cycle(site, (int)index);
+        var rows = _stream is not null && index >= WarmUp ? data.RowsOf(_stream, (int)index - WarmUp) : data.Cycle(site, (int)index);
         return new Batch(data.Rows.Features(rows), data.Rows.Labels(rows));
     }
 
@@ -49,12 +49,12 @@ internal sealed class StoredBatches(StreamData data, StreamWorkload workload, in
 
     public TestRows? Test(long index)
     {
-        if (this.stream is null || index < WarmUp)
+        if (_stream is null || index < WarmUp)
         {
             return null;
         }
 
         var (features, labels) = data.Test(site);
-        return new TestRows(features, labels, StreamData.Present(data.Base.Sites[site], this.stream, (int)index - WarmUp));
+        return new TestRows(features, labels, StreamData.Present(data.Base.Sites[site], _stream, (int)index - WarmUp));
     }
 }

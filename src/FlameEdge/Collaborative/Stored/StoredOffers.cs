@@ -11,14 +11,14 @@ internal sealed class StoredOffers(IReadOnlyList<string?> faults, int seed, ulon
     /// <summary>The site that sends them, by its number in the stream.</summary>
     public const int Helper = 1;
 
-    private readonly Dictionary<ulong, int> taken = [];
+    private readonly Dictionary<ulong, int> _taken = [];
 
     /// <summary>The next packet for a request of one class, by what the helper answers itself; null where it has none.</summary>
     public byte[]? Next(KnowledgeRequest request, Func<KnowledgeRequest, byte[]?> answer)
     {
         var label = request.Classes[0].LabelId;
-        var place = taken.GetValueOrDefault(label);
-        taken[label] = place + 1;
+        var place = _taken.GetValueOrDefault(label);
+        _taken[label] = place + 1;
         return place < faults.Count && answer(request) is { } packet
             ? Faults.Apply(faults[place], packet, () => answer(request with { Classes = [new ClassDemand(other, 1)] }), (ulong)((seed * 1000) + place))
             : null;

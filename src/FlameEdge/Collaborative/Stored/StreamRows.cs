@@ -7,7 +7,7 @@ namespace FlameEdge.Collaborative.Stored;
 /// <remarks>Immutable; safe to share between runs.</remarks>
 internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[] labels)
 {
-    private readonly int width = shape.Aggregate(1, (product, size) => product * size);
+    private readonly int _width = shape.Aggregate(1, (product, size) => product * size);
 
     /// <summary>Dimensions of one row.</summary>
     public IReadOnlyList<int> SampleShape => shape;
@@ -33,10 +33,10 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
     /// <summary>The features of <paramref name="wanted"/>: [rows, features].</summary>
     public float[] Features(IReadOnlyList<int> wanted)
     {
-        var features = new float[wanted.Count * width];
+        var features = new float[wanted.Count * _width];
         for (var i = 0; i < wanted.Count; i++)
         {
-            var to = features.AsSpan(i * width, width);
+            var to = features.AsSpan(i * _width, _width);
             rows[wanted[i] % Count].CopyTo(to);
             if (wanted[i] >= Count)
             {

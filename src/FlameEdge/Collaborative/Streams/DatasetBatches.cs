@@ -7,9 +7,9 @@ namespace FlameEdge.Collaborative.Streams;
 /// <summary>A dataset taken as a stream: its rows in their order, batch after batch, and from the start again where more are wanted than there are.</summary>
 public sealed class DatasetBatches : IBatchSource
 {
-    private readonly Dataset data;
-    private readonly Dataset? test;
-    private readonly int size;
+    private readonly Dataset _data;
+    private readonly Dataset? _test;
+    private readonly int _size;
 
     /// <summary>The stream of <paramref name="data"/> as <paramref name="job"/> wants it.</summary>
     /// <param name="data">The site's rows.</param>
@@ -18,12 +18,12 @@ public sealed class DatasetBatches : IBatchSource
     /// <exception cref="DatasetException">There are fewer rows than a batch, or other classes than the job names.</exception>
     public DatasetBatches(Dataset data, Dataset? test, JobSpec job)
     {
-        this.data = data;
-this.test = test;
-        size = job.Training.BatchSize ?? data.Count;
-        if (data.Count < Math.Max(size, 1))
+        _data = data;
+_test = test;
+        _size = job.Training.BatchSize ?? data.Count;
+        if (data.Count < Math.Max(_size, 1))
         {
-            throw new DatasetException($"the dataset '{data.Name}' has {data.Count} rows, fewer than one batch of {size}; give more rows, or a smaller training.batchSize");
+            throw new DatasetException($"the dataset '{data.Name}' has {data.Count} rows, fewer than one batch of {_size}; give more rows, or a smaller training.batchSize");
         }
 
         var named = job.Canoe.Classes.Count;
@@ -35,14 +35,14 @@ this.test = test;
         test?.RequireFit(data.FeatureCount, named > 0 ? named : data.ClassCount);
         Classes = named > 0 ? job.Canoe.Classes : [.. Enumerable.Range(0, data.ClassCount).Select(label => label.ToString(System.Globalization.CultureInfo.InvariantCulture))];
         WarmUp = job.Canoe.WarmUp;
-        Length = WarmUp + (job.Canoe.Batches ?? Math.Max(0, (data.Count / size) - WarmUp));
+        Length = WarmUp + (job.Canoe.Batches ?? Math.Max(0, (data.Count / _size) - WarmUp));
     }
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Classes { get; }
 
     /// <inheritdoc/>
-    public IReadOnlyList<int> SampleShape => data.SampleShape;
+    public IReadOnlyList<int> SampleShape => _data.SampleShape;
 
     /// <inheritdoc/>
     public int WarmUp { get; }
@@ -57,12 +57,12 @@ this.test = test;
     public Batch At(long index)
     {
         var first = First(index);
-        return new Batch(data.Features.Slice(first * data.FeatureCount, size * data.FeatureCount), data.Labels.Slice(first, size));
+        return new Batch(_data.Features.Slice(first * _data.FeatureCount, _size * _data.FeatureCount), _data.Labels.Slice(first, _size));
     }
 
     /// <summary>The row at which a batch begins.</summary>
-    internal int First(long index) => (int)(index % (data.Count / size)) * size;
+    internal int First(long index) => (int)(index % (_data.Count / _size)) * _size;
 
     /// <inheritdoc/>
-    public TestRows? Test(long index) => test is null ? null : new TestRows(test.Features, test.Labels.ToArray(), [.. test.Labels.ToArray().Distinct().Order()]);
+    public TestRows? Test(long index) => _test is null ? null : new TestRows(_test.Features, _test.Labels.ToArray(), [.. _test.Labels.ToArray().Distinct().Order()]);
 }

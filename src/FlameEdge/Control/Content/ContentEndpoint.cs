@@ -9,24 +9,24 @@ public static class ContentEndpoint
     /// <summary>The channel's name; reserved, so that no job has one of its own of that name.</summary>
     public static readonly ChannelName Channel = new("spec");
 
-    private static readonly RoleName Controllers = new("controller");
-    private static readonly RoleName Agents = new("agent");
+    private static readonly RoleName s_controllers = new("controller");
+    private static readonly RoleName s_agents = new("agent");
 
     /// <summary>The controller's worker.</summary>
-    public static WorkerId Controller { get; } = WorkerId.Of(Controllers, 0);
+    public static WorkerId Controller { get; } = WorkerId.Of(s_controllers, 0);
 
     /// <summary>An agent's worker.</summary>
     public static WorkerId WorkerOf(AgentId agent) =>
         // A standby may have the default name "controller", and must not take the active controller's place on the channel.
-        new(agent.Value == Controllers.Value ? $"{agent.Value}_1" : $"{agent.Value}_0");
+        new(agent.Value == s_controllers.Value ? $"{agent.Value}_1" : $"{agent.Value}_0");
 
     /// <summary>The controller's end.</summary>
     public static ChannelEndpoint OfController(JobId job, AgentId controller, IEnumerable<AgentId> agents, long incarnation) =>
-        End(job, Controller, controller, Controllers, Agents, agents.ToDictionary(WorkerOf, agent => agent), incarnation);
+        End(job, Controller, controller, s_controllers, s_agents, agents.ToDictionary(WorkerOf, agent => agent), incarnation);
 
     /// <summary>An agent's end.</summary>
     public static ChannelEndpoint OfAgent(JobId job, AgentId agent, AgentId controller, long incarnation) =>
-        End(job, WorkerOf(agent), agent, Agents, Controllers, new Dictionary<WorkerId, AgentId> { [Controller] = controller }, incarnation);
+        End(job, WorkerOf(agent), agent, s_agents, s_controllers, new Dictionary<WorkerId, AgentId> { [Controller] = controller }, incarnation);
 
     private static ChannelEndpoint End(JobId job, WorkerId self, AgentId at, RoleName role, RoleName other, Dictionary<WorkerId, AgentId> placement, long incarnation) => new()
     {

@@ -20,19 +20,19 @@ public sealed class ContentExchange : IAsyncDisposable
     private const MessageKind Note = (MessageKind)19;
     private const MessageKind Difference = (MessageKind)20;
     private const int HashLength = 64;
-    private static readonly TimeSpan MeetingBound = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_meetingBound = TimeSpan.FromSeconds(5);
 
     // Answers under way at once: each may be a whole model.
-    private readonly SemaphoreSlim answering = new(4);
-    private readonly ConcurrentDictionary<(WorkerId From, string Hash), TaskCompletionSource<(MessageKind Kind, byte[] Body)>> asked = new();
-    private readonly IChannel channel;
-    private readonly TimeProvider time;
-    private readonly Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> find;
-    private readonly Action<WorkerId, ReadOnlyMemory<byte>> told;
-    private readonly Action<Peer> joined;
-    private readonly TaskGroup tasks;
-    private readonly Signal arrivals = new();
-    private volatile Exception? failure;
+    private readonly SemaphoreSlim _answering = new(4);
+    private readonly ConcurrentDictionary<(WorkerId From, string Hash), TaskCompletionSource<(MessageKind Kind, byte[] Body)>> _asked = new();
+    private readonly IChannel _channel;
+    private readonly TimeProvider _time;
+    private readonly Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> _find;
+    private readonly Action<WorkerId, ReadOnlyMemory<byte>> _told;
+    private readonly Action<Peer> _joined;
+    private readonly TaskGroup _tasks;
+    private readonly Signal _arrivals = new();
+    private volatile Exception? _failure;
 
     /// <param name="channel">One end, opened and not joined; disposed with this.</param>
     /// <param name="time">The clock of bounds.</param>
@@ -42,29 +42,29 @@ public sealed class ContentExchange : IAsyncDisposable
     public ContentExchange(
         IChannel channel, TimeProvider time, Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> find, Action<WorkerId, ReadOnlyMemory<byte>>? told = null, Action<Peer>? joined = null)
     {
-        this.channel = channel;
-        this.time = time;
-        this.find = find;
-        this.told = told ?? ((_, _) => { });
-        this.joined = joined ?? (_ => { });
-        tasks = new(error => failure = error);
-        tasks.AddOnPool(PumpAsync);
+        _channel = channel;
+        _time = time;
+        _find = find;
+        _told = told ?? ((_, _) => { });
+        _joined = joined ?? (_ => { });
+        _tasks = new(error => _failure = error);
+        _tasks.AddOnPool(PumpAsync);
     }
 
     /// <summary>Makes the difference of content, by its name, from other content that the reader has, by its name; null where the whole is sent.</summary>
     internal Func<string, string, byte[]?>? Differences { get; init; }
 
     /// <summary>The peers present.</summary>
-    public IReadOnlyList<Peer> Peers => channel.Peers;
+    public IReadOnlyList<Peer> Peers => _channel.Peers;
 
     /// <summary>The channel itself, for a new placement.</summary>
-    public IPlacedChannel? Placed => channel as IPlacedChannel;
+    public IPlacedChannel? Placed => _channel as IPlacedChannel;
 
     /// <summary>The name of <paramref name="content"/>: SHA-256 in lower-case hex.</summary>
     public static string HashOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
     /// <summary>Takes its place on the channel.</summary>
-    public Task JoinAsync(CancellationToken cancellationToken) => channel.JoinAsync(new PeerCard(0), cancellationToken);
+    public Task JoinAsync(CancellationToken cancellationToken) => _channel.JoinAsync(new PeerCard(0), cancellationToken);
 
     /// <summary>Content of a peer, checked against its name. Waits for a peer that is not there yet.</summary>
     /// <exception cref="ChannelException">The peer did not come, does not have it, or did not answer within <paramref name="bound"/>.</exception>
@@ -76,15 +76,15 @@ public sealed class ContentExchange : IAsyncDisposable
 
     /// <summary>Tells a peer something small: JSON by convention, up to 16 KiB.</summary>
     public Task TellAsync(WorkerId to, ReadOnlyMemory<byte> note, CancellationToken cancellationToken) =>
-        channel.SendAsync(to, new Message { Kind = Note, Head = note }, cancellationToken);
+        _channel.SendAsync(to, new Message { Kind = Note, Head = note }, cancellationToken);
 
     /// <summary>Leaves the channel and closes it.</summary>
     public async ValueTask DisposeAsync()
     {
-        await tasks.DisposeAsync();
-        await channel.DisposeAsync();
-        answering.Dispose();
-        if (failure is { } error)
+        await _tasks.DisposeAsync();
+        await _channel.DisposeAsync();
+        _answering.Dispose();
+        if (_failure is { } error)
         {
             ExceptionDispatchInfo.Throw(error);
         }
@@ -93,24 +93,24 @@ public sealed class ContentExchange : IAsyncDisposable
     // What came, and the content that it makes.
     private async Task<(byte[] Body, ReadOnlySequence<byte> Content)> RequestAsync(WorkerId from, string hash, KnownContent? known, TimeSpan bound, CancellationToken cancellationToken)
     {
-        using var deadline = new Deadline(bound, time, cancellationToken);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, tasks.Stopping);
+        using var deadline = new Deadline(bound, _time, cancellationToken);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _tasks.Stopping);
         try
         {
             while (true)
             {
                 await ThereAsync(from, either.Token);
-                var arrived = asked.GetOrAdd((from, hash), _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
+                var arrived = _asked.GetOrAdd((from, hash), _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
                 try
                 {
                     var gone = GoneAsync(from, either.Token);
-                    await channel.SendAsync(from, new Message { Kind = Ask, Head = Encoding.ASCII.GetBytes(hash), Body = new(Encoding.ASCII.GetBytes(known?.Hash ?? string.Empty)) }, either.Token);
+                    await _channel.SendAsync(from, new Message { Kind = Ask, Head = Encoding.ASCII.GetBytes(hash), Body = new(Encoding.ASCII.GetBytes(known?.Hash ?? string.Empty)) }, either.Token);
                     if (await Task.WhenAny(arrived.Task, gone).WaitAsync(either.Token) == arrived.Task)
                     {
                         var (kind, body) = await arrived.Task;
                         if (kind == Absent)
                         {
-                            throw new ChannelException($"{from} does not have content {hash[..12]} of job '{channel.Endpoint.Job}'") { Fault = ChannelFault.Refused };
+                            throw new ChannelException($"{from} does not have content {hash[..12]} of job '{_channel.Endpoint.Job}'") { Fault = ChannelFault.Refused };
                         }
 
                         if ((kind == Content ? new(body) : ContentDifference.Apply(known?.Bytes ?? default, body)) is { } content && FileBlobStore.HashOf(content) == hash)
@@ -127,18 +127,18 @@ public sealed class ContentExchange : IAsyncDisposable
                 }
                 finally
                 {
-                    asked.TryRemove((from, hash), out _);
+                    _asked.TryRemove((from, hash), out _);
                 }
             }
         }
-        catch (OperationCanceledException) when (deadline.IsOver && failure is { } cause)
+        catch (OperationCanceledException) when (deadline.IsOver && _failure is { } cause)
         {
             var why = $"content from {from} could not be received, because the job's spec channel has failed: {cause.Message}";
             throw new ChannelException(why, cause) { Fault = ChannelFault.TimedOut };
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
-            throw new ChannelException($"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. Check that {from} runs, and that '{channel.Endpoint.Agent}' has the right to read data/{channel.Endpoint.Job}/#; if not, write the access rights again with this job") { Fault = ChannelFault.TimedOut };
+            throw new ChannelException($"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. Check that {from} runs, and that '{_channel.Endpoint.Agent}' has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job") { Fault = ChannelFault.TimedOut };
         }
     }
 
@@ -146,8 +146,8 @@ public sealed class ContentExchange : IAsyncDisposable
     {
         while (true)
         {
-            var changed = arrivals.Next;
-            if (channel.Peers.Any(present => present.Worker == peer))
+            var changed = _arrivals.Next;
+            if (_channel.Peers.Any(present => present.Worker == peer))
             {
                 return;
             }
@@ -160,8 +160,8 @@ public sealed class ContentExchange : IAsyncDisposable
     {
         while (true)
         {
-            var changed = arrivals.Next;
-            if (channel.Peers.All(present => present.Worker != peer))
+            var changed = _arrivals.Next;
+            if (_channel.Peers.All(present => present.Worker != peer))
             {
                 return;
             }
@@ -172,7 +172,7 @@ public sealed class ContentExchange : IAsyncDisposable
 
     private async Task PumpAsync(CancellationToken cancellationToken)
     {
-        await foreach (var item in channel.ReceiveAsync(cancellationToken))
+        await foreach (var item in _channel.ReceiveAsync(cancellationToken))
         {
             if (item is MessageArrived arrived)
             {
@@ -184,10 +184,10 @@ public sealed class ContentExchange : IAsyncDisposable
                 continue;
             }
 
-            arrivals.Send();
+            _arrivals.Send();
             if (item is PeerJoined peer)
             {
-                joined(peer.Peer);
+                _joined(peer.Peer);
             }
         }
     }
@@ -197,7 +197,7 @@ public sealed class ContentExchange : IAsyncDisposable
         var head = arrived.Message.Head;
         if (arrived.Message.Kind == Note)
         {
-            told(arrived.Worker, head.ToArray());
+            _told(arrived.Worker, head.ToArray());
             return;
         }
 
@@ -211,15 +211,15 @@ public sealed class ContentExchange : IAsyncDisposable
         {
             case Ask:
                 var known = arrived.Message.Body.Length == HashLength ? Encoding.ASCII.GetString(arrived.Message.Body) : null;
-                tasks.Add(token => AnswerAsync(arrived.Worker, hash, known, token));
+                _tasks.Add(token => AnswerAsync(arrived.Worker, hash, known, token));
                 break;
-            case Content when arrived.Message.Body.ToArray() is var body && asked.TryGetValue((arrived.Worker, hash), out var wanted) && HashOf(body) == hash:
+            case Content when arrived.Message.Body.ToArray() is var body && _asked.TryGetValue((arrived.Worker, hash), out var wanted) && HashOf(body) == hash:
                 wanted.TrySetResult((Content, body));
                 break;
-            case Difference when asked.TryGetValue((arrived.Worker, hash), out var wanted):
+            case Difference when _asked.TryGetValue((arrived.Worker, hash), out var wanted):
                 wanted.TrySetResult((Difference, arrived.Message.Body.ToArray()));
                 break;
-            case Absent when asked.TryGetValue((arrived.Worker, hash), out var wanted):
+            case Absent when _asked.TryGetValue((arrived.Worker, hash), out var wanted):
                 wanted.TrySetResult((Absent, []));
                 break;
             default:
@@ -233,22 +233,22 @@ public sealed class ContentExchange : IAsyncDisposable
         try
         {
             // The peer may have seen this end before this end sees the peer.
-            using var meeting = new Deadline(MeetingBound, time, cancellationToken);
+            using var meeting = new Deadline(s_meetingBound, _time, cancellationToken);
             await ThereAsync(to, meeting.Token);
-            await answering.WaitAsync(cancellationToken);
+            await _answering.WaitAsync(cancellationToken);
             try
             {
                 var difference = known is null ? null : Differences?.Invoke(hash, known);
                 var head = Encoding.ASCII.GetBytes(hash);
                 var answer = difference is not null ? new Message { Kind = Difference, Head = head, Body = new ReadOnlySequence<byte>(difference) }
-                    : await find(hash, cancellationToken) is { } content
+                    : await _find(hash, cancellationToken) is { } content
                         ? new Message { Kind = Content, Head = head, Body = new ReadOnlySequence<byte>(content) }
                     : new Message { Kind = Absent, Head = head };
-                await channel.SendAsync(to, answer, cancellationToken);
+                await _channel.SendAsync(to, answer, cancellationToken);
             }
             finally
             {
-                answering.Release();
+                _answering.Release();
             }
         }
         catch (Exception exception) when (exception is ChannelException or OperationCanceledException or StateException)

@@ -8,7 +8,7 @@ public sealed class DailyWindows
 {
     private const int DayMinutes = 24 * 60;
     private const string Never = "00:00-00:00";
-    private readonly bool[] isOpen = new bool[DayMinutes];
+    private readonly bool[] _isOpen = new bool[DayMinutes];
 
     /// <summary>The times that any of <paramref name="windows"/> holds; null or none of them is always.</summary>
     /// <exception cref="TopologyException">One of them is no window.</exception>
@@ -16,7 +16,7 @@ public sealed class DailyWindows
     {
         if (windows is null or { Count: 0 })
         {
-            Array.Fill(isOpen, true);
+            Array.Fill(_isOpen, true);
             return;
         }
 
@@ -25,7 +25,7 @@ public sealed class DailyWindows
             var (from, to) = Parse(window) ?? throw new TopologyException($"'{window}' is no training window; write times of day such as 22:00-06:00");
             for (var minute = from; minute != to; minute = (minute + 1) % DayMinutes)
             {
-                isOpen[minute] = true;
+                _isOpen[minute] = true;
                 if (to == DayMinutes && minute == DayMinutes - 1)
                 {
                     break;
@@ -49,14 +49,14 @@ public sealed class DailyWindows
 var second = new DailyWindows(other);
         for (var minute = 0; minute < DayMinutes; minute++)
         {
-            first.isOpen[minute] &= second.isOpen[minute];
+            first._isOpen[minute] &= second._isOpen[minute];
         }
 
         return first.ToTexts();
     }
 
     /// <summary>Whether the window is open at a time of day.</summary>
-    public bool Holds(TimeOnly time) => isOpen[(time.Hour * 60) + time.Minute];
+    public bool Holds(TimeOnly time) => _isOpen[(time.Hour * 60) + time.Minute];
 
     /// <summary>When it opens next, from a time at which it is closed; null for never.</summary>
     public TimeOnly? NextOpening(TimeOnly from)
@@ -65,7 +65,7 @@ var second = new DailyWindows(other);
         for (var ahead = 1; ahead <= DayMinutes; ahead++)
         {
             var minute = (start + ahead) % DayMinutes;
-            if (isOpen[minute])
+            if (_isOpen[minute])
             {
                 return new TimeOnly(minute / 60, minute % 60);
             }
@@ -79,12 +79,12 @@ var second = new DailyWindows(other);
         var texts = new List<string>();
         for (var minute = 0; minute < DayMinutes; minute++)
         {
-            if (!isOpen[minute] || (minute > 0 && isOpen[minute - 1]))
+            if (!_isOpen[minute] || (minute > 0 && _isOpen[minute - 1]))
             {
                 continue;
             }
 
-            var end = Array.IndexOf(isOpen, false, minute);
+            var end = Array.IndexOf(_isOpen, false, minute);
             texts.Add($"{Text(minute)}-{Text(end < 0 ? DayMinutes : end)}");
         }
 

@@ -10,23 +10,23 @@ public sealed class ByteBudget
 {
     private const string Collection = "budget";
     private const string Key = "today";
-    private readonly IStateStore state;
-    private readonly TimeProvider time;
-    private readonly Func<long> counter;
-    private readonly Lock gate = new();
-    private long counted;
-    private string day;
-    private long spent;
-    private long saved = -1;
+    private readonly IStateStore _state;
+    private readonly TimeProvider _time;
+    private readonly Func<long> _counter;
+    private readonly Lock _gate = new();
+    private long _counted;
+    private string _day;
+    private long _spent;
+    private long _saved = -1;
 
     private ByteBudget(IStateStore state, TimeProvider time, Func<long> counter, string day, long spent)
     {
-        this.state = state;
-        this.time = time;
-        this.counter = counter;
-        this.day = day;
-        this.spent = spent;
-        counted = counter();
+        _state = state;
+        _time = time;
+        _counter = counter;
+        _day = day;
+        _spent = spent;
+        _counted = counter();
     }
 
     /// <summary>Bytes spent today, both ways.</summary>
@@ -34,10 +34,10 @@ public sealed class ByteBudget
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
                 Count();
-                return spent;
+                return _spent;
             }
         }
     }
@@ -57,19 +57,19 @@ public sealed class ByteBudget
     public async Task SaveAsync(CancellationToken cancellationToken)
     {
         (string Day, long Spent) now;
-        lock (gate)
+        lock (_gate)
         {
             Count();
-            if (spent == saved)
+            if (_spent == _saved)
             {
                 return;
             }
 
-            now = (day, spent);
-            saved = spent;
+            now = (_day, _spent);
+            _saved = _spent;
         }
 
-        await state.CommitAsync([new StateChange(Collection, Key, System.Text.Encoding.ASCII.GetBytes($$"""{"day":"{{now.Day}}","bytes":{{now.Spent}}}"""))], cancellationToken);
+        await _state.CommitAsync([new StateChange(Collection, Key, System.Text.Encoding.ASCII.GetBytes($$"""{"day":"{{now.Day}}","bytes":{{now.Spent}}}"""))], cancellationToken);
     }
 
     private static string Today(TimeProvider time) => time.GetLocalNow().ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
@@ -87,11 +87,11 @@ public sealed class ByteBudget
 
     private void Count()
     {
-        var total = counter();
-var today = Today(time);
-        var more = Math.Max(0, total - counted);
-        counted = total;
-        spent = string.CompareOrdinal(today, day) > 0 ? more : spent + more;
-        day = today;
+        var total = _counter();
+var today = Today(_time);
+        var more = Math.Max(0, total - _counted);
+        _counted = total;
+        _spent = string.CompareOrdinal(today, _day) > 0 ? more : _spent + more;
+        _day = today;
     }
 }

@@ -8,9 +8,9 @@ namespace FlameEdge.Control.Gates;
 /// <param name="time">The clock: the folder is measured at most every half minute.</param>
 public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvider time) : IWorkGate
 {
-    private static readonly TimeSpan MeasuredFor = TimeSpan.FromSeconds(30);
-    private readonly Lock gate = new();
-    private (long Stamp, long Bytes)? measured;
+    private static readonly TimeSpan s_measuredFor = TimeSpan.FromSeconds(30);
+    private readonly Lock _gate = new();
+    private (long Stamp, long Bytes)? _measured;
 
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
@@ -34,15 +34,15 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
 
     private long UsedBytes()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (measured is { } last && time.GetElapsedTime(last.Stamp) < MeasuredFor)
+            if (_measured is { } last && time.GetElapsedTime(last.Stamp) < s_measuredFor)
             {
                 return last.Bytes;
             }
 
             var bytes = SizeOf(sources.StateFolder);
-            measured = (time.GetTimestamp(), bytes);
+            _measured = (time.GetTimestamp(), bytes);
             return bytes;
         }
     }

@@ -13,8 +13,8 @@ public sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWo
     // Sensors that are not connected answer with absurd figures.
     private const double LowestCelsius = -60;
     private const double HighestCelsius = 200;
-    private readonly Lock gate = new();
-    private bool isCooling;
+    private readonly Lock _gate = new();
+    private bool _isCooling;
 
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
@@ -25,10 +25,10 @@ public sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWo
         }
 
         bool mustWait;
-        lock (gate)
+        lock (_gate)
         {
-            isCooling = celsius >= limitCelsius || (isCooling && celsius > limitCelsius - HysteresisCelsius);
-            mustWait = isCooling;
+            _isCooling = celsius >= limitCelsius || (_isCooling && celsius > limitCelsius - HysteresisCelsius);
+            mustWait = _isCooling;
         }
 
         return mustWait

@@ -10,19 +10,19 @@ namespace FlameEdge.Control.Gates;
 /// <exception cref="Diagnostics.TopologyException">A window is none.</exception>
 public sealed class WindowGate(IReadOnlyList<string> windows, TimeProvider time) : IWorkGate
 {
-    private readonly DailyWindows open = new(windows);
+    private readonly DailyWindows _open = new(windows);
 
     /// <inheritdoc/>
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)
     {
         var now = TimeOnly.FromDateTime(time.GetLocalNow().DateTime);
-        if (open.Holds(now))
+        if (_open.Holds(now))
         {
             return null;
         }
 
         var text = $"training window {string.Join(", ", windows)}: it is {Text(now)}";
-        return open.NextOpening(now) is { } next
+        return _open.NextOpening(now) is { } next
             ? new($"{text}, it opens at {Text(next)}", IsForGood: false)
             : new($"{text}, and it never opens", IsForGood: true);
     }

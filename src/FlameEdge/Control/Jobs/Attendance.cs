@@ -6,16 +6,16 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class Attendance
 {
     private const string WaysOut = "The job continues when they are back. If a device does not come back: flame-edge fleet forget or fleet replace, a lower rounds.quorum, or job stop";
-    private readonly JobSpec job;
-    private readonly ILookup<(string Channel, string Group, RoleName Role), WorkerRecord> members;
+    private readonly JobSpec _job;
+    private readonly ILookup<(string Channel, string Group, RoleName Role), WorkerRecord> _members;
 
     // Many aggregators may share a group.
-    private readonly Dictionary<(ChannelName Channel, string Group, RoleName Role), (int Here, int All)> counts = [];
+    private readonly Dictionary<(ChannelName Channel, string Group, RoleName Role), (int Here, int All)> _counts = [];
 
     private Attendance(JobRecord record, JobSpec job)
     {
-        this.job = job;
-        members = record.Workers.Where(worker => worker.Agent is not null).SelectMany(worker => worker.Groups, (worker, group) => (Key: (group.Key, group.Value, worker.Role), Worker: worker)).ToLookup(entry => entry.Key, entry => entry.Worker);
+        _job = job;
+        _members = record.Workers.Where(worker => worker.Agent is not null).SelectMany(worker => worker.Groups, (worker, group) => (Key: (group.Key, group.Value, worker.Role), Worker: worker)).ToLookup(entry => entry.Key, entry => entry.Worker);
     }
 
     /// <summary>What a round lacks, for people; null where it can go on.</summary>
@@ -59,24 +59,24 @@ internal sealed class Attendance
     private (int Here, int All) Count(Below below)
     {
         var key = (below.Channel.Name, below.Group, below.Role);
-        return counts.TryGetValue(key, out var known) ? known : counts[key] = CountAnew(below);
+        return _counts.TryGetValue(key, out var known) ? known : _counts[key] = CountAnew(below);
     }
 
     // Members of a ring come up with one voice.
     private (int Here, int All) CountAnew(Below below)
     {
-        var all = members[(below.Channel.Name.Value, below.Group, below.Role)].ToList();
-        var ring = below.Above == below.Role ? null : job.Graph.Channels.FirstOrDefault(channel => channel.Has(below.Role, FunctionTags.RingAllReduce));
+        var all = _members[(below.Channel.Name.Value, below.Group, below.Role)].ToList();
+        var ring = below.Above == below.Role ? null : _job.Graph.Channels.FirstOrDefault(channel => channel.Has(below.Role, FunctionTags.RingAllReduce));
         return ring is null
             ? (all.Count(IsThere), all.Count)
             : (all.Where(IsThere).Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count(), all.Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count());
     }
 
     private int NeededOf(Below below, int all) =>
-        job.Graph.Roles.First(role => role.Name == below.Above).Program == Programs.AsynchronousAggregator ? Math.Min(1, all)
-        : job.Rounds.QuorumOf(below.Channel.Selector is { Kind: not SelectorSpec.All, Count: > 0 and var count } ? Math.Min(count, all) : all);
+        _job.Graph.Roles.First(role => role.Name == below.Above).Program == Programs.AsynchronousAggregator ? Math.Min(1, all)
+        : _job.Rounds.QuorumOf(below.Channel.Selector is { Kind: not SelectorSpec.All, Count: > 0 and var count } ? Math.Min(count, all) : all);
 
-    private IEnumerable<Below> Lower(WorkerRecord worker) => job.Graph.Channels
+    private IEnumerable<Below> Lower(WorkerRecord worker) => _job.Graph.Channels
         .Where(channel => worker.Groups.ContainsKey(channel.Name.Value) && (channel.Has(worker.Role, FunctionTags.Distribute) || channel.Has(worker.Role, FunctionTags.RingAllReduce)))
         .Select(channel => new Below(channel, worker.Groups[channel.Name.Value], channel.OtherThan(worker.Role), worker.Role));
 

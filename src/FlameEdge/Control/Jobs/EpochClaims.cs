@@ -10,10 +10,10 @@ internal sealed class EpochClaims
     private const long LargestStep = 1_000_000;
 
     // Each claim sends every task again, so an agent must not be able to ask for one after the other.
-    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(10);
-    private long remembered;
-    private BulletinTopic? rumour;
-    private TimeSpan? checkedAt;
+    private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(10);
+    private long _remembered;
+    private BulletinTopic? _rumour;
+    private TimeSpan? _checkedAt;
 
     /// <summary>The epoch it writes with; 0 before it has claimed one.</summary>
     public long Epoch { get; private set; }
@@ -30,12 +30,12 @@ internal sealed class EpochClaims
     /// <summary>Takes up what was stored. Version 6f28c15 took any number from a notice, so one that cannot be counts as 0.</summary>
     public void Load(long stored)
     {
-        remembered = stored is >= 0 and <= NoticeValues.Largest ? stored : 0;
-        Highest = Math.Max(Highest, remembered);
+        _remembered = stored is >= 0 and <= NoticeValues.Largest ? stored : 0;
+        Highest = Math.Max(Highest, _remembered);
     }
 
     /// <summary>Claims the next epoch.</summary>
-    public void Claim() => Epoch = Highest = remembered = Math.Min(Math.Min(Highest, remembered + LargestStep), NoticeValues.Largest - 1) + 1;
+    public void Claim() => Epoch = Highest = _remembered = Math.Min(Math.Min(Highest, _remembered + LargestStep), NoticeValues.Largest - 1) + 1;
 
     /// <summary>A controller claims an epoch, or has given work with it.</summary>
     public void See(long epoch, string by)
@@ -57,21 +57,21 @@ Proven = Math.Max(Proven, epoch);
         Highest = Math.Max(Highest, epoch);
         if (Epoch > 0 && epoch > Epoch)
         {
-            rumour ??= source;
+            _rumour ??= source;
         }
     }
 
     /// <summary>Where a higher epoch is to be looked up; null for nothing to do now.</summary>
     public BulletinTopic? TakeRumour(TimeSpan now)
     {
-        if (rumour is not { } source || now - checkedAt < Pause)
+        if (_rumour is not { } source || now - _checkedAt < s_pause)
         {
-            rumour = null;
+            _rumour = null;
             return null;
         }
 
-        rumour = null;
-checkedAt = now;
+        _rumour = null;
+_checkedAt = now;
         return source;
     }
 }

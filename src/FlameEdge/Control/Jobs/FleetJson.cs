@@ -28,7 +28,7 @@ namespace FlameEdge.Control.Fleet;
 public sealed partial class FleetJson : JsonSerializerContext
 {
     // Deeper texts are attacks on the reader, not notices.
-    private static readonly JsonReaderOptions Bounds = new() { MaxDepth = 32 };
+    private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 32 };
 
     /// <summary>The value in <paramref name="json"/>, as another program has sent it; null where it is none, or holds what cannot be: null in a list or map, numbers below 0 or beyond 2^53.</summary>
     public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
@@ -41,7 +41,7 @@ public sealed partial class FleetJson : JsonSerializerContext
     {
         try
         {
-            var reader = new Utf8JsonReader(json, Bounds);
+            var reader = new Utf8JsonReader(json, s_bounds);
             RequireText(reader);
             return JsonSerializer.Deserialize(ref reader, type);
         }

@@ -16,53 +16,53 @@ internal sealed class FleetView(TimeSpan grace)
     private const int MostAgents = BulletinTopic.MostAgents;
 
     // Agents send metrics at least every 10 s.
-    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(30);
-    private readonly Dictionary<string, SeenAgent> agents = new(StringComparer.Ordinal);
-    private SeenAgent[]? sorted;
-    private ILookup<string, SeenAgent>? holders;
-    private TimeSpan firstSeen;
+    private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(30);
+    private readonly Dictionary<string, SeenAgent> _agents = new(StringComparer.Ordinal);
+    private SeenAgent[]? _sorted;
+    private ILookup<string, SeenAgent>? _holders;
+    private TimeSpan _firstSeen;
 
     /// <summary>All agents, in the order of their names.</summary>
     public IReadOnlyCollection<SeenAgent> Agents =>
-        sorted ??= [.. agents.Values.OrderBy(static agent => agent.Name, StringComparer.Ordinal)];
+        _sorted ??= [.. _agents.Values.OrderBy(static agent => agent.Name, StringComparer.Ordinal)];
 
     /// <summary>Up to when losses are known to have lasted: the broker has since repeated something that was posted then.</summary>
     public TimeSpan ConfirmedUntil { get; private set; } = TimeSpan.MinValue;
 
     /// <summary>The agent of this name; null where nothing is known of it.</summary>
-    public SeenAgent? Find(string name) => agents.GetValueOrDefault(name);
+    public SeenAgent? Find(string name) => _agents.GetValueOrDefault(name);
 
     /// <summary>The agent of this name, made known where it was not; null where the name is none or there are too many.</summary>
     public SeenAgent? Of(string name, TimeSpan now)
     {
-        if (agents.TryGetValue(name, out var known))
+        if (_agents.TryGetValue(name, out var known))
         {
             return known;
         }
 
-        if (!SafeName.IsSafe(name) || agents.Count >= MostAgents)
+        if (!SafeName.IsSafe(name) || _agents.Count >= MostAgents)
         {
             return null;
         }
 
-        sorted = null;
-        return agents[name] = new SeenAgent(name, Later(now, firstSeen) + grace);
+        _sorted = null;
+        return _agents[name] = new SeenAgent(name, Later(now, _firstSeen) + grace);
     }
 
     /// <summary>Takes an agent's birth; null if it was deleted.</summary>
     public void Describe(SeenAgent agent, AgentBirth? birth)
     {
         agent.Birth = birth;
-        holders = null;
+        _holders = null;
     }
 
     /// <summary>The agents that announce a dataset of this name.</summary>
     public IEnumerable<SeenAgent> Holders(string dataset)
     {
-        holders ??= agents.Values
+        _holders ??= _agents.Values
             .SelectMany(static agent => agent.Birth?.Datasets ?? [], static (agent, known) => (known.Name, Agent: agent))
             .ToLookup(static entry => entry.Name, static entry => entry.Agent, StringComparer.Ordinal);
-        return holders[dataset];
+        return _holders[dataset];
     }
 
     /// <summary>A life sign.</summary>
@@ -113,7 +113,7 @@ agent.IsSilent = false;
     {
         if (Find(name) is { IsUp: false } agent)
         {
-            agent.LostSince = now + LongestSilence;
+            agent.LostSince = now + s_longestSilence;
         }
     }
 
@@ -126,7 +126,7 @@ agent.IsSilent = false;
             return false;
         }
 
-        var over = heard + LongestSilence;
+        var over = heard + s_longestSilence;
         if (now < over)
         {
             effects.Due(over - now);
@@ -158,16 +158,16 @@ agent.IsSilent = true;
     /// <summary>A device was retired.</summary>
     public void Remove(string name)
     {
-        agents.Remove(name);
-        sorted = null;
-        holders = null;
+        _agents.Remove(name);
+        _sorted = null;
+        _holders = null;
     }
 
     /// <summary>This side has a new connection. Nobody was watched meanwhile: every loss begins anew, and who is not seen again in time is lost.</summary>
     public void Reconnected(TimeSpan now)
     {
-        firstSeen = now;
-        foreach (var agent in agents.Values)
+        _firstSeen = now;
+        foreach (var agent in _agents.Values)
         {
             agent.LostSince = agent.Alive is { State: not AliveNote.Online } ? now : now + grace;
 agent.HeardAt = null;

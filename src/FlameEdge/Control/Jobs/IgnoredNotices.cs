@@ -5,11 +5,11 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Counts the notices that had no effect, by sender and reason, and reports each pair at most once a minute.</summary>
 internal sealed class IgnoredNotices
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(1);
 
     // More pairs than a fleet has by mistake; those beyond share one entry.
     private const int MostPairs = 1000;
-    private readonly Dictionary<(string Sender, string Why), Entry> entries = [];
+    private readonly Dictionary<(string Sender, string Why), Entry> _entries = [];
 
     /// <summary>All of them.</summary>
     public long Total { get; private set; }
@@ -19,15 +19,15 @@ internal sealed class IgnoredNotices
     {
         Total++;
         FlameEdgeMeter.Drop("no effect");
-        var key = entries.Count < MostPairs || entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
-        var entry = entries.TryGetValue(key, out var known) ? known : entries[key] = new();
+        var key = _entries.Count < MostPairs || _entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
+        var entry = _entries.TryGetValue(key, out var known) ? known : _entries[key] = new();
         entry.Count++;
     }
 
     /// <summary>What is to be reported now, with the number of such notices so far.</summary>
     public IEnumerable<(string Sender, string Why, long Count)> TakeDue(TimeSpan now)
     {
-        foreach (var ((sender, why), entry) in entries.Where(pair => pair.Value.Count > pair.Value.Reported && (pair.Value.At is not { } at || now - at >= Pause)))
+        foreach (var ((sender, why), entry) in _entries.Where(pair => pair.Value.Count > pair.Value.Reported && (pair.Value.At is not { } at || now - at >= s_pause)))
         {
             entry.Reported = entry.Count;
 entry.At = now;

@@ -18,29 +18,29 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blobs, ControllerOptions options, TimeProvider time, Action<string, string, CheckpointNote> noted) : IAsyncDisposable
 {
     // The last content of each agent and job: the next snapshot differs little from it.
-    private readonly ConcurrentDictionary<(string Job, string Agent), string> last = [];
+    private readonly ConcurrentDictionary<(string Job, string Agent), string> _last = [];
 
     // Fetches read this while the controller's loop changes it.
-    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> exchanges =
+    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> _exchanges =
         new(StringComparer.Ordinal);
 
-    private readonly ConcurrentDictionary<string, JobSlices?> slices = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, JobSlices?> _slices = new(StringComparer.Ordinal);
 
     /// <summary>Serves these slices of a job in place of the former ones.</summary>
-    public void Serve(string job, JobSlices? latest) => slices[job] = latest;
+    public void Serve(string job, JobSlices? latest) => _slices[job] = latest;
 
     /// <summary>Opens, places anew and closes, so that exactly these agents are met for exactly these jobs.</summary>
     public async Task OpenAsync(IReadOnlyDictionary<string, HashSet<string>> wanted, long epoch, CancellationToken cancellationToken)
     {
-        foreach (var job in exchanges.Keys.Where(job => !wanted.ContainsKey(job)).ToList())
+        foreach (var job in _exchanges.Keys.Where(job => !wanted.ContainsKey(job)).ToList())
         {
-            slices.TryRemove(job, out _);
+            _slices.TryRemove(job, out _);
             await CloseAsync(job);
         }
 
         foreach (var (job, agents) in wanted)
         {
-            if (exchanges.TryGetValue(job, out var open) && open.Agents.SetEquals(agents))
+            if (_exchanges.TryGetValue(job, out var open) && open.Agents.SetEquals(agents))
             {
                 continue;
             }
@@ -48,12 +48,12 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
             if (open.Exchange?.Placed is { } placed)
             {
                 await placed.PlaceAsync(agents.Select(agent => new AgentId(agent)).ToDictionary(ContentEndpoint.WorkerOf, agent => agent), cancellationToken);
-                exchanges[job] = (open.Exchange, agents);
+                _exchanges[job] = (open.Exchange, agents);
             }
             else
             {
                 await CloseAsync(job);
-                exchanges[job] = (await JoinAsync(job, agents, epoch, cancellationToken), agents);
+                _exchanges[job] = (await JoinAsync(job, agents, epoch, cancellationToken), agents);
             }
         }
     }
@@ -70,21 +70,21 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
             }
         }
 
-        if (!exchanges.TryGetValue(job, out var open))
+        if (!_exchanges.TryGetValue(job, out var open))
         {
             throw new ChannelException($"job '{job}' is no longer here") { Fault = ChannelFault.PeerLeft };
         }
 
-        using var former = last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
+        using var former = _last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
         var known = former is null ? null : new KnownContent(name!, former.Bytes);
         var content = await open.Exchange.FetchAsync(
             ContentEndpoint.WorkerOf(new AgentId(agent)), hash, known, options.FetchTimeout, cancellationToken);
-        last[(job, agent)] = await blobs.PutAsync(content, cancellationToken);
+        _last[(job, agent)] = await blobs.PutAsync(content, cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var job in exchanges.Keys.ToList())
+        foreach (var job in _exchanges.Keys.ToList())
         {
             await CloseAsync(job);
         }
@@ -103,11 +103,11 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 
     private async Task CloseAsync(string job)
     {
-        if (exchanges.TryRemove(job, out var open))
+        if (_exchanges.TryRemove(job, out var open))
         {
-            foreach (var key in last.Keys.Where(key => key.Job == job))
+            foreach (var key in _last.Keys.Where(key => key.Job == job))
             {
-                last.TryRemove(key, out _);
+                _last.TryRemove(key, out _);
             }
 
             await open.Exchange.DisposeAsync();
@@ -116,7 +116,7 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 
     private async ValueTask<ReadOnlyMemory<byte>?> FindAsync(string job, string hash, CancellationToken cancellationToken)
     {
-        if (slices.GetValueOrDefault(job)?.Find(hash) is { } slice)
+        if (_slices.GetValueOrDefault(job)?.Find(hash) is { } slice)
         {
             return slice;
         }

@@ -8,8 +8,8 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>A job's text as it stands for the fleet of this moment: patterns filled with the datasets that agents have on board.</summary>
 internal sealed class JobReading
 {
-    private readonly HashSet<RoleName> tops = [];
-    private readonly Dictionary<RoleName, RoleNeeds?> needs = [];
+    private readonly HashSet<RoleName> _tops = [];
+    private readonly Dictionary<RoleName, RoleNeeds?> _needs = [];
 
     public JobReading(JobRecord record, IReadOnlyList<string> patterns)
     {
@@ -26,7 +26,7 @@ internal sealed class JobReading
 
         Fault = isEmpty ? $"no agent has a dataset {string.Join(" or ", patterns)} on board" : problems.All.Count > 0 ? problems.All[0].ToString() : null;
         Terms = (isEmpty ? JobText.Read(record.Text, new()) : Job)?.Fleet ?? new();
-        tops.UnionWith(Job?.Graph.Roles.Select(role => role.Name).Where(role => Placement.IsTop(Job, role)) ?? []);
+        _tops.UnionWith(Job?.Graph.Roles.Select(role => role.Name).Where(role => Placement.IsTop(Job, role)) ?? []);
     }
 
     /// <summary>The job file as JSON, its patterns filled.</summary>
@@ -45,15 +45,15 @@ internal sealed class JobReading
     public bool IsBound(WorkerRecord worker) => worker.Dataset is { } dataset && Job?.Datasets.GetValueOrDefault(new(dataset))?.NameOnDevice is not null;
 
     /// <summary>True for a top aggregator.</summary>
-    public bool IsTop(WorkerRecord worker) => tops.Contains(worker.Role);
+    public bool IsTop(WorkerRecord worker) => _tops.Contains(worker.Role);
 
     /// <summary>True for a worker that learns from a dataset of its own.</summary>
     public bool IsLearner(WorkerRecord worker) => worker.Dataset is not null && !IsTop(worker);
 
     /// <summary>What a worker's role needs; null if the job cannot be run.</summary>
-    public RoleNeeds? NeedsOf(WorkerRecord worker) => needs.TryGetValue(worker.Role, out var known)
+    public RoleNeeds? NeedsOf(WorkerRecord worker) => _needs.TryGetValue(worker.Role, out var known)
         ? known
-        : needs[worker.Role] = NeedsOf(worker.Role);
+        : _needs[worker.Role] = NeedsOf(worker.Role);
 
     private RoleNeeds? NeedsOf(RoleName name) =>
         Job?.Graph.Roles.FirstOrDefault(role => role.Name == name) is { } role ? new(Job, role) : null;

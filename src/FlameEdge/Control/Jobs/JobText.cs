@@ -14,13 +14,13 @@ internal static class JobText
 
     private const string File = "job";
 
-    private static readonly KindCatalog AllKinds = new KindCatalog().AmongOthers();
+    private static readonly KindCatalog s_allKinds = new KindCatalog().AmongOthers();
 
     /// <summary>The job, or null where <paramref name="problems"/> holds the reasons. Programs are not looked for: agents have them.</summary>
     public static JobSpec? Read(JsonElement text, SpecProblems problems)
     {
         var bytes = JsonSerializer.SerializeToUtf8Bytes(text, FleetJson.Default.JsonElement);
-        return JsonSpecReader.Read(bytes, File, problems) is { } root ? JobReader.Read(root, "/", [], null, AllKinds, problems) : null;
+        return JsonSpecReader.Read(bytes, File, problems) is { } root ? JobReader.Read(root, "/", [], null, s_allKinds, problems) : null;
     }
 
     /// <summary>The patterns of its <c>onBoard</c> entries.</summary>

@@ -7,7 +7,7 @@ internal static class MissingWorkers
 {
     private const int MostListed = 10;
     private const int LongestReason = 200;
-    private static readonly TimeSpan Trial = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_trial = TimeSpan.FromSeconds(10);
 
     /// <summary>Notes for each worker since when it is missing.</summary>
     public static void Note(JobRecord record, FleetView fleet, Moment now)
@@ -48,7 +48,7 @@ internal static class MissingWorkers
         : worker.Phase == WorkPhase.Waiting ? "waiting" : null;
 
     // A trainer that has failed and begins again may fail again at once.
-    private static bool IsOnTrial(WorkerRecord worker, Moment now) => worker is { Dataset: not null, Tries: > 0 } && !(worker.Phase == WorkPhase.Running && now.World - worker.BeganAt >= Trial);
+    private static bool IsOnTrial(WorkerRecord worker, Moment now) => worker is { Dataset: not null, Tries: > 0 } && !(worker.Phase == WorkPhase.Running && now.World - worker.BeganAt >= s_trial);
 
     private static DateTimeOffset SinceOf(WorkerRecord worker, FleetView fleet, Moment now) =>
         worker.Agent is { } agent && fleet.Find(agent)?.LostSince is { } lost && lost <= now.Own ? now.World - (now.Own - lost) : now.World;

@@ -15,14 +15,14 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     private const string OtherName = "it was sent under another agent's name";
     private const string WasRetired = "this device was retired; `flame-edge fleet forget NAME --undo` takes it back";
     private const string TooMany = "the fleet has more agents than a controller takes";
-    private readonly OperatorIntake operators = new(core);
-    private Bulletin? heldConfig;
+    private readonly OperatorIntake _operators = new(core);
+    private Bulletin? _heldConfig;
 
     /// <summary>Notices that had no effect.</summary>
     public IgnoredNotices Ignored { get; } = new();
 
     /// <summary>Operators that have asked to meet the controller on a job's <c>spec</c> channel.</summary>
-    public IReadOnlyList<string> ReadersOf(string job) => operators.ReadersOf(job);
+    public IReadOnlyList<string> ReadersOf(string job) => _operators.ReadersOf(job);
 
     /// <summary>Takes a notice.</summary>
     public void Take(Bulletin notice, Moment now)
@@ -57,7 +57,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     public void EndStandby(Moment now)
     {
         core.IsStandby = false;
-        if (heldConfig is { } config)
+        if (_heldConfig is { } config)
         {
             Take(config, now);
         }
@@ -76,15 +76,15 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
 
     private string? TakeOfJob(string job, string agent, Bulletin notice, Moment now) => notice.Topic.Kind switch
     {
-        BulletinKind.Desired => core.IsStandby ? null : operators.TakeRequest(job, agent, notice, now),
+        BulletinKind.Desired => core.IsStandby ? null : _operators.TakeRequest(job, agent, notice, now),
         BulletinKind.State or BulletinKind.Round => notice.Json.IsEmpty ? null : TakeJobNote(job, agent, notice.Json.Span),
         _ => null,
     };
 
     private string? TakeConfig(Bulletin notice, Moment now)
     {
-        heldConfig = core.IsStandby ? notice : null;
-        return core.IsStandby ? null : operators.TakeConfig(notice, now);
+        _heldConfig = core.IsStandby ? notice : null;
+        return core.IsStandby ? null : _operators.TakeConfig(notice, now);
     }
 
     private string? TakeBirth(string name, Bulletin notice, Moment now)

@@ -11,10 +11,10 @@ internal sealed class OperatorIntake(ControllerCore core)
     private const int MostReaders = 64;
     private const string NoOperator = "it was sent as an operator, but the policy lists no operator of this name";
     private const string Repeated = "it was sent before, or it is older than the last request";
-    private readonly Dictionary<string, List<string>> readers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<string>> _readers = new(StringComparer.Ordinal);
 
     /// <summary>Operators that have asked to meet the controller on a job's <c>spec</c> channel.</summary>
-    public IReadOnlyList<string> ReadersOf(string job) => readers.GetValueOrDefault(job) ?? [];
+    public IReadOnlyList<string> ReadersOf(string job) => _readers.GetValueOrDefault(job) ?? [];
 
     /// <summary>Takes the configuration of the controller.</summary>
     /// <returns>Why it has no effect; null where it has.</returns>
@@ -100,7 +100,7 @@ internal sealed class OperatorIntake(ControllerCore core)
     // The latest of them: whoever wants the results of a job stays for seconds.
     private void Admit(string job, string reader)
     {
-        var known = readers.TryGetValue(job, out var list) ? list : readers[job] = [];
+        var known = _readers.TryGetValue(job, out var list) ? list : _readers[job] = [];
         known.Remove(reader);
         known.Add(reader);
         if (known.Count > MostReaders)

@@ -11,41 +11,41 @@ internal sealed class Outbox(IBulletin bulletin)
     // Events that wait; the oldest tell least.
     private const int MostEvents = 1024;
     private const int MostTasksInFlight = 64;
-    private readonly Lock gate = new();
-    private readonly LinkedList<(BulletinTopic Topic, byte[]? Json)> waiting = [];
-    private readonly Dictionary<BulletinTopic, LinkedListNode<(BulletinTopic Topic, byte[]? Json)>> retained = [];
-    private readonly Wakeup posted = new();
-    private int events;
+    private readonly Lock _gate = new();
+    private readonly LinkedList<(BulletinTopic Topic, byte[]? Json)> _waiting = [];
+    private readonly Dictionary<BulletinTopic, LinkedListNode<(BulletinTopic Topic, byte[]? Json)>> _retained = [];
+    private readonly Wakeup _posted = new();
+    private int _events;
 
     /// <summary>Posts later; a null text takes a retained notice down.</summary>
     public void Post(BulletinTopic topic, byte[]? json)
     {
-        lock (gate)
+        lock (_gate)
         {
             if (topic.IsRetained)
             {
                 // The newer one takes the place of the newest: what was posted between them must come first.
-                if (retained.Remove(topic, out var older))
+                if (_retained.Remove(topic, out var older))
                 {
-                    waiting.Remove(older);
+                    _waiting.Remove(older);
                 }
 
-                retained[topic] = waiting.AddLast((topic, json));
+                _retained[topic] = _waiting.AddLast((topic, json));
             }
             else
             {
-                if (++events > MostEvents && First() is { } oldest)
+                if (++_events > MostEvents && First() is { } oldest)
                 {
-                    waiting.Remove(oldest);
-                    events--;
+                    _waiting.Remove(oldest);
+                    _events--;
                     Queues.CountDrop("notices");
                 }
 
-                waiting.AddLast((topic, json));
+                _waiting.AddLast((topic, json));
             }
         }
 
-        posted.Send();
+        _posted.Send();
     }
 
     /// <summary>Posts until cancelled.</summary>
@@ -59,7 +59,7 @@ internal sealed class Outbox(IBulletin bulletin)
             }
             else
             {
-                await posted.WaitAsync(cancellationToken);
+                await _posted.WaitAsync(cancellationToken);
             }
         }
     }
@@ -80,13 +80,13 @@ internal sealed class Outbox(IBulletin bulletin)
     private List<(BulletinTopic Topic, byte[]? Json)> Take()
     {
         List<(BulletinTopic Topic, byte[]? Json)> taken = [];
-        lock (gate)
+        lock (_gate)
         {
-            while (waiting.First is { Value: var notice } && (taken.Count == 0 || GoesWith(taken, notice.Topic)))
+            while (_waiting.First is { Value: var notice } && (taken.Count == 0 || GoesWith(taken, notice.Topic)))
             {
-                waiting.RemoveFirst();
-                retained.Remove(notice.Topic);
-                events -= notice.Topic.IsRetained ? 0 : 1;
+                _waiting.RemoveFirst();
+                _retained.Remove(notice.Topic);
+                _events -= notice.Topic.IsRetained ? 0 : 1;
                 taken.Add(notice);
             }
         }
@@ -99,7 +99,7 @@ internal sealed class Outbox(IBulletin bulletin)
 
     private LinkedListNode<(BulletinTopic Topic, byte[]? Json)>? First()
     {
-        var node = waiting.First;
+        var node = _waiting.First;
         while (node is { Value.Topic.IsRetained: true })
         {
             node = node.Next;

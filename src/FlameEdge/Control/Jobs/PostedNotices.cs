@@ -13,35 +13,35 @@ internal sealed class PostedNotices(string controller)
     private const int MostWorkerEvents = 1000;
 
     // Who asked something of a job that is not here has read the answer by then; an answer to a submission stays, for it says what became of the job.
-    private static readonly TimeSpan AnswerStays = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_answerStays = TimeSpan.FromSeconds(30);
 
-    private readonly Dictionary<BulletinTopic, byte[]> told = [];
-    private readonly Dictionary<string, StoredJob> stored = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (byte[] Body, long Revision)> tasks = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (string? Request, string Why)> refusals = new(StringComparer.Ordinal);
-    private readonly List<(string Job, JobEvent Event)> happened = [];
-    private readonly Dictionary<string, TimeSpan?> refusedAlone = new(StringComparer.Ordinal);
-    private readonly HashSet<string> cleared = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Submission> fetching = new(StringComparer.Ordinal);
+    private readonly Dictionary<BulletinTopic, byte[]> _told = [];
+    private readonly Dictionary<string, StoredJob> _stored = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (byte[] Body, long Revision)> _tasks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (string? Request, string Why)> _refusals = new(StringComparer.Ordinal);
+    private readonly List<(string Job, JobEvent Event)> _happened = [];
+    private readonly Dictionary<string, TimeSpan?> _refusedAlone = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _cleared = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Submission> _fetching = new(StringComparer.Ordinal);
 
     /// <summary>True the first time a submission's files are to be fetched.</summary>
     public bool IsNewFetch(Submission submission)
     {
-        if (fetching.GetValueOrDefault(submission.Job) == submission)
+        if (_fetching.GetValueOrDefault(submission.Job) == submission)
         {
             return false;
         }
 
-        fetching[submission.Job] = submission;
+        _fetching[submission.Job] = submission;
         return true;
     }
 
     /// <summary>A wish was granted.</summary>
     public void Answered(string job)
     {
-        refusals.Remove(job);
-        refusedAlone.Remove(job);
-        cleared.Remove(job);
+        _refusals.Remove(job);
+        _refusedAlone.Remove(job);
+        _cleared.Remove(job);
     }
 
     /// <summary>A wish was refused.</summary>
@@ -54,26 +54,26 @@ internal sealed class PostedNotices(string controller)
     {
         const int longest = 2000;
         var text = why.Length <= longest ? why : $"{why[..longest]}…";
-        refusals[job] = (request, text);
-        happened.Add((job, new JobEvent { Event = "refused", Request = request, Why = text }));
+        _refusals[job] = (request, text);
+        _happened.Add((job, new JobEvent { Event = "refused", Request = request, Why = text }));
         if (!isKnown)
         {
-            refusedAlone[job] = passingAt + AnswerStays;
-            cleared.Remove(job);
+            _refusedAlone[job] = passingAt + s_answerStays;
+            _cleared.Remove(job);
         }
     }
 
     /// <summary>True while the state of a job that is not here is a refusal.</summary>
-    public bool IsRefused(string job) => refusedAlone.ContainsKey(job);
+    public bool IsRefused(string job) => _refusedAlone.ContainsKey(job);
 
-    public void Happened(string job, JobEvent what) => happened.Add((job, what));
+    public void Happened(string job, JobEvent what) => _happened.Add((job, what));
 
     /// <summary>The job's notices are to be taken down.</summary>
     public void Clear(string job)
     {
-        refusals.Remove(job);
-        refusedAlone.Remove(job);
-        cleared.Add(job);
+        _refusals.Remove(job);
+        _refusedAlone.Remove(job);
+        _cleared.Add(job);
     }
 
     /// <summary>Stores every record that has changed.</summary>
@@ -81,17 +81,17 @@ internal sealed class PostedNotices(string controller)
     {
         foreach (var (job, life) in jobs)
         {
-            (stored.TryGetValue(job, out var known) ? known : stored[job] = new()).Store(life.Record, effects);
+            (_stored.TryGetValue(job, out var known) ? known : _stored[job] = new()).Store(life.Record, effects);
         }
 
-        foreach (var job in cleared.Where(job => stored.Remove(job)))
+        foreach (var job in _cleared.Where(job => _stored.Remove(job)))
         {
             effects.Changes.Add(new StateChange(ControllerCore.Jobs, job, null, IsManifest: true));
         }
     }
 
     /// <summary>An agent was retired, and its task is taken down.</summary>
-    public void Forget(string agent) => tasks.Remove(agent);
+    public void Forget(string agent) => _tasks.Remove(agent);
 
     /// <summary>Tasks that have changed. Who loses a worker hears it before who gets it.</summary>
     public void TellTasks(ControllerCore core, Moment now, Effects effects)
@@ -102,7 +102,7 @@ internal sealed class PostedNotices(string controller)
         {
             var jobs = wanted[agent.Name].ToList();
             jobs.Sort(static (one, other) => string.CompareOrdinal(one.Job, other.Job));
-            if (agent.Birth is null && jobs.Count == 0 && !tasks.ContainsKey(agent.Name))
+            if (agent.Birth is null && jobs.Count == 0 && !_tasks.ContainsKey(agent.Name))
             {
                 continue;
             }
@@ -114,7 +114,7 @@ internal sealed class PostedNotices(string controller)
             }
 
             var body = FleetJson.Write(task, FleetJson.Default.AgentTask);
-            if (tasks.TryGetValue(agent.Name, out var known) && known.Body.AsSpan().SequenceEqual(body))
+            if (_tasks.TryGetValue(agent.Name, out var known) && known.Body.AsSpan().SequenceEqual(body))
             {
                 continue;
             }
@@ -127,7 +127,7 @@ internal sealed class PostedNotices(string controller)
                 continue;
             }
 
-            tasks[agent.Name] = (body, task.Revision);
+            _tasks[agent.Name] = (body, task.Revision);
             agent.Told = task;
             changed.Add((body.Length - (known.Body?.Length ?? 0), BulletinTopic.OfFleet(new AgentId(agent.Name), BulletinKind.Task), json));
         }
@@ -144,26 +144,26 @@ internal sealed class PostedNotices(string controller)
         Outdate(now, effects);
         foreach (var (name, life) in jobs)
         {
-            happened.AddRange(Bounded(name, life.TakeEvents(), effects).Select(what => (name, what)));
-            var (request, why) = refusals.GetValueOrDefault(name);
+            _happened.AddRange(Bounded(name, life.TakeEvents(), effects).Select(what => (name, what)));
+            var (request, why) = _refusals.GetValueOrDefault(name);
             Retain(name, BulletinKind.Spec, FleetJson.Write(JobNotes.Summary(life), FleetJson.Default.JobSummary), effects);
             var status = JobNotes.Status(life, controller, epoch);
             Retain(name, BulletinKind.State, JobStatusText.Write(why is null ? status : status with { Request = request, Refusal = why }), effects);
         }
 
-        foreach (var name in refusedAlone.Keys.Where(name => !jobs.ContainsKey(name)))
+        foreach (var name in _refusedAlone.Keys.Where(name => !jobs.ContainsKey(name)))
         {
-            var (request, why) = refusals[name];
+            var (request, why) = _refusals[name];
             var status = new JobStatus { Job = name, Generation = "", State = JobPhase.Refused, Reason = why, Controller = controller, Epoch = epoch, Request = request, Refusal = why };
             Retain(name, BulletinKind.State, JobStatusText.Write(status), effects);
         }
 
-        foreach (var (job, what) in happened)
+        foreach (var (job, what) in _happened)
         {
             effects.Notices.Add((BulletinTopic.OfJob(new JobId(job), new AgentId(controller), BulletinKind.Event), FleetJson.Write(what, FleetJson.Default.JobEvent)));
         }
 
-        happened.Clear();
+        _happened.Clear();
         TakeDown(jobs, effects);
     }
 
@@ -188,7 +188,7 @@ internal sealed class PostedNotices(string controller)
 
     private void Outdate(Moment now, Effects effects)
     {
-        foreach (var (job, until) in refusedAlone.ToList())
+        foreach (var (job, until) in _refusedAlone.ToList())
         {
             if (until <= now.Own)
             {
@@ -203,25 +203,25 @@ internal sealed class PostedNotices(string controller)
 
     private void TakeDown(IReadOnlyDictionary<string, JobLife> jobs, Effects effects)
     {
-        foreach (var job in cleared.Where(job => !jobs.ContainsKey(job)))
+        foreach (var job in _cleared.Where(job => !jobs.ContainsKey(job)))
         {
             foreach (var kind in new[] { BulletinKind.Spec, BulletinKind.State })
             {
                 var topic = BulletinTopic.OfJob(new JobId(job), new AgentId(controller), kind);
-                told.Remove(topic);
+                _told.Remove(topic);
                 effects.Notices.Add((topic, null));
             }
         }
 
-        cleared.Clear();
+        _cleared.Clear();
     }
 
     private void Retain(string job, BulletinKind kind, byte[] json, Effects effects)
     {
         var topic = BulletinTopic.OfJob(new JobId(job), new AgentId(controller), kind);
-        if (!told.TryGetValue(topic, out var known) || !known.AsSpan().SequenceEqual(json))
+        if (!_told.TryGetValue(topic, out var known) || !known.AsSpan().SequenceEqual(json))
         {
-            told[topic] = json;
+            _told[topic] = json;
             effects.Notices.Add((topic, json));
         }
     }

@@ -7,8 +7,8 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>An agent as its notices show it to the controller.</summary>
 internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 {
-    private readonly Dictionary<(string Job, string Generation, string Worker, int Attempt), WorkReport> reports = [];
-    private WorkPhase? phaseOfRest;
+    private readonly Dictionary<(string Job, string Generation, string Worker, int Attempt), WorkReport> _reports = [];
+    private WorkPhase? _phaseOfRest;
 
     public string Name { get; } = name;
 
@@ -60,11 +60,11 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 Refusal = null;
 }
 
-        phaseOfRest = RestOf(state);
-        reports.Clear();
+        _phaseOfRest = RestOf(state);
+        _reports.Clear();
         foreach (var report in state.Work)
         {
-            reports[(report.Job, report.Generation, report.Worker, report.Attempt)] = report;
+            _reports[(report.Job, report.Generation, report.Worker, report.Attempt)] = report;
         }
     }
 
@@ -76,11 +76,11 @@ Refusal = null;
 
     /// <summary>What it last said of a worker's placement; null for nothing.</summary>
     public WorkReport? ReportOf(string job, string generation, WorkerRecord worker) =>
-        reports.GetValueOrDefault((job, generation, worker.Id, worker.Attempt)) ?? UnlistedReportOf(job, generation, worker);
+        _reports.GetValueOrDefault((job, generation, worker.Id, worker.Attempt)) ?? UnlistedReportOf(job, generation, worker);
 
     /// <summary>True where it says that work of the job is under way here.</summary>
     public bool Works(string job, string generation) =>
-        (IsUnderWay(phaseOfRest) && Confirmed(job, generation) is not null)
+        (IsUnderWay(_phaseOfRest) && Confirmed(job, generation) is not null)
         || State?.Work.Any(report => report.Job == job && report.Generation == generation && IsUnderWay(report.Phase)) == true;
 
     /// <summary>True where it has confirmed a task without this worker, and the worker has ended its last step.</summary>
@@ -111,7 +111,7 @@ Refusal = null;
     }
 
     private WorkReport? UnlistedReportOf(string job, string generation, WorkerRecord worker) =>
-        phaseOfRest is { } phase && Confirmed(job, generation)?.Workers.TryGetValue(worker.Id, out var attempt) is true && attempt == worker.Attempt
+        _phaseOfRest is { } phase && Confirmed(job, generation)?.Workers.TryGetValue(worker.Id, out var attempt) is true && attempt == worker.Attempt
             ? new() { Job = job, Generation = generation, Worker = worker.Id, Attempt = attempt, Phase = phase }
             : null;
 

@@ -5,26 +5,26 @@ internal sealed class SeenNumbers
 {
     // An operator sends some a second at most, and a broker repeats a message within seconds.
     private const int MostPerSigner = 1000;
-    private readonly SortedDictionary<string, Signer> signers = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, Signer> _signers = new(StringComparer.Ordinal);
 
     /// <summary>The highest number of each signer; null for none.</summary>
-    public IReadOnlyDictionary<string, long>? Highest => signers.Count == 0 ? null : new SortedDictionary<string, long>(signers.ToDictionary(signer => signer.Key, signer => signer.Value.Highest, StringComparer.Ordinal), StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, long>? Highest => _signers.Count == 0 ? null : new SortedDictionary<string, long>(_signers.ToDictionary(signer => signer.Key, signer => signer.Value.Highest, StringComparer.Ordinal), StringComparer.Ordinal);
 
     /// <summary>Takes up what was stored.</summary>
     public void Load(IReadOnlyDictionary<string, long> stored)
     {
         foreach (var (name, number) in stored)
         {
-            signers[name] = new(number);
+            _signers[name] = new(number);
         }
     }
 
     /// <summary>Takes a number; false where it was taken before, or is too old to tell.</summary>
     public bool Take(string signer, long number)
     {
-        if (!signers.TryGetValue(signer, out var known))
+        if (!_signers.TryGetValue(signer, out var known))
         {
-            signers[signer] = known = new(-1);
+            _signers[signer] = known = new(-1);
         }
 
         return known.Take(number);
@@ -32,22 +32,22 @@ internal sealed class SeenNumbers
 
     private sealed class Signer(long floor)
     {
-        private readonly SortedSet<long> taken = [];
-        private long floor = floor;
+        private readonly SortedSet<long> _taken = [];
+        private long _floor = floor;
 
-        public long Highest => taken.Count > 0 ? taken.Max : floor;
+        public long Highest => _taken.Count > 0 ? _taken.Max : _floor;
 
         public bool Take(long number)
         {
-            if (number <= floor || !taken.Add(number))
+            if (number <= _floor || !_taken.Add(number))
             {
                 return false;
             }
 
-            if (taken.Count > MostPerSigner)
+            if (_taken.Count > MostPerSigner)
             {
-                floor = taken.Min;
-                taken.Remove(floor);
+                _floor = _taken.Min;
+                _taken.Remove(_floor);
             }
 
             return true;

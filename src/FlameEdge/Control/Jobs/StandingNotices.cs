@@ -13,7 +13,7 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="logger">Gets what did not work.</param>
 internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin, CancellationToken, ValueTask> take, ILogger logger)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
 
     /// <summary>Reads what an agent says of itself.</summary>
     public async Task ReadAsync(AgentId agent, CancellationToken cancellationToken)
@@ -22,7 +22,7 @@ internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin,
         {
             foreach (var kind in new[] { BulletinKind.Alive, BulletinKind.Task, BulletinKind.State, BulletinKind.Birth })
             {
-                if (await bulletin.ReadAsync(BulletinTopic.OfFleet(agent, kind), Patience, cancellationToken) is { } notice)
+                if (await bulletin.ReadAsync(BulletinTopic.OfFleet(agent, kind), s_patience, cancellationToken) is { } notice)
                 {
                     await take(notice, cancellationToken);
                 }
@@ -40,11 +40,11 @@ internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin,
     {
         try
         {
-            var said = await bulletin.ReadAsync(source, Patience, cancellationToken);
+            var said = await bulletin.ReadAsync(source, s_patience, cancellationToken);
             if (said is not null && FleetJson.Read(said.Json.Span, FleetJson.Default.AgentTask) is { } task && SafeName.IsSafe(task.Controller))
             {
                 await take(said, cancellationToken);
-                said = await bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId(task.Controller), BulletinKind.Birth), Patience, cancellationToken);
+                said = await bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId(task.Controller), BulletinKind.Birth), s_patience, cancellationToken);
             }
 
             if (said is not null)

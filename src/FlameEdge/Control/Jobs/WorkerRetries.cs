@@ -9,26 +9,26 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="firstPause">The pause after the first failure; doubled after each further one.</param>
 internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<JobEvent> happened, TimeSpan firstPause)
 {
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
 
     // A trainer that the job can do without: its data may be repaired without a word, and each attempt costs every device a new document.
-    private static readonly TimeSpan LongestPauseOfSpare = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_longestPauseOfSpare = TimeSpan.FromHours(1);
 
     // An aggregator hands over its last checkpoint after it has sent its workers home, which takes up to half a minute.
-    private static readonly TimeSpan LongestFarewell = TimeSpan.FromMinutes(1);
-    private int excuses;
-    private int excusesOfTrainers;
-    private int learners;
-    private int learnersLeft;
+    private static readonly TimeSpan s_longestFarewell = TimeSpan.FromMinutes(1);
+    private int _excuses;
+    private int _excusesOfTrainers;
+    private int _learners;
+    private int _learnersLeft;
 
     /// <summary>Notes who works while others are missing, and forgets the failures of those who have recovered.</summary>
     public void Look(JobReading reading, Moment now)
     {
-        (excuses, excusesOfTrainers) = (record.Workers.Count(worker => IsExcuse(worker, reading)), record.Workers.Count(worker => IsExcuseOfTrainers(worker, reading)));
+        (_excuses, _excusesOfTrainers) = (record.Workers.Count(worker => IsExcuse(worker, reading)), record.Workers.Count(worker => IsExcuseOfTrainers(worker, reading)));
         foreach (var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null }))
         {
             worker.WasShort |= ExcusesOf(worker, reading) > 0;
-            if (worker is { Tries: > 0, Phase: WorkPhase.Running } && record.Round > worker.BeganAfterRound && (reading.IsTop(worker) || now.World - worker.BeganAt >= LongestPause))
+            if (worker is { Tries: > 0, Phase: WorkPhase.Running } && record.Round > worker.BeganAfterRound && (reading.IsTop(worker) || now.World - worker.BeganAt >= s_longestPause))
             {
                 worker.Tries = 0;
 worker.Failures = 0;
@@ -36,8 +36,8 @@ worker.Failure = null;
             }
         }
 
-        learners = record.Workers.Count(reading.IsLearner);
-        learnersLeft = record.Workers.Count(worker => worker.Failures <= reading.Terms.Retries && reading.IsLearner(worker));
+        _learners = record.Workers.Count(reading.IsLearner);
+        _learnersLeft = record.Workers.Count(worker => worker.Failures <= reading.Terms.Retries && reading.IsLearner(worker));
     }
 
     /// <summary>A worker's attempt has failed.</summary>
@@ -49,13 +49,13 @@ worker.Failure = null;
         var wasOut = worker.Failures > reading.Terms.Retries;
         worker.Failures += worker.WasShort ? 0 : 1;
         var isOut = worker.Failures > reading.Terms.Retries;
-        learnersLeft -= isOut && !wasOut && reading.IsLearner(worker) ? 1 : 0;
+        _learnersLeft -= isOut && !wasOut && reading.IsLearner(worker) ? 1 : 0;
         if (isOut && !IsSpare(worker, reading))
         {
             return true;
         }
 
-        var longest = isOut ? LongestPauseOfSpare : LongestPause;
+        var longest = isOut ? s_longestPauseOfSpare : s_longestPause;
         worker.RetryAt = now.World + TimeSpan.FromTicks(Math.Min(longest.Ticks, firstPause.Ticks << Math.Min(20, worker.Tries - 1)));
         return false;
     }
@@ -115,7 +115,7 @@ worker.RetryAt = DateTimeOffset.MinValue;
             }
 
             // Where it went home after the new beginning, the present one may have ended well.
-            var sure = worker.DoneSince < began ? began : (worker.DoneSince ?? now.World) + LongestFarewell;
+            var sure = worker.DoneSince < began ? began : (worker.DoneSince ?? now.World) + s_longestFarewell;
             if (sure <= now.World)
             {
                 Begin(worker, fleet, now);
@@ -135,8 +135,8 @@ worker.RetryAt = DateTimeOffset.MinValue;
 
     // How many others excuse a failure of this one. An aggregator cannot work without its trainers, but a trainer can without another that fails.
     private int ExcusesOf(WorkerRecord worker, JobReading reading) => reading.IsLearner(worker)
-        ? excusesOfTrainers - (IsExcuseOfTrainers(worker, reading) ? 1 : 0)
-        : excuses - (IsExcuse(worker, reading) ? 1 : 0);
+        ? _excusesOfTrainers - (IsExcuseOfTrainers(worker, reading) ? 1 : 0)
+        : _excuses - (IsExcuse(worker, reading) ? 1 : 0);
 
     private static bool IsExcuseOfTrainers(WorkerRecord worker, JobReading reading) => IsExcuse(worker, reading) && (worker.MissingWhy != "failed" || !reading.IsLearner(worker));
 
@@ -150,5 +150,5 @@ worker.RetryAt = DateTimeOffset.MinValue;
 
     // A trainer without which the others are a quorum.
     private bool IsSpare(WorkerRecord worker, JobReading reading) =>
-        reading.Job is { } job && reading.IsLearner(worker) && learnersLeft >= job.Rounds.QuorumOf(learners);
+        reading.Job is { } job && reading.IsLearner(worker) && _learnersLeft >= job.Rounds.QuorumOf(_learners);
 }

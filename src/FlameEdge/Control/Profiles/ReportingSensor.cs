@@ -12,9 +12,9 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
     public const string DoorOpen = "door-open";
 
     // Any day would do; it has to be the same at each run.
-    private static readonly DateTime Begin = new(2026, 1, 5, 0, 0, 0, DateTimeKind.Unspecified);
+    private static readonly DateTime s_begin = new(2026, 1, 5, 0, 0, 0, DateTimeKind.Unspecified);
 
-    private static readonly Dictionary<string, Func<Refrigerator, double>> Numbers = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<Refrigerator, double>> s_numbers = new(StringComparer.Ordinal)
     {
         ["power"] = static refrigerator => refrigerator.Watts,
         ["apparentPower"] = static refrigerator => refrigerator.VoltAmperes,
@@ -41,13 +41,13 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
 
     /// <summary>What a field can show.</summary>
     public static IReadOnlyList<string> Quantities { get; } =
-        [.. Numbers.Keys, "localTime", "minute", "energyByMinute", "utcTime", "device"];
+        [.. s_numbers.Keys, "localTime", "minute", "energyByMinute", "utcTime", "device"];
 
     /// <inheritdoc cref="ReportTimes.StepSeconds"/>
     public double StepSeconds => _times.StepSeconds;
 
     /// <summary>Whether a field shows a measured number.</summary>
-    public static bool IsNumber(SensorField field) => field.Shows is { } quantity && Numbers.ContainsKey(quantity);
+    public static bool IsNumber(SensorField field) => field.Shows is { } quantity && s_numbers.ContainsKey(quantity);
 
     /// <summary>The messages of the next step; none if the device has nothing to report.</summary>
     public IReadOnlyList<SensorMessage> Next()
@@ -60,14 +60,14 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
 
         _seconds += StepSeconds;
         _refrigerator.Advance(StepSeconds, _state == DoorOpen);
-        return _times.IsDue(field => InUnit(Numbers[field.Shows!](_refrigerator), field.Unit)) ? Report() : []; // not null: checked
+        return _times.IsDue(field => InUnit(s_numbers[field.Shows!](_refrigerator), field.Unit)) ? Report() : []; // not null: checked
     }
 
     private List<SensorMessage> Report()
     {
         var fields = telemetry.Fields.Select(field => (field.Name, Text: TextOf(field))).ToList();
         var topic = telemetry.Topic.Replace(SensorTopic.DevicePlace, device, StringComparison.Ordinal);
-        var milliseconds = (long)(Begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMilliseconds;
+        var milliseconds = (long)(s_begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMilliseconds;
         return telemetry.Format switch
         {
             "value" => [.. fields.Select(field => MessageOf(field.Name, field.Text.Trim('"')))],
@@ -89,12 +89,12 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
     private string TextOf(SensorField field) => field.Shows switch
     {
         null => field.Value!.Value.GetRawText(), // not null: the profile was checked
-        "localTime" => $"\"{Begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss}\"",
-        "utcTime" => $"\"{Begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss.fffffff}Z\"",
+        "localTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss}\"",
+        "utcTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss.fffffff}Z\"",
         "device" => $"\"{JsonEncodedText.Encode(device)}\"",
-        "minute" => ((long)(Begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMinutes * 60).ToString(CultureInfo.InvariantCulture),
+        "minute" => ((long)(s_begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMinutes * 60).ToString(CultureInfo.InvariantCulture),
         "energyByMinute" => $"[{string.Join(',', Enumerable.Repeat(Text(_refrigerator.Watts * 1000 / 60, field.Decimals), 3))}]",
-        var quantity => Text(InUnit(Numbers[quantity](_refrigerator), field.Unit), field.Decimals),
+        var quantity => Text(InUnit(s_numbers[quantity](_refrigerator), field.Unit), field.Decimals),
     };
 
     private static double InUnit(double value, string unit) => unit switch

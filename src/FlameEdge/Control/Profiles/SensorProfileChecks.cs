@@ -9,8 +9,8 @@ namespace FlameEdge.Control.Profiles;
 /// <summary>What a sensor's profile may say; docs/sensor-profile.schema.json says the same.</summary>
 internal static class SensorProfileChecks
 {
-    private static readonly string[] Powers = ["mains", "battery", "solar"];
-    private static readonly string[] Formats = ["json", "csv", "value", "influx", "sparkplug"];
+    private static readonly string[] s_powers = ["mains", "battery", "solar"];
+    private static readonly string[] s_formats = ["json", "csv", "value", "influx", "sparkplug"];
 
     /// <summary>Everything that is wrong, a sentence each.</summary>
     public static IEnumerable<string> Of(SensorProfile profile)
@@ -23,12 +23,12 @@ internal static class SensorProfileChecks
             profile.Processor is not "" ? null : "processor is empty; name the core, or leave it out",
             Known("memoryBytes", profile.MemoryBytes, 4L << 10, 1L << 30),
             Known("flashBytes", profile.FlashBytes, 16L << 10, 1L << 32),
-            profile.Power is { } power ? OneOf("power", power, Powers) : null,
+            profile.Power is { } power ? OneOf("power", power, s_powers) : null,
             Known("largestPacketBytes", profile.LargestPacketBytes, 128, 1 << 20),
             Known("keepAliveSeconds", profile.KeepAliveSeconds, 5, 65535),
             Topic("telemetry.topic", telemetry.Topic),
             profile.LabelTopic is { } label ? Topic("labelTopic", label) : null,
-            OneOf("telemetry.format", telemetry.Format, Formats),
+            OneOf("telemetry.format", telemetry.Format, s_formats),
             .. telemetry.IntervalSeconds is { } interval ? Reports(telemetry, interval) : Samples(telemetry),
             Within("telemetry.qualityOfService", telemetry.QualityOfService, 0, 1),
             telemetry.Fields.Count is > 0 and <= 64 ? null : $"telemetry.fields has {telemetry.Fields.Count}, but must have 1 to 64",

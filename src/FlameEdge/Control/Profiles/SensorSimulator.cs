@@ -14,18 +14,18 @@ public sealed class SensorSimulator
     /// <summary>What can be wrong with the refrigerator.</summary>
     public static readonly IReadOnlyList<string> RefrigeratorStates = ["healthy", ReportingSensor.DoorOpen];
 
-    private readonly SensorProfile profile;
-    private readonly string device;
-    private readonly IReadOnlyList<string> states;
-    private readonly double dwellSeconds;
-    private readonly PortableRandom random;
-    private readonly double gain;
-    private readonly double speedHz;
-    private readonly ReportingSensor? reporting;
-    private long sample;
-    private long changeAt;
-    private string state;
-    private double severity = 1;
+    private readonly SensorProfile _profile;
+    private readonly string _device;
+    private readonly IReadOnlyList<string> _states;
+    private readonly double _dwellSeconds;
+    private readonly PortableRandom _random;
+    private readonly double _gain;
+    private readonly double _speedHz;
+    private readonly ReportingSensor? _reporting;
+    private long _sample;
+    private long _changeAt;
+    private string _state;
+    private double _severity = 1;
 
     /// <param name="profile">The contract.</param>
     /// <param name="device">The device's name in the topics.</param>
@@ -34,71 +34,71 @@ public sealed class SensorSimulator
     /// <param name="dwellSeconds">How long a state lasts, in the sensor's time.</param>
     public SensorSimulator(SensorProfile profile, string device, ulong seed, IReadOnlyList<string> states, double dwellSeconds)
     {
-        this.profile = profile;
-this.device = device;
-this.states = states;
-this.dwellSeconds = dwellSeconds;
-        random = new(seed, 0x73656E73);
-        gain = random.Uniform(0.85, 1.15);
-        speedHz = random.Uniform(22, 28);
-        state = states[0];
-        reporting = profile.Telemetry.IntervalSeconds is null ? null : new(profile.Telemetry, device, random, states, dwellSeconds);
+        _profile = profile;
+_device = device;
+_states = states;
+_dwellSeconds = dwellSeconds;
+        _random = new(seed, 0x73656E73);
+        _gain = _random.Uniform(0.85, 1.15);
+        _speedHz = _random.Uniform(22, 28);
+        _state = states[0];
+        _reporting = profile.Telemetry.IntervalSeconds is null ? null : new(profile.Telemetry, device, _random, states, dwellSeconds);
     }
 
     /// <summary>Time between messages, in the sensor's time. A device that reports changes skips some of these.</summary>
     public TimeSpan Period =>
-        TimeSpan.FromSeconds(reporting?.StepSeconds ?? (profile.Telemetry.SamplesPerMessage / profile.Telemetry.SampleRateHz));
+        TimeSpan.FromSeconds(_reporting?.StepSeconds ?? (_profile.Telemetry.SamplesPerMessage / _profile.Telemetry.SampleRateHz));
 
     /// <summary>True if it reports when a value changes.</summary>
-    internal bool ReportsChanges => profile.Telemetry.Fields.Any(static one => one.Change is not null);
+    internal bool ReportsChanges => _profile.Telemetry.Fields.Any(static one => one.Change is not null);
 
     /// <summary>What a sensor of this class can show.</summary>
     public static IReadOnlyList<string> StatesOf(SensorProfile profile) => profile.Telemetry.IntervalSeconds is null ? KnownStates : RefrigeratorStates;
 
     /// <summary>The next messages: those of telemetry, with the new state before them where the machine has changed and a topic says so.</summary>
-    public IEnumerable<SensorMessage> Next() => reporting?.Next() ?? NextOfMachine();
+    public IEnumerable<SensorMessage> Next() => _reporting?.Next() ?? NextOfMachine();
 
     private IEnumerable<SensorMessage> NextOfMachine()
     {
-        if (sample >= changeAt)
+        if (_sample >= _changeAt)
         {
-            state = states[random.Below(states.Count)];
-            severity = random.Uniform(0.1, 1);
-            changeAt = sample + (long)(dwellSeconds * profile.Telemetry.SampleRateHz);
-            if (profile.LabelTopic is { } label)
+            _state = _states[_random.Below(_states.Count)];
+            _severity = _random.Uniform(0.1, 1);
+            _changeAt = _sample + (long)(_dwellSeconds * _profile.Telemetry.SampleRateHz);
+            if (_profile.LabelTopic is { } label)
             {
-                yield return new(TopicOf(label), Encoding.UTF8.GetBytes(state), IsRetained: true);
+                yield return new(TopicOf(label), Encoding.UTF8.GetBytes(_state), IsRetained: true);
             }
         }
 
-        var telemetry = profile.Telemetry;
+        var telemetry = _profile.Telemetry;
         var values = new double[telemetry.Fields.Count][];
         for (var field = 0; field < values.Length; field++)
         {
-            values[field] = [.. Enumerable.Range(0, telemetry.SamplesPerMessage).Select(offset => Measure((sample + offset) / telemetry.SampleRateHz, field))];
+            values[field] = [.. Enumerable.Range(0, telemetry.SamplesPerMessage).Select(offset => Measure((_sample + offset) / telemetry.SampleRateHz, field))];
         }
 
         var text = telemetry.Format == "csv" ? Csv(values) : Json(values);
-        sample += telemetry.SamplesPerMessage;
+        _sample += telemetry.SamplesPerMessage;
         yield return new(TopicOf(telemetry.Topic), Encoding.UTF8.GetBytes(text), IsRetained: false);
     }
 
-    private string TopicOf(string pattern) => pattern.Replace(SensorTopic.DevicePlace, device, StringComparison.Ordinal);
+    private string TopicOf(string pattern) => pattern.Replace(SensorTopic.DevicePlace, _device, StringComparison.Ordinal);
 
     // A rotor's harmonics over noise; what is wrong adds to it, most on the first axis.
     private double Measure(double seconds, int field)
     {
-        var turns = seconds * speedHz;
+        var turns = seconds * _speedHz;
         var axis = 1.0 / (1 + field);
-        var value = (0.6 * Sine(turns, field)) + (0.2 * Sine(2 * turns, field)) + (0.35 * random.Normal());
-        value += severity * state switch
+        var value = (0.6 * Sine(turns, field)) + (0.2 * Sine(2 * turns, field)) + (0.35 * _random.Normal());
+        value += _severity * _state switch
         {
             "imbalance" => axis * 1.8 * Sine(turns, field),
             "bearing" => axis * 1.6 * Math.Max(0, Sine(3.6 * turns, 0)) * Sine(7.5 * turns, field),
             "looseness" => axis * ((0.9 * Sine(0.5 * turns, field)) + (0.7 * Sine(1.5 * turns, field)) + (0.5 * Sine(2.5 * turns, field))),
             _ => 0,
         };
-        return gain * value;
+        return _gain * value;
     }
 
     private static double Sine(double turns, int field) => PortableMath.SinTurns(turns + (0.25 * field));
@@ -106,9 +106,9 @@ this.dwellSeconds = dwellSeconds;
     private string Csv(double[][] values)
     {
         var text = new StringBuilder();
-        for (var offset = 0; offset < profile.Telemetry.SamplesPerMessage; offset++)
+        for (var offset = 0; offset < _profile.Telemetry.SamplesPerMessage; offset++)
         {
-            var time = profile.Telemetry.TimeField is null ? [] : new[] { Milliseconds(offset) };
+            var time = _profile.Telemetry.TimeField is null ? [] : new[] { Milliseconds(offset) };
             text.AppendJoin(',', time.Concat(values.Select(field => Number(field[offset])))).Append('\n');
         }
 
@@ -118,8 +118,8 @@ this.dwellSeconds = dwellSeconds;
     // A path such as vibration.x puts x into an object vibration.
     private string Json(double[][] values)
     {
-        var members = profile.Telemetry.Fields.Select((field, index) => (Path: field.Name.Split('.'), Text: $"[{string.Join(',', values[index].Select(Number))}]")).ToList();
-        if (profile.Telemetry.TimeField is { } time)
+        var members = _profile.Telemetry.Fields.Select((field, index) => (Path: field.Name.Split('.'), Text: $"[{string.Join(',', values[index].Select(Number))}]")).ToList();
+        if (_profile.Telemetry.TimeField is { } time)
         {
             members.Insert(0, (time.Split('.'), Milliseconds(0)));
         }
@@ -131,7 +131,7 @@ this.dwellSeconds = dwellSeconds;
     internal static string Object(IReadOnlyList<(string[] Path, string Text)> members, int level = 0) =>
         $"{{{string.Join(',', members.GroupBy(member => member.Path[level], StringComparer.Ordinal).Select(group => $"\"{group.Key}\":{(group.First().Path.Length == level + 1 ? group.First().Text : Object([.. group], level + 1))}"))}}}";
 
-    private string Milliseconds(int offset) => ((sample + offset) * 1000 / profile.Telemetry.SampleRateHz).ToString("0.###", CultureInfo.InvariantCulture);
+    private string Milliseconds(int offset) => ((_sample + offset) * 1000 / _profile.Telemetry.SampleRateHz).ToString("0.###", CultureInfo.InvariantCulture);
 
     private static string Number(double value) => value.ToString("0.000", CultureInfo.InvariantCulture);
 }

@@ -26,9 +26,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     // Each further attempt needs another worker that shares the file and is stopped.
     private const int MostAttempts = 16;
 
-    private static readonly string[] Formats = ["csv", "idx", "vibration"];
+    private static readonly string[] s_formats = ["csv", "idx", "vibration"];
 
-    private static readonly string[] StandardizeKinds = ["none", "local", "pooled", "given"];
+    private static readonly string[] s_standardizeKinds = ["none", "local", "pooled", "given"];
 
     private readonly SharedCache _cache = new(cacheBytes);
 
@@ -268,7 +268,7 @@ var rows = chosen.Rows;
         "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
         "vibration" => VibrationRows.Open(source, GenerateSite),
         _ when source.Own is { } own => _fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
-        _ => throw new DatasetException($"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, Formats)}"),
+        _ => throw new DatasetException($"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"),
     };
 
     private static SourceSpec Checked(SourceSpec source) =>
@@ -308,7 +308,7 @@ var rows = chosen.Rows;
     };
 
     private static DatasetException NoStandardization(DatasetSpec dataset) =>
-        Fault(dataset, $"there is no standardization '{FaultText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, StandardizeKinds)}");
+        Fault(dataset, $"there is no standardization '{FaultText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, s_standardizeKinds)}");
 
     // The devices' sums are the scale. Where this process reads the very same rows, its own figures count: they are those of version 6f28c15 to the last bit.
     private DataDescription Agreed(DatasetSpec dataset, DataDescription description, FeatureStatistics sums)

@@ -17,7 +17,7 @@ internal sealed class CsvReader : IDisposable
 
     private const char ByteOrderMark = '\uFEFF';
 
-    private static readonly SearchValues<char> Special = SearchValues.Create(",\"\r\n");
+    private static readonly SearchValues<char> s_special = SearchValues.Create(",\"\r\n");
 
     private readonly string _path;
     private readonly StreamReader _reader;
@@ -148,7 +148,7 @@ internal sealed class CsvReader : IDisposable
         while (Peek() >= 0)
         {
             var rest = _block.AsSpan(_blockAt, _blockLength - _blockAt);
-            var stop = rest.IndexOfAny(Special);
+            var stop = rest.IndexOfAny(s_special);
             Append(stop < 0 ? rest : rest[..stop]);
             _blockAt += stop < 0 ? rest.Length : stop;
             if (stop >= 0)

@@ -7,9 +7,9 @@ namespace FlameEdge.Data.Released;
 /// <summary>One or two features made of a column of one table.</summary>
 internal abstract class FeatureColumn(int width)
 {
-    private static readonly string[] Kinds = ["value", "cycle", "compass"];
+    private static readonly string[] s_kinds = ["value", "cycle", "compass"];
 
-    private static readonly string[] Compass = ["N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW", "NW", "NNW"];
+    private static readonly string[] s_compass = ["N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW", "NW", "NNW"];
 
     /// <summary>Number of features.</summary>
     public int Width => width;
@@ -34,9 +34,9 @@ internal abstract class FeatureColumn(int width)
 
     private static FeatureSpec Checked(FeatureSpec feature)
     {
-        if (!Kinds.Contains(feature.Kind))
+        if (!s_kinds.Contains(feature.Kind))
         {
-            throw new DatasetException($"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, Kinds)}");
+            throw new DatasetException($"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}");
         }
 
         if (feature.Kind == "cycle" && !(double.IsFinite(feature.Period) && feature.Period > 0 && double.IsFinite(feature.Offset)))
@@ -55,7 +55,7 @@ internal abstract class FeatureColumn(int width)
         for (var code = 0; code < points.Length; code++)
         {
             var text = column.Distinct[code];
-            points[code] = Array.IndexOf(Compass, text);
+            points[code] = Array.IndexOf(s_compass, text);
             if (points[code] < 0 && text.Length > 0)
             {
                 throw SourceFile.Fault(table.PlaceOf(column, code), $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW");
@@ -82,7 +82,7 @@ internal abstract class FeatureColumn(int width)
         public override void Read(int row, Span<double> features)
         {
             var point = points[column.Code(row)];
-            (features[0], features[1]) = point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / Compass.Length);
+            (features[0], features[1]) = point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / s_compass.Length);
         }
     }
 }

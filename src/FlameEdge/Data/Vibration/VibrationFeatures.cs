@@ -15,9 +15,9 @@ internal static class VibrationFeatures
         "envelope at bearing order", "envelope at order 1", "speed",
     ];
 
-    private static readonly double[] Orders = [0.5, 1, 1.5, 2, 3];
+    private static readonly double[] s_orders = [0.5, 1, 1.5, 2, 3];
 
-    private static readonly double[] BandsHz = [10, 160, 640, 1280, 1920, 2560];
+    private static readonly double[] s_bandsHz = [10, 160, 640, 1280, 1920, 2560];
 
     /// <summary>Values per window.</summary>
     public static int Count => Names.Count;
@@ -30,7 +30,7 @@ internal static class VibrationFeatures
     {
         var features = new List<double>(Count);
         AddShape(features, samples);
-        foreach (var order in Orders)
+        foreach (var order in s_orders)
         {
             features.Add(Amplitude(samples, order * speedHz));
         }
@@ -78,10 +78,10 @@ var peak = 0.0;
     {
         var power = Fourier.Power(samples);
         var binHz = VibrationSignal.RateHz / samples.Length;
-        for (var band = 0; band + 1 < BandsHz.Length; band++)
+        for (var band = 0; band + 1 < s_bandsHz.Length; band++)
         {
             var energy = 1e-12;
-            for (var bin = (int)(BandsHz[band] / binHz); bin < (int)(BandsHz[band + 1] / binHz); bin++)
+            for (var bin = (int)(s_bandsHz[band] / binHz); bin < (int)(s_bandsHz[band + 1] / binHz); bin++)
             {
                 energy += power[bin];
             }

@@ -21,7 +21,7 @@ internal sealed record VibrationSettings(int Site, int Sites, int Windows, ulong
     /// <summary>Most windows of one source, over all its sites.</summary>
     private const long MaxWindows = 1_000_000;
 
-    private static readonly Setting[] Known =
+    private static readonly Setting[] s_known =
     [
         new("site", 0, -1, 9_999, IsWhole: true),
         new("sites", 10, 1, 10_000, IsWhole: true),
@@ -41,12 +41,12 @@ internal sealed record VibrationSettings(int Site, int Sites, int Windows, ulong
     {
         foreach (var (name, value) in generator)
         {
-            var setting = Array.Find(Known, known => known.Name == name)
-                ?? throw new DatasetException($"the vibration generator has no setting '{FaultText.Short(name)}'{FaultText.Hint(name, [.. Known.Select(known => known.Name)])}");
+            var setting = Array.Find(s_known, known => known.Name == name)
+                ?? throw new DatasetException($"the vibration generator has no setting '{FaultText.Short(name)}'{FaultText.Hint(name, [.. s_known.Select(known => known.Name)])}");
             setting.Check(value);
         }
 
-        double Value(string name) => generator.TryGetValue(name, out var value) ? value : Array.Find(Known, known => known.Name == name)!.Default; // The names below are all known.
+        double Value(string name) => generator.TryGetValue(name, out var value) ? value : Array.Find(s_known, known => known.Name == name)!.Default; // The names below are all known.
         var settings = new VibrationSettings(
             (int)Value("site"),
             (int)Value("sites"),

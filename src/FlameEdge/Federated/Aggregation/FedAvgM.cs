@@ -7,10 +7,10 @@ namespace FlameEdge.Federated.Aggregation;
 /// <seealso href="https://arxiv.org/abs/1909.06335">Hsu, Qi and Brown 2019, section 4.3</seealso>
 public sealed class FedAvgM : ServerOptimizer
 {
-    private readonly float eta;
-    private readonly float beta;
-    private readonly bool nesterov;
-    private readonly Memory<float> momentum;
+    private readonly float _eta;
+    private readonly float _beta;
+    private readonly bool _nesterov;
+    private readonly Memory<float> _momentum;
 
     /// <param name="layout">The model's.</param>
     /// <param name="eta">η, above 0.</param>
@@ -19,22 +19,22 @@ public sealed class FedAvgM : ServerOptimizer
     public FedAvgM(ParameterLayout layout, double eta = 1, double beta = 0.9, bool nesterov = false)
         : base(layout)
     {
-        this.eta = Require(eta, eta > 0, nameof(eta), "above 0");
-        this.beta = Require(beta, beta is >= 0 and < 1, nameof(beta), "in [0, 1)");
-        this.nesterov = nesterov;
-        this.momentum = AddState("momentum");
+        _eta = Require(eta, eta > 0, nameof(eta), "above 0");
+        _beta = Require(beta, beta is >= 0 and < 1, nameof(beta), "in [0, 1)");
+        _nesterov = nesterov;
+        _momentum = AddState("momentum");
     }
 
     /// <inheritdoc/>
     protected override void StepTrained(in RoundChange round, int offset, Span<float> model)
     {
-        var momentum = this.momentum.Span.Slice(offset, model.Length);
-        TensorPrimitives.MultiplyAdd(momentum, this.beta, round.Mean, momentum);
-        if (this.nesterov)
+        var momentum = _momentum.Span.Slice(offset, model.Length);
+        TensorPrimitives.MultiplyAdd(momentum, _beta, round.Mean, momentum);
+        if (_nesterov)
         {
-            ParameterMath.AddScaled(round.Mean, this.eta, model);
+            ParameterMath.AddScaled(round.Mean, _eta, model);
         }
 
-        ParameterMath.AddScaled(momentum, this.nesterov ? this.eta * this.beta : this.eta, model);
+        ParameterMath.AddScaled(momentum, _nesterov ? _eta * _beta : _eta, model);
     }
 }

@@ -11,12 +11,12 @@ namespace FlameEdge.Federated.Aggregation;
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1; the factor as in its experiments</seealso>
 public sealed class FedBuff
 {
-    private readonly IServerOptimizer optimizer;
-    private readonly IReadOnlyList<LayoutRun> runs;
-    private readonly ParameterLayout layout;
-    private readonly float[] buffer;
-    private readonly int goal;
-    private readonly long maxStaleness;
+    private readonly IServerOptimizer _optimizer;
+    private readonly IReadOnlyList<LayoutRun> _runs;
+    private readonly ParameterLayout _layout;
+    private readonly float[] _buffer;
+    private readonly int _goal;
+    private readonly long _maxStaleness;
 
     /// <param name="layout">The model's.</param>
     /// <param name="optimizer">Makes the step; the paper's is <see cref="FedAvg"/> with its η.</param>
@@ -26,13 +26,13 @@ public sealed class FedBuff
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(goal);
         ArgumentOutOfRangeException.ThrowIfNegative(maxStaleness ?? 0, nameof(maxStaleness));
-        this.layout = layout;
-this.optimizer = optimizer;
-this.goal = goal;
-this.maxStaleness = maxStaleness ?? long.MaxValue;
-        runs = LayoutRun.Of(layout);
-        this.buffer = new float[layout.Length];
-        State = [new StateVector("buffer", this.buffer), .. optimizer.State];
+        _layout = layout;
+_optimizer = optimizer;
+_goal = goal;
+_maxStaleness = maxStaleness ?? long.MaxValue;
+        _runs = LayoutRun.Of(layout);
+        _buffer = new float[layout.Length];
+        State = [new StateVector("buffer", _buffer), .. optimizer.State];
     }
 
     /// <summary>The buffer and the optimizer's own; a checkpoint keeps <see cref="Version"/> and <see cref="Count"/> beside them.</summary>
@@ -49,7 +49,7 @@ this.maxStaleness = maxStaleness ?? long.MaxValue;
     {
         ArgumentOutOfRangeException.ThrowIfNegative(version);
         ArgumentOutOfRangeException.ThrowIfNegative(count);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(count, this.goal);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(count, _goal);
         Version = version;
 Count = count;
     }
@@ -61,7 +61,7 @@ Count = count;
     /// <exception cref="ArgumentException">A length or version is wrong, a value is not finite, or the buffer is full and waits for <see cref="Step"/>.</exception>
     public UpdateFold Fold(ReadOnlySpan<float> change, long baseVersion)
     {
-        this.layout.RequireLength(change);
+        _layout.RequireLength(change);
         ArgumentOutOfRangeException.ThrowIfNegative(baseVersion);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(baseVersion, Version);
         if (!TensorPrimitives.IsFiniteAll(change))
@@ -69,39 +69,39 @@ Count = count;
             throw new ArgumentException("an update holds a value that is not finite", nameof(change));
         }
 
-        if (Count == this.goal)
+        if (Count == _goal)
         {
             throw new ArgumentException("the buffer is full: make the step first", nameof(change));
         }
 
         var staleness = Version - baseVersion;
-        if (staleness > this.maxStaleness)
+        if (staleness > _maxStaleness)
         {
             return UpdateFold.TooStale;
         }
 
         var factor = (float)Factor(staleness);
-        foreach (var run in runs)
+        foreach (var run in _runs)
         {
-            ParameterMath.AddScaled(change.Slice(run.Offset, run.Length), run.Kind == ParameterKind.Buffer ? 1 : factor, this.buffer.AsSpan(run.Offset, run.Length));
+            ParameterMath.AddScaled(change.Slice(run.Offset, run.Length), run.Kind == ParameterKind.Buffer ? 1 : factor, _buffer.AsSpan(run.Offset, run.Length));
         }
 
         Count++;
-        return Count == this.goal ? UpdateFold.Full : UpdateFold.Buffered;
+        return Count == _goal ? UpdateFold.Full : UpdateFold.Buffered;
     }
 
     /// <summary>Makes <paramref name="model"/> the next version and empties the buffer.</summary>
     /// <exception cref="InvalidOperationException">The buffer is not full.</exception>
     public void Step(Span<float> model)
     {
-        if (Count < this.goal)
+        if (Count < _goal)
         {
-            throw new InvalidOperationException($"the buffer holds {Count} updates of {this.goal}");
+            throw new InvalidOperationException($"the buffer holds {Count} updates of {_goal}");
         }
 
-        TensorPrimitives.Divide(this.buffer, this.goal, this.buffer);
-        this.optimizer.Step(new RoundChange(this.buffer), model);
-        Array.Clear(this.buffer);
+        TensorPrimitives.Divide(_buffer, _goal, _buffer);
+        _optimizer.Step(new RoundChange(_buffer), model);
+        Array.Clear(_buffer);
         Count = 0;
         Version++;
     }

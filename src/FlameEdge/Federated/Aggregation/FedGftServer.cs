@@ -9,27 +9,27 @@ namespace FlameEdge.Federated.Aggregation;
 /// <param name="eta">η of the server, above 0.</param>
 public sealed class FedGftServer(ParameterLayout layout, double eta = 1) : IServerOptimizer
 {
-    private readonly FedAvg average = new(layout, eta);
-    private readonly float[] terms = new float[FairnessTerms.Count];
+    private readonly FedAvg _average = new(layout, eta);
+    private readonly float[] _terms = new float[FairnessTerms.Count];
 
     /// <inheritdoc/>
-    public UpdateWeighting Weighting => average.Weighting;
+    public UpdateWeighting Weighting => _average.Weighting;
 
     /// <inheritdoc/>
-    public IReadOnlyList<StateVector> State => [new("fairness", terms)];
+    public IReadOnlyList<StateVector> State => [new("fairness", _terms)];
 
     /// <inheritdoc/>
-    public ReadOnlyMemory<float> Shared => terms;
+    public ReadOnlyMemory<float> Shared => _terms;
 
     /// <inheritdoc/>
     public void Step(in RoundChange round, Span<float> model)
     {
-        if (round.MeanBeside.Length != terms.Length)
+        if (round.MeanBeside.Length != _terms.Length)
         {
-            throw new ArgumentException($"{round.MeanBeside.Length} values came beside the change, and FedGFT has {terms.Length} terms", nameof(round));
+            throw new ArgumentException($"{round.MeanBeside.Length} values came beside the change, and FedGFT has {_terms.Length} terms", nameof(round));
         }
 
-        average.Step(round, model);
-        round.MeanBeside.CopyTo(terms);
+        _average.Step(round, model);
+        round.MeanBeside.CopyTo(_terms);
     }
 }

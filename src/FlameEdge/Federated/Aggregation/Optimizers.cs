@@ -8,7 +8,7 @@ namespace FlameEdge.Federated.Aggregation;
 /// <summary>The optimizers that jobs can name. A row has all that the code of a round needs to know about one.</summary>
 internal static class Optimizers
 {
-    private static readonly Dictionary<string, Optimizer> Kinds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Optimizer> s_kinds = new(StringComparer.Ordinal)
     {
         ["fedavg"] = new(static (spec, layout) => new FedAvg(layout, spec.Rate ?? 1)) { IsMean = true },
         ["fedavgm"] = new(static (spec, layout) => new FedAvgM(layout, spec.Rate ?? 1, spec.Momentum ?? 0.9, spec.Nesterov)),
@@ -46,7 +46,7 @@ internal static class Optimizers
     /// <exception cref="TopologyException">There is none of this kind.</exception>
     public static Optimizer Of(OptimizerSpec spec) => spec.Own is { } own
         ? new((_, layout) => new OwnOptimizer(own, layout))
-        : Kinds.GetValueOrDefault(spec.Kind) ?? throw new TopologyException($"there is no optimizer '{spec.Kind}'; docs/algorithms.md lists them");
+        : s_kinds.GetValueOrDefault(spec.Kind) ?? throw new TopologyException($"there is no optimizer '{spec.Kind}'; docs/algorithms.md lists them");
 }
 
 /// <summary>An optimizer's parts. What a job leaves open has the published default.</summary>

@@ -8,26 +8,26 @@ namespace FlameEdge.Federated.Aggregation;
 /// <summary>An optimizer of a program's own. What is wrong with it is reported under its name.</summary>
 internal sealed class OwnOptimizer : IServerOptimizer
 {
-    private readonly OwnKind kind;
-    private readonly IServerOptimizer optimizer;
+    private readonly OwnKind _kind;
+    private readonly IServerOptimizer _optimizer;
 
     /// <exception cref="UserCodeException">The program's code cannot make it.</exception>
     /// <exception cref="TopologyException">This program does not have it.</exception>
     public OwnOptimizer(OwnKind kind, ParameterLayout layout)
     {
-        this.kind = kind;
+        _kind = kind;
         var create = kind.Factory<Func<KindSettings, ParameterLayout, IServerOptimizer>>();
         try
         {
-            optimizer = create(kind.Settings, layout);
-            (Weighting, State) = (optimizer.Weighting, [.. optimizer.State]);
+            _optimizer = create(kind.Settings, layout);
+            (Weighting, State) = (_optimizer.Weighting, [.. _optimizer.State]);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
             throw kind.Failed(error);
         }
 
-        if (!optimizer.Shared.IsEmpty)
+        if (!_optimizer.Shared.IsEmpty)
         {
             throw kind.Failed("has values in Shared, which only built-in optimizers can send to the clients");
         }
@@ -48,16 +48,16 @@ internal sealed class OwnOptimizer : IServerOptimizer
     {
         try
         {
-            optimizer.Step(round, model);
+            _optimizer.Step(round, model);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            throw kind.Failed(error);
+            throw _kind.Failed(error);
         }
 
         if (!TensorPrimitives.IsFiniteAll<float>(model))
         {
-            throw kind.Failed("made a model with values that are not finite numbers");
+            throw _kind.Failed("made a model with values that are not finite numbers");
         }
     }
 }

@@ -14,10 +14,10 @@ namespace FlameEdge.Federated.Agreement;
 /// <param name="time">The clock of waits.</param>
 internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider time) : IChannel, IMeteredChannel
 {
-    private readonly Queue<ChannelEvent> held = [];
-    private readonly CancellationTokenSource stopping = new();
-    private IAsyncEnumerator<ChannelEvent>? events;
-    private Task<bool>? next;
+    private readonly Queue<ChannelEvent> _held = [];
+    private readonly CancellationTokenSource _stopping = new();
+    private IAsyncEnumerator<ChannelEvent>? _events;
+    private Task<bool>? _next;
 
     /// <summary>Takes reports that come while the role runs; it must be quick. Null where no reports are taken.</summary>
     public Action<MessageArrived>? LateReport { get; set; }
@@ -40,32 +40,32 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => inner.BroadcastAsync(message, quorum, cancellationToken);
 
     /// <summary>Keeps an event for the role.</summary>
-    public void Hold(ChannelEvent item) => held.Enqueue(item);
+    public void Hold(ChannelEvent item) => _held.Enqueue(item);
 
     /// <summary>The next event; null when <paramref name="wait"/> is over first, or when the channel has ended.</summary>
     public async Task<ChannelEvent?> NextAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
-        events ??= inner.ReceiveAsync(stopping.Token).GetAsyncEnumerator(CancellationToken.None);
-        next ??= events.MoveNextAsync().AsTask();
+        _events ??= inner.ReceiveAsync(_stopping.Token).GetAsyncEnumerator(CancellationToken.None);
+        _next ??= _events.MoveNextAsync().AsTask();
         try
         {
-            if (!await next.WaitAsync(wait.Bounded(), time, cancellationToken))
+            if (!await _next.WaitAsync(wait.Bounded(), time, cancellationToken))
             {
                 return null;
             }
         }
-        catch (TimeoutException) when (!next.IsCompleted)
+        catch (TimeoutException) when (!_next.IsCompleted)
         {
             return null;
         }
 
-        next = null;
-        return events.Current;
+        _next = null;
+        return _events.Current;
     }
 
     public async IAsyncEnumerable<ChannelEvent> ReceiveAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        while (held.TryDequeue(out var kept))
+        while (_held.TryDequeue(out var kept))
         {
             yield return kept;
         }
@@ -96,26 +96,26 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
+        await _stopping.CancelAsync();
 
         // A failed read matters only to a reader, which got the failure from NextAsync or has stopped reading.
-        await (next ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (next is { IsCompletedSuccessfully: true, Result: true })
+        await (_next ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (_next is { IsCompletedSuccessfully: true, Result: true })
         {
-            (events!.Current as IDisposable)?.Dispose(); // There is one where a next event was asked for.
+            (_events!.Current as IDisposable)?.Dispose(); // There is one where a next event was asked for.
         }
 
-        if (events is not null)
+        if (_events is not null)
         {
-            await events.DisposeAsync();
+            await _events.DisposeAsync();
         }
 
-        while (held.TryDequeue(out var kept))
+        while (_held.TryDequeue(out var kept))
         {
             (kept as IDisposable)?.Dispose();
         }
 
         await inner.DisposeAsync();
-        stopping.Dispose();
+        _stopping.Dispose();
     }
 }

@@ -17,16 +17,16 @@ namespace FlameEdge.Federated.Agreement;
 /// </summary>
 internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IReadOnlyDictionary<ChannelName, IChannel> channels, IDescribedDatasets datasets, IStateStore state, TimeProvider time, IJobObserver observer, ILogger logger) : IAsyncDisposable
 {
-    private static readonly Dictionary<string, string> NobodyRefused = new(StringComparer.Ordinal);
-    private readonly Dictionary<ChannelName, IChannel> agreed = new(channels);
-    private readonly DescriptionStore store = new(state, worker.Id.Value);
-    private readonly CommonScale scale = new(plan, datasets);
-    private GroupReports? group;
-    private DescriptionRequest? request;
-    private SourceReport? own;
+    private static readonly Dictionary<string, string> s_nobodyRefused = new(StringComparer.Ordinal);
+    private readonly Dictionary<ChannelName, IChannel> _agreed = new(channels);
+    private readonly DescriptionStore _store = new(state, worker.Id.Value);
+    private readonly CommonScale _scale = new(plan, datasets);
+    private GroupReports? _group;
+    private DescriptionRequest? _request;
+    private SourceReport? _own;
 
     /// <summary>The worker's channels, as its role uses them.</summary>
-    public IReadOnlyDictionary<ChannelName, IChannel> Channels => agreed;
+    public IReadOnlyDictionary<ChannelName, IChannel> Channels => _agreed;
 
     /// <summary>What the workers agreed on; null where each device goes by its own file.</summary>
     public DataDescription? Description { get; private set; }
@@ -35,10 +35,10 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     public IStartModel? Start { get; init; }
 
     /// <summary>What the datasets of those below hold, as far as they have reported.</summary>
-    public IReadOnlyList<SourceReport> Reports => [.. (group?.Reports ?? []).Select(report => report.By(Rules))];
+    public IReadOnlyList<SourceReport> Reports => [.. (_group?.Reports ?? []).Select(report => report.By(Rules))];
 
     /// <summary>Workers that did not come in time.</summary>
-    public IReadOnlySet<WorkerId> Missed => group?.Missed ?? new HashSet<WorkerId>();
+    public IReadOnlySet<WorkerId> Missed => _group?.Missed ?? new HashSet<WorkerId>();
 
     private JobSpec Job => plan.Job;
 
@@ -52,9 +52,9 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await AgreeAsync(cancellationToken);
-        if (own?.By(Rules) is { } report)
+        if (_own?.By(Rules) is { } report)
         {
-            if (Description is { Rules: DataRules.Former } && (own.Current is not null || own.IsRefused || own.Report.DependsOnRules))
+            if (Description is { Rules: DataRules.Former } && (_own.Current is not null || _own.IsRefused || _own.Report.DependsOnRules))
             {
                 LogFormer(logger, worker.Id.Value);
             }
@@ -97,7 +97,7 @@ var lower = ChannelOf(FunctionTags.Distribute);
     /// <summary>Loads a dataset by what was agreed.</summary>
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
-        var loaded = await scale.LoadAsync(dataset, Description, cancellationToken);
+        var loaded = await _scale.LoadAsync(dataset, Description, cancellationToken);
         foreach (var warning in loaded.Warnings)
         {
             LogData(logger, warning);
@@ -109,17 +109,17 @@ var lower = ChannelOf(FunctionTags.Distribute);
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await (request?.DisposeAsync() ?? ValueTask.CompletedTask);
-        await (group?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (_request?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (_group?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
 
     private IChannel? ChannelOf(string tag) =>
-        Job.Graph.Channels.FirstOrDefault(spec => spec.Has(worker.Role, tag) && agreed.ContainsKey(spec.Name)) is { } found ? agreed[found.Name] : null;
+        Job.Graph.Channels.FirstOrDefault(spec => spec.Has(worker.Role, tag) && _agreed.ContainsKey(spec.Name)) is { } found ? _agreed[found.Name] : null;
 
     private AgreeingChannel Open(IChannel channel, string mark)
     {
         var agreeing = new AgreeingChannel(channel, mark, time);
-        agreed[channel.Endpoint.Channel] = agreeing;
+        _agreed[channel.Endpoint.Channel] = agreeing;
         return agreeing;
     }
 
@@ -128,7 +128,7 @@ var lower = ChannelOf(FunctionTags.Distribute);
         var found = id is { } known ? await SurveyAsync(Job.Datasets[known], cancellationToken) : null;
         if (id == worker.Dataset)
 {
-own = found;
+_own = found;
 }
 
         return found;
@@ -145,7 +145,7 @@ own = found;
         var dataset = worker.Dataset ?? (ChannelOf(FunctionTags.Distribute) is null ? null : Job.Evaluation);
         if (await SurveyAsync(dataset, cancellationToken) is { } report)
         {
-            var merged = BothRules.Merge([report.With(LabelMerge.WithoutSums)], await store.RulesAsync(cancellationToken));
+            var merged = BothRules.Merge([report.With(LabelMerge.WithoutSums)], await _store.RulesAsync(cancellationToken));
             Description = await CompleteAsync(DescribedFigures.Without(merged.Description), cancellationToken);
         }
     }
@@ -154,7 +154,7 @@ own = found;
     {
         try
         {
-            return await scale.AddToAsync(description, new HashSet<string>(), cancellationToken);
+            return await _scale.AddToAsync(description, new HashSet<string>(), cancellationToken);
         }
         catch (DatasetException error) when (IsSecret)
         {
@@ -173,8 +173,8 @@ own = found;
         }
 
         var card = new PeerCard(Job.CountsAlike ? 1 : report.Report.Rows);
-        request = new DescriptionRequest(Open(channel, PeerCard.Open), Job.Rounds, time, logger);
-        Adopt(await request.AskAsync(card, IsSecret ? [] : [report], DataRules.Current, cancellationToken));
+        _request = new DescriptionRequest(Open(channel, PeerCard.Open), Job.Rounds, time, logger);
+        Adopt(await _request.AskAsync(card, IsSecret ? [] : [report], DataRules.Current, cancellationToken));
         if (Description is null && (Job.Training.PredictsNumbers || Job.Model is { IsTrees: true }))
         {
             // Without a description files are read by the rules of a version that knew neither numbers nor trees.
@@ -185,22 +185,22 @@ own = found;
     // The top: it alone decides, and remembers what it decided.
     private async Task MergeAsync(IChannel channel, CancellationToken cancellationToken)
     {
-        group = new GroupReports(plan, Open(channel, PeerCard.Agrees), time, logger);
-        if (await GoOnAsync(group, cancellationToken))
+        _group = new GroupReports(plan, Open(channel, PeerCard.Agrees), time, logger);
+        if (await GoOnAsync(_group, cancellationToken))
         {
             return;
         }
 
-        await group.GatherAsync(cancellationToken);
-        var answer = Continue(await MergeAsync(group.Reports, cancellationToken));
+        await _group.GatherAsync(cancellationToken);
+        var answer = Continue(await MergeAsync(_group.Reports, cancellationToken));
         if (answer.Description.Length > 0)
         {
             Description = DescriptionText.ReadDescription(answer.Description);
-            await store.WriteAsync(answer.Description, cancellationToken);
+            await _store.WriteAsync(answer.Description, cancellationToken);
             CrashPoint.Reach("data-kept");
         }
 
-        group.Answer(answer.Description, answer.Refused);
+        _group.Answer(answer.Description, answer.Refused);
     }
 
     private async Task<DataAnswer> MergeAsync(IReadOnlyList<SourceReport> devices, CancellationToken cancellationToken)
@@ -212,10 +212,10 @@ own = found;
             return DataAnswer.Own;
         }
 
-        var merged = BothRules.Merge(reports, group!.Rules); // Only a worker with a group merges.
+        var merged = BothRules.Merge(reports, _group!.Rules); // Only a worker with a group merges.
         var areAll = reports.Select(static report => report.From).ToHashSet(StringComparer.Ordinal)
             .IsSupersetOf(plan.Workers.Select(static other => other.Dataset?.Value).OfType<string>());
-        var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(group.Rules).Report)], areAll);
+        var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(_group.Rules).Report)], areAll);
         var description = await CompleteAsync(merged.Description, cancellationToken);
         var unscaled = PooledScale.Fault(description, [.. reports.Select(report => report.Report)]);
         foreach (var warning in merged.Warnings.Append(unknown).Append(unscaled).OfType<string>())
@@ -247,13 +247,13 @@ own = found;
     // Between two tiers: what its group holds goes up, the answer comes down.
     private async Task HandOnAsync(IChannel above, IChannel below, CancellationToken cancellationToken)
     {
-        group = new GroupReports(plan, Open(below, PeerCard.Agrees), time, logger);
-        await group.GatherAsync(cancellationToken);
-        request = new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
-        var answer = await request.AskAsync(new PeerCard(group.Samples), group.Reports, group.Rules, cancellationToken);
+        _group = new GroupReports(plan, Open(below, PeerCard.Agrees), time, logger);
+        await _group.GatherAsync(cancellationToken);
+        _request = new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
+        var answer = await _request.AskAsync(new PeerCard(_group.Samples), _group.Reports, _group.Rules, cancellationToken);
         Adopt(answer);
         answer ??= DataAnswer.Own;
-        group.Answer(answer.Description, answer.Refused);
+        _group.Answer(answer.Description, answer.Refused);
     }
 
     // In a ring the lowest member merges, or asks above for all where there is a server.
@@ -266,13 +266,13 @@ own = found;
         }
 
         await (ring.Endpoint.Wanted?.AddAllAsync(cancellationToken) ?? Task.CompletedTask);
-        group = new GroupReports(plan, Open(ring, PeerCard.Open), time, logger);
-        if (await GoOnAsync(group, cancellationToken))
+        _group = new GroupReports(plan, Open(ring, PeerCard.Open), time, logger);
+        if (await GoOnAsync(_group, cancellationToken))
         {
             return;
         }
 
-        var answer = await new RingAgreement((AgreeingChannel)agreed[ring.Endpoint.Channel], group, Job.Rounds, time).AgreeAsync(
+        var answer = await new RingAgreement((AgreeingChannel)_agreed[ring.Endpoint.Channel], _group, Job.Rounds, time).AgreeAsync(
             new PeerCard(Job.CountsAlike ? 1 : report.Report.Rows),
             report,
             reports => above is null ? MergeAsync(reports, cancellationToken) : AskAboveAsync(above, reports, cancellationToken),
@@ -280,20 +280,20 @@ own = found;
         Adopt(answer);
         if (answer.Description.Length > 0)
         {
-            await store.WriteAsync(answer.Description, cancellationToken);
+            await _store.WriteAsync(answer.Description, cancellationToken);
             CrashPoint.Reach("data-kept");
         }
 
-        group.Answer(answer.Description, answer.Refused);
+        _group.Answer(answer.Description, answer.Refused);
     }
 
     // A run that was begun earlier keeps what was decided then.
     private async Task<bool> GoOnAsync(GroupReports members, CancellationToken cancellationToken)
     {
-        if (await store.ReadAsync(cancellationToken) is { } stored)
+        if (await _store.ReadAsync(cancellationToken) is { } stored)
         {
             Description = DescriptionStore.Parse(stored);
-            members.Answer(stored, NobodyRefused);
+            members.Answer(stored, s_nobodyRefused);
             return true;
         }
 
@@ -303,15 +303,15 @@ own = found;
         }
 
         LogOlder(logger, worker.Id.Value);
-        members.Answer([], NobodyRefused);
+        members.Answer([], s_nobodyRefused);
         return true;
     }
 
     private async Task<DataAnswer> AskAboveAsync(IChannel above, IReadOnlyList<SourceReport> reports, CancellationToken cancellationToken)
     {
-        request ??= new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
+        _request ??= new DescriptionRequest(Open(above, PeerCard.Open), Job.Rounds, time, logger);
         var card = new PeerCard(Job.CountsAlike ? 1 : reports.Sum(report => report.Report.Rows));
-        var answer = await request.AskAsync(card, IsSecret ? [] : reports, group!.Rules, cancellationToken); // The ring is its group.
+        var answer = await _request.AskAsync(card, IsSecret ? [] : reports, _group!.Rules, cancellationToken); // The ring is its group.
 
         // Who speaks for the ring is for the role to decide.
         await above.LeaveAsync(cancellationToken);

@@ -12,8 +12,8 @@ namespace FlameEdge.Federated.Agreement;
 internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec rounds, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
     // A report or its answer may be lost with a connection; both are small.
-    private static readonly TimeSpan RepeatAfter = TimeSpan.FromSeconds(10);
-    private readonly BackgroundSends sends = new(channel, time, logger, CancellationToken.None);
+    private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(10);
+    private readonly BackgroundSends _sends = new(channel, time, logger, CancellationToken.None);
 
     /// <summary>Asks until there is an answer.</summary>
     /// <returns>The answer; null where those above know no descriptions, or the job is over.</returns>
@@ -32,7 +32,7 @@ var asked = long.MinValue;
                 return null;
             }
 
-            if (channel.Peers.Count > 0 && (asked == long.MinValue || time.GetElapsedTime(asked) >= RepeatAfter))
+            if (channel.Peers.Count > 0 && (asked == long.MinValue || time.GetElapsedTime(asked) >= s_repeatAfter))
             {
                 asked = time.GetTimestamp();
                 foreach (var peer in channel.Peers.Where(peer => peer.Card.Data == PeerCard.Agrees))
@@ -44,7 +44,7 @@ var asked = long.MinValue;
             }
 
             RequirePatience(time.GetElapsedTime(start));
-            switch (await channel.NextAsync(RepeatAfter, cancellationToken))
+            switch (await channel.NextAsync(s_repeatAfter, cancellationToken))
             {
                 case MessageArrived arrived when DataMessage.HeadOf(arrived.Message) is { Step: DataHead.Description } head:
                     using (arrived)
@@ -69,7 +69,7 @@ var asked = long.MinValue;
     }
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync() => sends.DisposeAsync();
+    public ValueTask DisposeAsync() => _sends.DisposeAsync();
 
     // A worker that answers later may have lost what its predecessor knew.
     private void ReportToNewcomers(Message message) => channel.Joined = peer =>
@@ -80,7 +80,7 @@ var asked = long.MinValue;
         }
     };
 
-    private void Send(Peer peer, Message message) => sends.Send(peer.Worker, () => message, () => channel.Peers.Any(other => other.Worker == peer.Worker && other.Incarnation == peer.Incarnation));
+    private void Send(Peer peer, Message message) => _sends.Send(peer.Worker, () => message, () => channel.Peers.Any(other => other.Worker == peer.Worker && other.Incarnation == peer.Incarnation));
 
     private void RequirePatience(TimeSpan waited)
     {

@@ -11,17 +11,17 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>The upper side of an agreement: collects what the devices of a group hold, and answers each of them, whenever it comes.</summary>
 internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
-    private readonly ConcurrentDictionary<string, SourceReport> reports = new(StringComparer.Ordinal);
-    private readonly HashSet<(WorkerId Worker, long Incarnation)> reported = [];
-    private readonly Dictionary<WorkerId, Peer> present = [];
-    private readonly BackgroundSends sends = new(channel, time, logger, CancellationToken.None);
+    private readonly ConcurrentDictionary<string, SourceReport> _reports = new(StringComparer.Ordinal);
+    private readonly HashSet<(WorkerId Worker, long Incarnation)> _reported = [];
+    private readonly Dictionary<WorkerId, Peer> _present = [];
+    private readonly BackgroundSends _sends = new(channel, time, logger, CancellationToken.None);
 
     /// <summary>What was reported, in the order of the plan's workers.</summary>
     public IReadOnlyList<SourceReport> Reports =>
-        [.. plan.Workers.Select(worker => worker.Dataset?.Value).OfType<string>().Distinct(StringComparer.Ordinal).Select(reports.GetValueOrDefault).OfType<SourceReport>()];
+        [.. plan.Workers.Select(worker => worker.Dataset?.Value).OfType<string>().Distinct(StringComparer.Ordinal).Select(_reports.GetValueOrDefault).OfType<SourceReport>()];
 
     /// <summary>Rows, or workers, that the group's members announced.</summary>
-    public long Samples => present.Values.Sum(peer => peer.Card.Samples);
+    public long Samples => _present.Values.Sum(peer => peer.Card.Samples);
 
     /// <summary>Members that did not come while the group was waited for.</summary>
     public IReadOnlySet<WorkerId> Missed { get; private set; } = new HashSet<WorkerId>();
@@ -31,7 +31,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
 
     // Members of the first release, which report nothing.
     private IEnumerable<WorkerPlan> Silent => Cohort.Where(worker =>
-        DataOpenness.MayBeOpen(plan.Job, worker) && present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null);
+        DataOpenness.MayBeOpen(plan.Job, worker) && _present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null);
 
     private RoundSpec Rounds => plan.Job.Rounds;
 
@@ -51,7 +51,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
             Take(await channel.NextAsync(left, cancellationToken));
         }
 
-        Missed = Cohort.Select(worker => worker.Id).Where(worker => !present.ContainsKey(worker)).ToHashSet();
+        Missed = Cohort.Select(worker => worker.Id).Where(worker => !_present.ContainsKey(worker)).ToHashSet();
         foreach (var silent in Silent)
         {
             LogSilent(logger, silent.Id.Value, silent.RunsOn.Value);
@@ -85,8 +85,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     {
         var ring = Ring;
         var expected = CountOf(Cohort.Select(worker => worker.Id));
-        var here = CountOf(present.Keys);
-        var silent = present.Values.Count(peer => peer.Card.Data == PeerCard.Open && !reported.Contains((peer.Worker, peer.Incarnation)));
+        var here = CountOf(_present.Keys);
+        var silent = _present.Values.Count(peer => peer.Card.Data == PeerCard.Open && !_reported.Contains((peer.Worker, peer.Incarnation)));
         if (silent == 0 && here >= expected)
         {
             return TimeSpan.Zero;
@@ -118,20 +118,20 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
             Take(late);
             Send(late.Worker, message);
         };
-        foreach (var (worker, _) in reported)
+        foreach (var (worker, _) in _reported)
         {
             Send(worker, message);
         }
     }
 
     /// <summary>Adds what this worker itself holds.</summary>
-    public void Add(SourceReport report) => reports[report.From] = report;
+    public void Add(SourceReport report) => _reports[report.From] = report;
 
     /// <summary>Sends to a member for as long as it is present.</summary>
-    public void Send(WorkerId worker, Message message) => sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker));
+    public void Send(WorkerId worker, Message message) => _sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker));
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync() => sends.DisposeAsync();
+    public ValueTask DisposeAsync() => _sends.DisposeAsync();
 
     private static bool IsFormer(MessageArrived report) => DataMessage.HeadOf(report.Message)?.Rules == DataRules.Former;
 
@@ -141,7 +141,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         {
             foreach (var report in DataMessage.ReportsOf(arrived.Message))
             {
-                reports[report.From] = report;
+                _reports[report.From] = report;
             }
         }
         catch (PayloadException error)
@@ -150,18 +150,18 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
             LogUnreadable(logger, arrived.Worker.Value, error.Message);
         }
 
-        reported.Add((arrived.Worker, arrived.Incarnation));
+        _reported.Add((arrived.Worker, arrived.Incarnation));
     }
 
     private void Note(ChannelEvent item)
     {
         if (item is PeerJoined joined)
         {
-            present[joined.Worker] = joined.Peer;
+            _present[joined.Worker] = joined.Peer;
         }
         else if (item is PeerLeft)
         {
-            present.Remove(item.Worker);
+            _present.Remove(item.Worker);
         }
     }
 

@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>The agreement among equals: all report to the lowest member present, which decides for them; where it leaves, the next one does.</summary>
 internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group, RoundSpec rounds, TimeProvider time)
 {
-    private static readonly TimeSpan RepeatAfter = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(10);
 
     private WorkerId Self => channel.Endpoint.Self;
 
@@ -26,7 +26,7 @@ var askedAt = start;
         while (true)
         {
             var first = channel.Peers.Where(peer => peer.Card.Data == PeerCard.Open).Select(peer => peer.Worker).Append(Self).MinBy(worker => worker.Value, StringComparer.Ordinal);
-            var left = RepeatAfter;
+            var left = s_repeatAfter;
             if (first == Self)
             {
                 left = group.LeftOf(time.GetElapsedTime(start));
@@ -35,7 +35,7 @@ var askedAt = start;
                     return await decideAsync(group.Reports);
                 }
             }
-            else if (first != asked || time.GetElapsedTime(askedAt) >= RepeatAfter)
+            else if (first != asked || time.GetElapsedTime(askedAt) >= s_repeatAfter)
             {
                 asked = first;
 askedAt = time.GetTimestamp();
@@ -44,7 +44,7 @@ askedAt = time.GetTimestamp();
             }
 
             RequirePatience(time.GetElapsedTime(start));
-            var item = await channel.NextAsync(left < RepeatAfter ? left : RepeatAfter, cancellationToken);
+            var item = await channel.NextAsync(left < s_repeatAfter ? left : s_repeatAfter, cancellationToken);
             if (item is MessageArrived arrived && DataMessage.HeadOf(arrived.Message) is { Step: DataHead.Description } head)
             {
                 using (arrived)

@@ -8,15 +8,15 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>Who of a cohort speaks with one voice: the members of a ring, whose leader alone sends an update; everybody else speaks for itself.</summary>
 internal sealed class CohortGroups
 {
-    private readonly Dictionary<WorkerId, string> rings;
+    private readonly Dictionary<WorkerId, string> _rings;
 
-    private CohortGroups(Dictionary<WorkerId, string> rings) => this.rings = rings;
+    private CohortGroups(Dictionary<WorkerId, string> rings) => _rings = rings;
 
     /// <summary>Everybody speaks for itself.</summary>
     public static CohortGroups Single { get; } = new([]);
 
     /// <summary>True where there are rings.</summary>
-    public bool HasRings => rings.Count > 0;
+    public bool HasRings => _rings.Count > 0;
 
     /// <summary>Those of the cohort below this end of a channel, as of now.</summary>
     public static CohortGroups Of(RoleContext context, IChannel channel) =>
@@ -25,7 +25,7 @@ internal sealed class CohortGroups
             : Single;
 
     /// <summary>The name of the voice a worker speaks with.</summary>
-    public string Of(WorkerId worker) => rings.GetValueOrDefault(worker, worker.Value);
+    public string Of(WorkerId worker) => _rings.GetValueOrDefault(worker, worker.Value);
 
     /// <summary>How many voices these have.</summary>
     public int Count(IEnumerable<WorkerId> workers) => HasRings ? workers.Select(Of).Distinct(StringComparer.Ordinal).Count() : workers.Count();

@@ -9,16 +9,16 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>The updates of one round as they come in: folded into the sum, or not, and why.</summary>
 internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> cohort, int length)
 {
-    private readonly Dictionary<WorkerId, StoredUpdate> last = [];
-    private readonly Dictionary<WorkerId, long> brought = [];
-    private readonly List<StoredUpdate> counted = [];
+    private readonly Dictionary<WorkerId, StoredUpdate> _last = [];
+    private readonly Dictionary<WorkerId, long> _brought = [];
+    private readonly List<StoredUpdate> _counted = [];
     // Sends that are repeated ask on threads of their own for what is resolved.
-    private readonly Lock gate = new();
-    private readonly Dictionary<WorkerId, string> refused = [];
-    private readonly HashSet<WorkerId> seen = [];
-    private readonly Dictionary<WorkerId, string> abstained = [];
-    private readonly Dictionary<string, WorkerId> voices = new(StringComparer.Ordinal);
-    private int hostile;
+    private readonly Lock _gate = new();
+    private readonly Dictionary<WorkerId, string> _refused = [];
+    private readonly HashSet<WorkerId> _seen = [];
+    private readonly Dictionary<WorkerId, string> _abstained = [];
+    private readonly Dictionary<string, WorkerId> _voices = new(StringComparer.Ordinal);
+    private int _hostile;
 
     public RoundTerms Terms { get; } = terms;
 
@@ -59,10 +59,10 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     public int Expected => Choice?.Goal ?? (Groups.Count(Cohort) - Dispensable);
 
     /// <summary>In the order they were counted; a worker may have several in an asynchronous step.</summary>
-    public IReadOnlyList<StoredUpdate> Counted => counted;
+    public IReadOnlyList<StoredUpdate> Counted => _counted;
 
     /// <summary>The weight of all.</summary>
-    public long Samples => counted.Sum(update => update.Samples);
+    public long Samples => _counted.Sum(update => update.Samples);
 
     /// <summary>Time spent on its updates: reading, checking, keeping, adding.</summary>
     public TimeSpan Busy { get; set; }
@@ -76,75 +76,75 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     public void Sent(long bytes) => ModelBytes = ModelBytes.Plus(UpdateCodec.Plain.LargestBytesOf(length), bytes);
 
     /// <summary>The last update of a worker; null where none was counted.</summary>
-    public StoredUpdate? UpdateOf(WorkerId worker) => last.GetValueOrDefault(worker);
+    public StoredUpdate? UpdateOf(WorkerId worker) => _last.GetValueOrDefault(worker);
 
-    public bool IsCounted(WorkerId worker) => voices.ContainsKey(Groups.Of(worker));
+    public bool IsCounted(WorkerId worker) => _voices.ContainsKey(Groups.Of(worker));
 
     /// <summary>True for one that has had its say; asked on any thread.</summary>
     public bool IsResolved(WorkerId worker)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return IsCounted(worker) || refused.ContainsKey(worker) || abstained.ContainsKey(worker)
-                || (Groups.HasRings && refused.Keys.Any(other => Groups.Of(other) == Groups.Of(worker)));
+            return IsCounted(worker) || _refused.ContainsKey(worker) || _abstained.ContainsKey(worker)
+                || (Groups.HasRings && _refused.Keys.Any(other => Groups.Of(other) == Groups.Of(worker)));
         }
     }
 
     /// <summary>False if so many workers certainly do not all have a verdict.</summary>
-    public bool MayBeResolved(int workers) => Groups.HasRings || voices.Count + refused.Count + abstained.Count >= workers;
+    public bool MayBeResolved(int workers) => Groups.HasRings || _voices.Count + _refused.Count + _abstained.Count >= workers;
 
     /// <summary>Updates it would have if all who have not been refused brought one.</summary>
-    public int Unrefused => Groups.Count(Cohort.Where(worker => !refused.ContainsKey(worker)));
+    public int Unrefused => Groups.Count(Cohort.Where(worker => !_refused.ContainsKey(worker)));
 
-    public string? RefusalOf(WorkerId worker) => refused.GetValueOrDefault(worker);
+    public string? RefusalOf(WorkerId worker) => _refused.GetValueOrDefault(worker);
 
-    public void Saw(WorkerId worker) => seen.Add(worker);
+    public void Saw(WorkerId worker) => _seen.Add(worker);
 
     public void Count(WorkerId worker, StoredUpdate update, long bytes)
     {
-        last[worker] = update;
-        lock (gate)
+        _last[worker] = update;
+        lock (_gate)
         {
-            voices[Groups.Of(worker)] = worker;
+            _voices[Groups.Of(worker)] = worker;
         }
 
-        brought[worker] = brought.GetValueOrDefault(worker) + update.Samples;
-        counted.Add(update);
+        _brought[worker] = _brought.GetValueOrDefault(worker) + update.Samples;
+        _counted.Add(update);
         UpdateBytes = UpdateBytes.Plus(UpdateCodec.Plain.LargestBytesOf(length), bytes);
     }
 
     /// <summary>A replica adds nothing to this round, and the quorum does not need it.</summary>
     public void Abstain(WorkerId worker, string reason)
     {
-        lock (gate)
+        lock (_gate)
         {
-            abstained[worker] = reason;
+            _abstained[worker] = reason;
         }
     }
 
     /// <summary>The round waits again for a replica that has abstained.</summary>
     public void WithdrawAbstention(WorkerId worker)
     {
-        lock (gate)
+        lock (_gate)
         {
-            abstained.Remove(worker);
+            _abstained.Remove(worker);
         }
     }
 
-    public bool HasAbstained(WorkerId worker) => abstained.ContainsKey(worker);
+    public bool HasAbstained(WorkerId worker) => _abstained.ContainsKey(worker);
 
     /// <summary>Updates that were refused by what is in them.</summary>
-    public int Hostile => Replayed ?? hostile;
+    public int Hostile => Replayed ?? _hostile;
 
     /// <summary>The same in the run that is replayed, whose hostile updates need not come again.</summary>
     public int? Replayed { get; init; }
 
     public void Refuse(WorkerId worker, string reason, bool isHostile = false)
     {
-        hostile += isHostile && !refused.ContainsKey(worker) ? 1 : 0;
-        lock (gate)
+        _hostile += isHostile && !_refused.ContainsKey(worker) ? 1 : 0;
+        lock (_gate)
         {
-            refused[worker] = reason;
+            _refused[worker] = reason;
         }
     }
 
@@ -182,7 +182,7 @@ var taken = 0;
             }
 
             verdicts.Add(VerdictOn(worker, present.Contains(worker), deadline));
-            if (last.TryGetValue(worker, out var update) && update.Report is { } below)
+            if (_last.TryGetValue(worker, out var update) && update.Report is { } below)
             {
                 verdicts.AddRange(below.Select(verdict => verdict.Via is null ? verdict with { Via = worker.Value } : verdict));
             }
@@ -203,29 +203,29 @@ var taken = 0;
     private WorkerVerdict? VerdictInGroup(WorkerId worker)
     {
         var group = Groups.Of(worker);
-        if (voices.TryGetValue(group, out var leader))
+        if (_voices.TryGetValue(group, out var leader))
         {
-            return last[leader].Report?.Find(verdict => verdict.Worker == worker.Value) ?? Unheard("its group did not report it");
+            return _last[leader].Report?.Find(verdict => verdict.Worker == worker.Value) ?? Unheard("its group did not report it");
         }
 
-        return seen.Contains(worker) || !seen.Any(other => Groups.Of(other) == group) ? null : Unheard("no update of its group was counted");
+        return _seen.Contains(worker) || !_seen.Any(other => Groups.Of(other) == group) ? null : Unheard("no update of its group was counted");
 
         WorkerVerdict Unheard(string why) => new() { Worker = worker.Value, Verdict = Verdict.Unheard, Reason = why };
     }
 
     private WorkerVerdict VerdictOn(WorkerId worker, bool isPresent, TimeSpan deadline)
     {
-        if (last.TryGetValue(worker, out var update))
+        if (_last.TryGetValue(worker, out var update))
         {
-            return new() { Worker = worker.Value, Verdict = Verdict.Counted, Samples = brought[worker], Loss = update.Loss, Staleness = update.Order > 0 ? update.Staleness : null };
+            return new() { Worker = worker.Value, Verdict = Verdict.Counted, Samples = _brought[worker], Loss = update.Loss, Staleness = update.Order > 0 ? update.Staleness : null };
         }
 
-        var (verdict, reason) = refused.TryGetValue(worker, out var why) ? (Verdict.Refused, why)
-            : abstained.TryGetValue(worker, out why) ? (Verdict.NotSelected, why)
+        var (verdict, reason) = _refused.TryGetValue(worker, out var why) ? (Verdict.Refused, why)
+            : _abstained.TryGetValue(worker, out why) ? (Verdict.NotSelected, why)
             : Choice?.Has(worker) == false ? (Verdict.NotSelected, "it was not selected for this round")
-            : isPresent && counted.Count >= Goal ? (Verdict.Surplus, $"the round already had its {Goal} updates")
+            : isPresent && _counted.Count >= Goal ? (Verdict.Surplus, $"the round already had its {Goal} updates")
             : isPresent ? (Verdict.Late, WaitsForNobody ? "its update was not there when the new model was made" : $"no complete update within {(EndedBy ?? deadline).TotalSeconds:0.###} s")
-            : seen.Contains(worker) ? (Verdict.Left, "it left, or its device was lost, before its update was complete")
+            : _seen.Contains(worker) ? (Verdict.Left, "it left, or its device was lost, before its update was complete")
             : (Verdict.Absent, Absences.GetValueOrDefault(worker) ?? "it was offline in this round");
         return new() { Worker = worker.Value, Verdict = verdict, Reason = reason };
     }

@@ -5,8 +5,8 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>Groups whose leader has left: a moment is theirs, in which the next one may come. A worker that speaks for itself has no successor.</summary>
 internal sealed class LeaderVacancies(TimeProvider time)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
-    private readonly Dictionary<string, long> vacant = new(StringComparer.Ordinal);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
+    private readonly Dictionary<string, long> _vacant = new(StringComparer.Ordinal);
 
     /// <summary>Until the first of these moments is over; null where no group is without a leader.</summary>
     public TimeSpan? Left
@@ -14,7 +14,7 @@ internal sealed class LeaderVacancies(TimeProvider time)
         get
         {
             ForgetOver();
-            return vacant.Count == 0 ? null : vacant.Values.Min(since => Patience - time.GetElapsedTime(since));
+            return _vacant.Count == 0 ? null : _vacant.Values.Min(since => s_patience - time.GetElapsedTime(since));
         }
     }
 
@@ -23,25 +23,25 @@ internal sealed class LeaderVacancies(TimeProvider time)
     {
         if (groups.HasRings)
         {
-            vacant[groups.Of(worker)] = time.GetTimestamp();
+            _vacant[groups.Of(worker)] = time.GetTimestamp();
         }
     }
 
     /// <summary>A member has come.</summary>
-    public void Join(CohortGroups groups, WorkerId worker) => vacant.Remove(groups.Of(worker));
+    public void Join(CohortGroups groups, WorkerId worker) => _vacant.Remove(groups.Of(worker));
 
     /// <summary>True where a successor may still come.</summary>
     public bool IsAwaited(CohortGroups groups, WorkerId worker)
     {
         ForgetOver();
-        return vacant.ContainsKey(groups.Of(worker));
+        return _vacant.ContainsKey(groups.Of(worker));
     }
 
     private void ForgetOver()
     {
-        foreach (var (group, _) in vacant.Where(entry => time.GetElapsedTime(entry.Value) >= Patience).ToList())
+        foreach (var (group, _) in _vacant.Where(entry => time.GetElapsedTime(entry.Value) >= s_patience).ToList())
         {
-            vacant.Remove(group);
+            _vacant.Remove(group);
         }
     }
 }

@@ -18,13 +18,13 @@ internal sealed class ModelDelivery(
     RoleContext context, ChannelInbox inbox, IdleNotices idle, IRoundPace? pace, OutgoingModel model, RoundClock clock, CancellationToken cancellationToken) : IAsyncDisposable
 {
     // The sender of an update drops a request for what it is still sending.
-    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromSeconds(1);
 
-    private readonly BackgroundSends sends = new(inbox.Source, context.Time, context.Logger, cancellationToken);
-    private readonly HashSet<(WorkerId Worker, long Incarnation)> asked = [];
-    private readonly Dictionary<WorkerId, long> unreported = [];
-    private readonly Dictionary<WorkerId, Takeover> takeovers = [];
-    private HashSet<(WorkerId Worker, long Incarnation)>? covered;
+    private readonly BackgroundSends _sends = new(inbox.Source, context.Time, context.Logger, cancellationToken);
+    private readonly HashSet<(WorkerId Worker, long Incarnation)> _asked = [];
+    private readonly Dictionary<WorkerId, long> _unreported = [];
+    private readonly Dictionary<WorkerId, Takeover> _takeovers = [];
+    private HashSet<(WorkerId Worker, long Incarnation)>? _covered;
 
     /// <summary>Bytes of the model as it is broadcast.</summary>
     public long ModelBytes => model.Body.Length;
@@ -35,8 +35,8 @@ internal sealed class ModelDelivery(
     public void Broadcast(RoundTerms terms, int cohort)
     {
         // Counted as covered before the broadcast starts: who arrives in between is sent the model once more rather than never.
-        covered = [.. inbox.Source.Peers.Select(peer => (peer.Worker, peer.Incarnation))];
-        sends.Broadcast(MessageOf(terms, model.Against, model.Body), Math.Min(context.Job.Rounds.QuorumOf(cohort), Math.Max(1, inbox.Present.Count)));
+        _covered = [.. inbox.Source.Peers.Select(peer => (peer.Worker, peer.Incarnation))];
+        _sends.Broadcast(MessageOf(terms, model.Against, model.Body), Math.Min(context.Job.Rounds.QuorumOf(cohort), Math.Max(1, inbox.Present.Count)));
     }
 
     /// <summary>Sends the model to everybody who is there, unless a broadcast has done so; one by one where updates are known from before.</summary>
@@ -50,7 +50,7 @@ internal sealed class ModelDelivery(
         if (round.Counted.Count == 0)
         {
             round.Sent(model.Body.Length);
-            if (covered is null)
+            if (_covered is null)
             {
                 Broadcast(round.Terms, cohort);
             }
@@ -63,7 +63,7 @@ internal sealed class ModelDelivery(
             Send(round, worker);
         }
 
-        covered = [.. inbox.Present.Values.Select(peer => (peer.Worker, peer.Incarnation))];
+        _covered = [.. inbox.Present.Values.Select(peer => (peer.Worker, peer.Incarnation))];
     }
 
     /// <summary>Sends the model to some, each on its own: what a broadcast would save, those pay who are not to have the model.</summary>
@@ -82,13 +82,13 @@ internal sealed class ModelDelivery(
             }
         }
 
-        covered = [.. inbox.Present.Values.Where(peer => isCovered(peer.Worker)).Select(peer => (peer.Worker, peer.Incarnation))];
+        _covered = [.. inbox.Present.Values.Where(peer => isCovered(peer.Worker)).Select(peer => (peer.Worker, peer.Incarnation))];
     }
 
     /// <summary>A worker has come: it is sent the model unless it has it, or was not chosen.</summary>
     public void Greet(CollectedRound round, Peer peer)
     {
-        if (covered!.Contains((peer.Worker, peer.Incarnation)))
+        if (_covered!.Contains((peer.Worker, peer.Incarnation)))
         {
             return;
         }
@@ -105,19 +105,19 @@ internal sealed class ModelDelivery(
     /// <summary>Sends the model to a run of a worker, once.</summary>
     public void SendOnce(CollectedRound round, Peer peer)
     {
-        if (covered!.Add((peer.Worker, peer.Incarnation)))
+        if (_covered!.Add((peer.Worker, peer.Incarnation)))
         {
             Send(round, peer.Worker);
         }
     }
 
     /// <summary>A worker has left: it is sent the model again when it comes back.</summary>
-    public void Forget(WorkerId worker) => covered!.RemoveWhere(peer => peer.Worker == worker);
+    public void Forget(WorkerId worker) => _covered!.RemoveWhere(peer => peer.Worker == worker);
 
     /// <summary>A worker asks for the model; each of its runs is answered once.</summary>
     public void Answer(CollectedRound round, WorkerId worker, long incarnation)
     {
-        if (asked.Add((worker, incarnation)))
+        if (_asked.Add((worker, incarnation)))
         {
             Send(round, worker);
         }
@@ -126,14 +126,14 @@ internal sealed class ModelDelivery(
     /// <summary>An update came without the report that belongs to it: the model, sent again in a moment, asks for both.</summary>
     /// <param name="worker">Whose update.</param>
     /// <param name="since">When it came.</param>
-    public void AskLater(WorkerId worker, long since) => unreported.TryAdd(worker, since);
+    public void AskLater(WorkerId worker, long since) => _unreported.TryAdd(worker, since);
 
     /// <summary>Asks those whose moment is over.</summary>
     public void AskAgain(CollectedRound round)
     {
-        foreach (var (worker, _) in unreported.Where(missing => context.Time.GetElapsedTime(missing.Value) >= AskAgainAfter).ToList())
+        foreach (var (worker, _) in _unreported.Where(missing => context.Time.GetElapsedTime(missing.Value) >= s_askAgainAfter).ToList())
         {
-            unreported.Remove(worker);
+            _unreported.Remove(worker);
             if (!round.IsResolved(worker))
             {
                 Send(round, worker);
@@ -144,7 +144,7 @@ internal sealed class ModelDelivery(
     /// <summary>Sends a replica the model again. All later copies for it, such as after its restart, carry the same takeover.</summary>
     public void AskToTakeOver(CollectedRound round, WorkerId replica, Takeover takeover)
     {
-        takeovers[replica] = takeover;
+        _takeovers[replica] = takeover;
         Send(round, replica);
     }
 
@@ -155,19 +155,19 @@ internal sealed class ModelDelivery(
     public void SendVerdict(WorkerId worker, int number, VerdictHead verdict)
     {
         var head = FederatedJson.Write(verdict, FederatedJson.Default.VerdictHead);
-        sends.Send(worker, () => new Message { Kind = MessageKind.Verdict, Round = number, Head = head }, () => inbox.Present.ContainsKey(worker));
+        _sends.Send(worker, () => new Message { Kind = MessageKind.Verdict, Round = number, Head = head }, () => inbox.Present.ContainsKey(worker));
     }
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync() => sends.DisposeAsync();
+    public ValueTask DisposeAsync() => _sends.DisposeAsync();
 
     private void Send(CollectedRound round, WorkerId worker)
     {
         round.Choice?.Sent(worker);
         pace?.Sent(worker);
         round.Sent(model.Whole.Value.Length);
-        var terms = takeovers.TryGetValue(worker, out var takeover) ? round.Terms with { Takeover = takeover } : round.Terms;
-        sends.Send(
+        var terms = _takeovers.TryGetValue(worker, out var takeover) ? round.Terms with { Takeover = takeover } : round.Terms;
+        _sends.Send(
             worker,
             () => MessageOf(terms, null, model.Whole.Value),
             () => !round.IsResolved(worker) && inbox.Source.Peers.Any(peer => peer.Worker == worker));

@@ -7,13 +7,13 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>A round that still takes updates: whom it waits for, how many updates are enough, and when it ends.</summary>
 internal sealed class OpenRound
 {
-    private readonly RoleContext context;
-    private readonly ChannelInbox inbox;
-    private readonly CohortMembers members;
-    private readonly Participation participation;
-    private readonly RoundClock clock;
-    private readonly int minimum;
-    private int quorum;
+    private readonly RoleContext _context;
+    private readonly ChannelInbox _inbox;
+    private readonly CohortMembers _members;
+    private readonly Participation _participation;
+    private readonly RoundClock _clock;
+    private readonly int _minimum;
+    private int _quorum;
 
     /// <param name="context">The aggregator's.</param>
     /// <param name="inbox">Who is there.</param>
@@ -24,12 +24,12 @@ internal sealed class OpenRound
     /// <param name="minimum">The least quorum.</param>
     public OpenRound(RoleContext context, ChannelInbox inbox, CohortMembers members, Participation participation, RoundClock clock, CollectedRound updates, int minimum)
     {
-        this.context = context;
-this.inbox = inbox;
-this.members = members;
-this.participation = participation;
-this.clock = clock;
-this.minimum = minimum;
+        _context = context;
+_inbox = inbox;
+_members = members;
+_participation = participation;
+_clock = clock;
+_minimum = minimum;
         Updates = updates;
         var chosen = updates.Choice?.Chosen ?? updates.Cohort;
         Required = context.Replay is { } script ? [.. chosen.Where(script.Counted(Terms.Round).Contains)] : [.. chosen];
@@ -50,22 +50,22 @@ this.minimum = minimum;
     /// <summary>True with as many updates as the round is to have, whoever is still at work.</summary>
     public bool HasReachedGoal => Updates.Counted.Count >= Updates.Goal;
 
-    private bool HasQuorum => Updates.Counted.Count >= quorum;
+    private bool HasQuorum => Updates.Counted.Count >= _quorum;
 
     // A replica that no trainer chose, below an asynchronous top.
-    private bool IsWithoutTrainers => participation.MovesWorkers && Terms.Ticket > 0 && Updates.Cohort.Count == 0;
+    private bool IsWithoutTrainers => _participation.MovesWorkers && Terms.Ticket > 0 && Updates.Cohort.Count == 0;
 
-    private TimeSpan? LeftWithoutTrainers => IsWithoutTrainers ? participation.PatienceBehind(Terms) - clock.Elapsed : null;
+    private TimeSpan? LeftWithoutTrainers => IsWithoutTrainers ? _participation.PatienceBehind(Terms) - _clock.Elapsed : null;
 
-    private TimeSpan? LeftOfPace => Terms.Pace?.Deadline - clock.Elapsed;
+    private TimeSpan? LeftOfPace => Terms.Pace?.Deadline - _clock.Elapsed;
 
     /// <summary>True when no further update is worth waiting for, or the time is over.</summary>
-    public bool IsOver() => IsComplete() || IsPaceOver() || clock.Left <= TimeSpan.Zero;
+    public bool IsOver() => IsComplete() || IsPaceOver() || _clock.Left <= TimeSpan.Zero;
 
     /// <summary>How long to wait for the next message at most: until something else than a message may end the round.</summary>
     public TimeSpan LongestWait()
     {
-        TimeSpan?[] bounds = [CohortMembers.PlanLook, clock.Left, members.Succession.Left, LeftWithoutTrainers, HasQuorum ? LeftOfPace : null];
+        TimeSpan?[] bounds = [CohortMembers.PlanLook, _clock.Left, _members.Succession.Left, LeftWithoutTrainers, HasQuorum ? LeftOfPace : null];
         return bounds.Min()!.Value; // Not null: the first is none.
     }
 
@@ -87,25 +87,25 @@ this.minimum = minimum;
     /// <summary>Removes the workers that have left the job since the round began.</summary>
     public void RemoveUnplanned()
     {
-        if (Updates.Choice is null && !participation.MovesWorkers && context.Replay is null)
+        if (Updates.Choice is null && !_participation.MovesWorkers && _context.Replay is null)
         {
-            Remove([.. Updates.Cohort.Except(members.All).Where(worker => !Updates.IsCounted(worker))]);
+            Remove([.. Updates.Cohort.Except(_members.All).Where(worker => !Updates.IsCounted(worker))]);
         }
     }
 
     /// <summary>Computes quorum and goal again: both change with who is there, where replicas stand for each other.</summary>
     public void Recount()
     {
-        var rounds = context.Job.Rounds;
+        var rounds = _context.Job.Rounds;
 var choice = Updates.Choice;
-        Updates.Dispensable = Updates.Replicas?.Dispensable(worker => Updates.IsCounted(worker) || (inbox.Present.ContainsKey(worker) && !Updates.HasAbstained(worker))) ?? 0;
-        quorum = choice is { IsFinal: true } ? 0 : Math.Max(minimum, rounds.QuorumOf(Updates.Expected));
-        Updates.Goal = context.Replay is not null || choice is { IsFinal: true } ? null : rounds.Eager ? quorum : choice?.Goal;
+        Updates.Dispensable = Updates.Replicas?.Dispensable(worker => Updates.IsCounted(worker) || (_inbox.Present.ContainsKey(worker) && !Updates.HasAbstained(worker))) ?? 0;
+        _quorum = choice is { IsFinal: true } ? 0 : Math.Max(_minimum, rounds.QuorumOf(Updates.Expected));
+        Updates.Goal = _context.Replay is not null || choice is { IsFinal: true } ? null : rounds.Eager ? _quorum : choice?.Goal;
     }
 
     /// <summary>Reports how many are there, how many updates are counted, and of how many.</summary>
     public void ReportProgress() =>
-        context.Observer.RoundProgress(context.Worker.Id, Terms.Round, Updates.Groups.Count(inbox.Present.Keys), Updates.Counted.Count, Updates.Groups.Count(Required));
+        _context.Observer.RoundProgress(_context.Worker.Id, Terms.Round, Updates.Groups.Count(_inbox.Present.Keys), Updates.Counted.Count, Updates.Groups.Count(Required));
 
     private bool IsComplete()
     {
@@ -116,10 +116,10 @@ var choice = Updates.Choice;
         }
 
         return HasReachedGoal || (Updates.MayBeResolved(Required.Count) && !Awaited.Any())
-            || (context.Replay is null && HasQuorum && !Awaited.Any(MayStillAnswer));
+            || (_context.Replay is null && HasQuorum && !Awaited.Any(MayStillAnswer));
     }
 
-    private bool MayStillAnswer(WorkerId worker) => inbox.Present.ContainsKey(worker) || members.Succession.IsAwaited(Updates.Groups, worker);
+    private bool MayStillAnswer(WorkerId worker) => _inbox.Present.ContainsKey(worker) || _members.Succession.IsAwaited(Updates.Groups, worker);
 
     // The sampler's deadline ends a round that has its quorum; without one the round goes on.
     private bool IsPaceOver()

@@ -10,9 +10,9 @@ namespace FlameEdge.Federated.Collecting;
 /// </summary>
 internal sealed class ReplicaSets
 {
-    private readonly Dictionary<WorkerId, IReadOnlyList<WorkerId>> sets;
+    private readonly Dictionary<WorkerId, IReadOnlyList<WorkerId>> _sets;
 
-    private ReplicaSets(Dictionary<WorkerId, IReadOnlyList<WorkerId>> sets) => this.sets = sets;
+    private ReplicaSets(Dictionary<WorkerId, IReadOnlyList<WorkerId>> sets) => _sets = sets;
 
     /// <summary>Those below this end of a channel; null where nobody has an equal, or a coordinator says who takes part.</summary>
     public static ReplicaSets? Of(RoleContext context, IChannel channel)
@@ -29,13 +29,13 @@ internal sealed class ReplicaSets
     }
 
     /// <summary>The replicas of each group.</summary>
-    public IEnumerable<IReadOnlyList<WorkerId>> All => sets.Values.Distinct();
+    public IEnumerable<IReadOnlyList<WorkerId>> All => _sets.Values.Distinct();
 
     /// <summary>The other replicas of a worker's group.</summary>
-    public IEnumerable<WorkerId> OthersOf(WorkerId worker) => sets.GetValueOrDefault(worker, []).Where(other => other != worker);
+    public IEnumerable<WorkerId> OthersOf(WorkerId worker) => _sets.GetValueOrDefault(worker, []).Where(other => other != worker);
 
     /// <summary>True for one that has an equal.</summary>
-    public bool Has(WorkerId worker) => sets.ContainsKey(worker);
+    public bool Has(WorkerId worker) => _sets.ContainsKey(worker);
 
     /// <summary>Of so many workers, those a round can do without: all of a set but who takes part, and of each set all but one.</summary>
     public int Dispensable(Func<WorkerId, bool> takesPart) => All.Sum(set => set.Count - Math.Max(1, set.Count(takesPart)));

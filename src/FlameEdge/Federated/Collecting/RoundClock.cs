@@ -5,11 +5,11 @@ namespace FlameEdge.Federated.Collecting;
 /// <param name="deadline">How long the round may take.</param>
 internal sealed class RoundClock(TimeProvider time, TimeSpan deadline)
 {
-    private readonly long start = time.GetTimestamp();
+    private readonly long _start = time.GetTimestamp();
 
     public TimeSpan Deadline => deadline;
 
-    public TimeSpan Elapsed => time.GetElapsedTime(start);
+    public TimeSpan Elapsed => time.GetElapsedTime(_start);
 
     public TimeSpan Left => deadline - Elapsed;
 }

@@ -13,10 +13,10 @@ namespace FlameEdge.Federated.Collecting;
 /// </summary>
 internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : IRoundCollector, IAsyncDisposable
 {
-    private readonly UpdateIntake intake = new(context, inbox.Source);
-    private readonly IRoundPace? pace = Features.PaceOf(context, inbox.Source);
-    private readonly Participation participation = Features.ParticipationOf(context, inbox);
-    private ExactSum? sum;
+    private readonly UpdateIntake _intake = new(context, inbox.Source);
+    private readonly IRoundPace? _pace = Features.PaceOf(context, inbox.Source);
+    private readonly Participation _participation = Features.ParticipationOf(context, inbox);
+    private ExactSum? _sum;
 
     /// <summary>Who belongs to it, and who is there.</summary>
     public CohortMembers Members { get; } = new(context, inbox);
@@ -28,8 +28,8 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
     /// <exception cref="JobFailedException">No quorum after <paramref name="patience"/>.</exception>
     public async Task WaitForCohortAsync(TimeSpan hurry, TimeSpan patience, CancellationToken cancellationToken)
     {
-        await participation.JoinAsync(cancellationToken);
-        await Members.GatherAsync(participation, hurry, patience, cancellationToken);
+        await _participation.JoinAsync(cancellationToken);
+        await Members.GatherAsync(_participation, hurry, patience, cancellationToken);
     }
 
     /// <summary>Runs one round; the sum of the one before is no more.</summary>
@@ -37,11 +37,11 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
     {
         RestartSum(layout.Length, terms.Step);
         var clock = new RoundClock(context.Time, deadline);
-        await using var delivery = new ModelDelivery(context, inbox, Idle, pace, model, clock, cancellationToken);
-        pace?.Begin();
+        await using var delivery = new ModelDelivery(context, inbox, Idle, _pace, model, clock, cancellationToken);
+        _pace?.Begin();
 
         // While the former round is still being written, nothing of this one can be stored. So updates have to wait, and the model too, unless it is for everybody.
-        var isAhead = !model.Until.IsCompleted && participation.IsEverybody;
+        var isAhead = !model.Until.IsCompleted && _participation.IsEverybody;
         if (isAhead)
         {
             terms = await PaceAsync(terms, Members.All, cancellationToken);
@@ -57,7 +57,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
 
         SendModel(round, delivery);
         var takeovers = new ReplicaTakeovers(round, inbox, delivery);
-        using var verdicts = new WaitingVerdicts(intake, delivery, round.Updates, context.Time);
+        using var verdicts = new WaitingVerdicts(_intake, delivery, round.Updates, context.Time);
         while (!round.IsOver())
         {
             if (verdicts.IsEmpty)
@@ -84,88 +84,88 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
     }
 
     /// <summary>The changes that forget the round's updates, to be committed with what replaces them.</summary>
-    public IEnumerable<State.StateChange> Forget(CollectedRound round) => [.. intake.Forget(round), .. Learn(round)];
+    public IEnumerable<State.StateChange> Forget(CollectedRound round) => [.. _intake.Forget(round), .. Learn(round)];
 
     /// <summary>The changes that keep what a round showed of its workers; none where nothing is chosen by it.</summary>
     public IEnumerable<State.StateChange> Learn(CollectedRound round)
     {
-        participation.Report(round);
-        return [.. participation.Learn(round), .. pace?.Learn(round) ?? []];
+        _participation.Report(round);
+        return [.. _participation.Learn(round), .. _pace?.Learn(round) ?? []];
     }
 
     /// <summary>Tells those below that a round goes on without them; not where they may be another aggregator's in it.</summary>
     public void PassOn(int round, VerdictHead verdict)
     {
-        if (!participation.SharesWorkers)
+        if (!_participation.SharesWorkers)
         {
             Idle.PassOn(round, verdict);
         }
     }
 
     /// <summary>Takes the group's workers from now on, where it shares them with equals.</summary>
-    public Task OpenAsync(CancellationToken cancellationToken) => participation.OpenAsync(cancellationToken);
+    public Task OpenAsync(CancellationToken cancellationToken) => _participation.OpenAsync(cancellationToken);
 
     /// <summary>Tells the coordinator, where there is one, that the job is over.</summary>
-    public Task EndAsync(Message end, CancellationToken cancellationToken) => participation.EndAsync(end, cancellationToken);
+    public Task EndAsync(Message end, CancellationToken cancellationToken) => _participation.EndAsync(end, cancellationToken);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await Idle.DisposeAsync();
-        await participation.DisposeAsync();
+        await _participation.DisposeAsync();
     }
 
     private void RestartSum(int length, SumStep step)
     {
-        if (sum?.Length != length)
+        if (_sum?.Length != length)
         {
-            sum = new ExactSum(length, step);
+            _sum = new ExactSum(length, step);
         }
         else
         {
-            sum.Restart(step);
+            _sum.Restart(step);
         }
     }
 
     // Once for a round: a model that has left is not given another pace.
     private async Task<RoundTerms> PaceAsync(RoundTerms terms, IReadOnlyList<WorkerId> clients, CancellationToken cancellationToken) =>
-        pace is null || terms.Pace is not null ? terms : await pace.PaceAsync(terms, clients, cancellationToken);
+        _pace is null || terms.Pace is not null ? terms : await _pace.PaceAsync(terms, clients, cancellationToken);
 
     // Opens the round for those who take part. Who was chosen is stored before any of them is sent the model.
     private async Task<OpenRound> ChooseAsync(RoundTerms terms, OutgoingModel model, int length, RoundClock clock, int minimum, CancellationToken cancellationToken)
     {
         var groups = Members.Groups;
-        var (cohort, choice) = await participation.ChooseAsync(terms, Members, model, clock.Deadline, cancellationToken);
+        var (cohort, choice) = await _participation.ChooseAsync(terms, Members, model, clock.Deadline, cancellationToken);
         terms = await PaceAsync(terms, choice?.Chosen ?? cohort, cancellationToken);
         var updates = new CollectedRound(choice is { Plan: > 0 } ? terms with { Plan = choice.Plan } : terms, cohort, length)
         {
             Absences = context.Absences,
             Groups = groups,
-            Sum = sum,
+            Sum = _sum,
             Choice = choice,
             Replicas = ReplicaSets.Of(context, inbox.Source),
             Replayed = context.Replay is { } script ? cohort.Count(script.Hostile(terms.Round).Contains) : null,
         };
-        return new OpenRound(context, inbox, Members, participation, clock, updates, minimum);
+        return new OpenRound(context, inbox, Members, _participation, clock, updates, minimum);
     }
 
     // Updates from before a restart. Those of a replica may come from trainers that work with another by now.
     private async Task FoldStoredAsync(OpenRound round, ParameterLayout layout, CancellationToken cancellationToken)
     {
-        await intake.FoldStoredAsync(round.Updates, layout, !participation.MovesWorkers || context.Replay is not null ? round.Required : [.. Members.All], cancellationToken);
+        await _intake.FoldStoredAsync(round.Updates, layout, !_participation.MovesWorkers || context.Replay is not null ? round.Required : [.. Members.All], cancellationToken);
         round.Add(round.Updates.Counted.Select(update => new WorkerId(update.Member)));
         round.Recount();
     }
 
     private void SendModel(OpenRound round, ModelDelivery delivery)
     {
-        if (participation.IsEverybody)
+        if (_participation.IsEverybody)
         {
             delivery.SendToAll(round.Updates, Members.All.Count);
         }
         else
         {
-            delivery.SendTo(round.Updates, round.Updates.Choice?.Chosen ?? [.. round.Required], worker => !participation.MovesWorkers || round.Required.Contains(worker));
+            delivery.SendTo(round.Updates, round.Updates.Choice?.Chosen ?? [.. round.Required], worker => !_participation.MovesWorkers || round.Required.Contains(worker));
         }
     }
 
@@ -187,10 +187,10 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         round.Updates.Saw(item.Worker);
         switch (item)
         {
-            case PeerJoined joined when !participation.MovesWorkers:
+            case PeerJoined joined when !_participation.MovesWorkers:
                 delivery.Greet(round.Updates, joined.Peer);
                 break;
-            case PeerJoined joined when participation.Has(joined.Worker, round.Terms):
+            case PeerJoined joined when _participation.Has(joined.Worker, round.Terms):
                 round.Add([joined.Worker]);
                 delivery.SendOnce(round.Updates, joined.Peer);
                 break;
@@ -223,14 +223,14 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         switch (arrived.Message.Kind)
         {
             case MessageKind.Report:
-                intake.KeepReport(arrived);
+                _intake.KeepReport(arrived);
                 break;
             case MessageKind.Want when arrived.Message.Round == round.Terms.Round:
                 delivery.Answer(round.Updates, arrived.Worker, arrived.Incarnation);
                 break;
             case MessageKind.Update:
                 var began = context.Time.GetTimestamp();
-                var verdict = await intake.JudgeAsync(round.Updates, layout, round.Required, arrived, delivery.ModelBytes, pace?.SinceSent(arrived.Worker), cancellationToken);
+                var verdict = await _intake.JudgeAsync(round.Updates, layout, round.Required, arrived, delivery.ModelBytes, _pace?.SinceSent(arrived.Worker), cancellationToken);
                 round.Updates.Busy += context.Time.GetElapsedTime(began);
                 if (verdict.Answer == VerdictHead.Unreported)
                 {

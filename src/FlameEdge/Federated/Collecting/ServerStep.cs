@@ -13,33 +13,33 @@ namespace FlameEdge.Federated.Collecting;
 /// </summary>
 internal sealed class ServerStep
 {
-    private readonly IServerOptimizer optimizer;
-    private readonly RobustSpec? robust;
-    private readonly UpdateGuard guard;
-    private readonly ParameterLayout model;
-    private readonly List<StateVector> own;
-    private readonly bool isPlain;
-    private readonly double? rate;
-    private float[]? mean;
+    private readonly IServerOptimizer _optimizer;
+    private readonly RobustSpec? _robust;
+    private readonly UpdateGuard _guard;
+    private readonly ParameterLayout _model;
+    private readonly List<StateVector> _own;
+    private readonly bool _isPlain;
+    private readonly double? _rate;
+    private float[]? _mean;
 
     /// <param name="job">The job.</param>
     /// <param name="model">Its model's tensors.</param>
     /// <param name="updates">The model's own way to learn; null if updates are changes of the model.</param>
     public ServerStep(JobSpec job, ParameterLayout model, IOwnUpdates? updates = null)
     {
-        this.model = model;
+        _model = model;
         var kind = Optimizers.Of(job.Optimizer);
-        optimizer = updates?.Server ?? kind.Server(job.Optimizer, model);
-        robust = job.Robust;
-        guard = new(job.Privacy);
-        rate = PrivacyBudget.SamplingRateOf(job);
-        isPlain = updates is null && robust is null && job.Privacy is null && kind.IsMean && (job.Optimizer.Rate is null or 1);
+        _optimizer = updates?.Server ?? kind.Server(job.Optimizer, model);
+        _robust = job.Robust;
+        _guard = new(job.Privacy);
+        _rate = PrivacyBudget.SamplingRateOf(job);
+        _isPlain = updates is null && _robust is null && job.Privacy is null && kind.IsMean && (job.Optimizer.Rate is null or 1);
         Travel = TravelLayout.Of(job.Optimizer, model);
         Update = updates?.Layout ?? Travel;
 
         // What is shared is in the travelling part already.
-        own = [.. optimizer.State.Where(vector => !vector.Values.Span.Overlaps(optimizer.Shared.Span))];
-        Kept = TravelLayout.Extended(Travel, own.Select(vector => ($"server/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer)));
+        _own = [.. _optimizer.State.Where(vector => !vector.Values.Span.Overlaps(_optimizer.Shared.Span))];
+        Kept = TravelLayout.Extended(Travel, _own.Select(vector => ($"server/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer)));
     }
 
     /// <summary>The model and what travels with it.</summary>
@@ -55,15 +55,15 @@ internal sealed class ServerStep
     public int MinimumCount => MinimumAfter(0);
 
     /// <summary>The same where so many hostile updates were refused.</summary>
-    public int MinimumAfter(int refused) => RobustRules.Of(robust, refused)?.MinimumCount ?? 1;
+    public int MinimumAfter(int refused) => RobustRules.Of(_robust, refused)?.MinimumCount ?? 1;
 
     /// <summary>A buffer of asynchronous updates whose step is this optimizer's.</summary>
-    public FedBuff Buffer(int goal, int? maxStaleness) => new(model, optimizer, goal, maxStaleness);
+    public FedBuff Buffer(int goal, int? maxStaleness) => new(_model, _optimizer, goal, maxStaleness);
 
     /// <summary>What a checkpoint keeps: <paramref name="travel"/> itself where there is nothing more.</summary>
     public ParameterSet Keep(ParameterSet travel)
     {
-        if (own.Count == 0)
+        if (_own.Count == 0)
         {
             return travel;
         }
@@ -71,7 +71,7 @@ internal sealed class ServerStep
         var kept = new ParameterSet(Kept);
         travel.Values.CopyTo(kept.Values);
         var offset = Travel.Length;
-        foreach (var vector in own)
+        foreach (var vector in _own)
         {
             vector.Values.Span.CopyTo(kept.Values[offset..]);
             offset += vector.Values.Length;
@@ -83,18 +83,18 @@ internal sealed class ServerStep
     /// <summary>Goes on from a checkpoint; what travels of it.</summary>
     public ParameterSet Resume(ParameterSet kept)
     {
-        if (!optimizer.Shared.IsEmpty)
+        if (!_optimizer.Shared.IsEmpty)
         {
-            kept.Values[model.Length..Travel.Length].CopyTo(Shared.Span);
+            kept.Values[_model.Length..Travel.Length].CopyTo(Shared.Span);
         }
 
-        if (own.Count == 0)
+        if (_own.Count == 0)
         {
             return kept;
         }
 
         var offset = Travel.Length;
-        foreach (var vector in own)
+        foreach (var vector in _own)
         {
             kept.Values.Slice(offset, vector.Values.Length).CopyTo(vector.Values.Span);
             offset += vector.Values.Length;
@@ -112,51 +112,51 @@ internal sealed class ServerStep
     /// <param name="cancellationToken">Stops it.</param>
     public async Task StepAsync(CollectedRound collected, UpdateRows updates, double participation, ParameterSet travel, ParameterSet next, CancellationToken cancellationToken)
     {
-        if (isPlain)
+        if (_isPlain)
         {
             collected.Sum!.AddMean(travel.Values, next.Values);
             return;
         }
 
-        mean ??= new float[Update.Length];
-        if (rate is { } drawn)
+        _mean ??= new float[Update.Length];
+        if (_rate is { } drawn)
         {
-            Estimate(mean, collected, drawn * collected.Cohort.Count);
-            Step(mean, participation, travel, next);
+            Estimate(_mean, collected, drawn * collected.Cohort.Count);
+            Step(_mean, participation, travel, next);
             return;
         }
 
-        if (RobustRules.Of(robust, collected.Hostile) is not { } rule)
+        if (RobustRules.Of(_robust, collected.Hostile) is not { } rule)
         {
-            collected.Sum!.Mean(mean);
+            collected.Sum!.Mean(_mean);
         }
         else
         {
-            await updates.AggregateAsync(rule, collected, Update, mean, cancellationToken);
+            await updates.AggregateAsync(rule, collected, Update, _mean, cancellationToken);
         }
 
-        guard.Hide(mean, collected.Samples);
-        Step(mean, participation, travel, next, collected.Samples);
+        _guard.Hide(_mean, collected.Samples);
+        Step(_mean, participation, travel, next, collected.Samples);
     }
 
     /// <summary>Writes the next model, and what travels with it, to <paramref name="next"/>, from a mean of the updates.</summary>
     public void Step(Memory<float> mean, double participation, ParameterSet travel, ParameterSet next, long rows = 0)
     {
         travel.Values.CopyTo(next.Values);
-        var changeLength = Update == Travel ? model.Length : Update.Length;
+        var changeLength = Update == Travel ? _model.Length : Update.Length;
         var change = mean[..changeLength];
 var beside = mean[changeLength..];
-        optimizer.Step(
+        _optimizer.Step(
             new RoundChange(change.Span)
             {
                 MeanBeside = beside.Span,
-                MeanSecond = beside.Length == model.Length ? beside.Span : default,
+                MeanSecond = beside.Length == _model.Length ? beside.Span : default,
                 MeanWork = beside.Length == 1 ? beside.Span[0] : 1,
                 Participation = participation,
                 Rows = rows,
             },
-            next.Values[..model.Length]);
-        optimizer.Shared.Span.CopyTo(next.Values[model.Length..]);
+            next.Values[.._model.Length]);
+        _optimizer.Shared.Span.CopyTo(next.Values[_model.Length..]);
     }
 
     // Divided by the clients expected, not by those drawn: how many these are would tell of each of them. Where nobody was drawn the noise alone is released. Another draw
@@ -173,9 +173,9 @@ var beside = mean[changeLength..];
             mean.Clear();
         }
 
-        guard.Hide(mean, expected);
+        _guard.Hide(mean, expected);
     }
 
     // Where the optimizer keeps what it shares.
-    private Memory<float> Shared => optimizer.State.FirstOrDefault(vector => vector.Values.Span.Overlaps(optimizer.Shared.Span))?.Values ?? default;
+    private Memory<float> Shared => _optimizer.State.FirstOrDefault(vector => vector.Values.Span.Overlaps(_optimizer.Shared.Span))?.Values ?? default;
 }

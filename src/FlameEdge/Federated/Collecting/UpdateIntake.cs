@@ -16,27 +16,27 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>Refuses an update with a reason, or folds it into its round and stores it with the next commit.</summary>
 internal sealed partial class UpdateIntake(RoleContext context, IChannel channel)
 {
-    private readonly WorkerId self = context.Worker.Id;
-    private readonly UpdateCodec codec = context.UpCodecOf(channel);
-    private readonly UpdateGuard guard = new(context.Job.Privacy);
-    private readonly UpdateStore store = new(context.UpdateState, context.Worker.Id);
-    private readonly MemberReports reports = new();
+    private readonly WorkerId _self = context.Worker.Id;
+    private readonly UpdateCodec _codec = context.UpCodecOf(channel);
+    private readonly UpdateGuard _guard = new(context.Job.Privacy);
+    private readonly UpdateStore _store = new(context.UpdateState, context.Worker.Id);
+    private readonly MemberReports _reports = new();
 
     /// <summary>The changes that forget a round's updates.</summary>
-    public IEnumerable<StateChange> Forget(CollectedRound round) => store.Forget(round.Counted);
+    public IEnumerable<StateChange> Forget(CollectedRound round) => _store.Forget(round.Counted);
 
     /// <summary>Stores the updates that were counted since the last commit. Send their verdicts only afterwards.</summary>
-    public Task CommitAsync(CancellationToken cancellationToken) => store.CommitAsync(cancellationToken);
+    public Task CommitAsync(CancellationToken cancellationToken) => _store.CommitAsync(cancellationToken);
 
     /// <summary>Drops the updates of a round that was given up before their commit.</summary>
-    public void DropWaiting() => store.DropWaiting();
+    public void DropWaiting() => _store.DropWaiting();
 
     /// <summary>Folds what was stored before this process began.</summary>
     public Task FoldStoredAsync(CollectedRound round, ParameterLayout layout, HashSet<WorkerId> required, CancellationToken cancellationToken) =>
-        store.LoadAsync(update => update.Run == round.Terms.Run && update.Round == round.Terms.Round && update.Base == round.Terms.Base && update.Plan == round.Terms.Plan, (update, body) =>
+        _store.LoadAsync(update => update.Run == round.Terms.Run && update.Round == round.Terms.Round && update.Base == round.Terms.Base && update.Plan == round.Terms.Plan, (update, body) =>
         {
             var member = new WorkerId(update.Member);
-            if (required.Contains(member) && guard.Fold(codec, body, layout, update.Samples, round.Sum!) == SumRefusal.None)
+            if (required.Contains(member) && _guard.Fold(_codec, body, layout, update.Samples, round.Sum!) == SumRefusal.None)
             {
                 round.Count(member, update, body.Length);
             }
@@ -83,11 +83,11 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
     {
         try
         {
-            reports.Keep(arrived);
+            _reports.Keep(arrived);
         }
         catch (PayloadException error)
         {
-            LogRefused(context.Logger, self, arrived.Message.Round, arrived.Worker, error.Message);
+            LogRefused(context.Logger, _self, arrived.Message.Round, arrived.Worker, error.Message);
         }
     }
 
@@ -101,8 +101,8 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             return new VerdictHead("late", "it starts from another model, or under another plan");
         }
 
-        var report = reports.Take(worker, round.Terms.Round);
-        if (head.HasReport && report is null && reports.MayAskAgain(worker))
+        var report = _reports.Take(worker, round.Terms.Round);
+        if (head.HasReport && report is null && _reports.MayAskAgain(worker))
         {
             return new VerdictHead(VerdictHead.Unreported, null);
         }
@@ -127,7 +127,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             return Refuse(round, worker, $"an update of a group comes with a report that accounts for its {head.Samples} samples", isHostile: true);
         }
 
-        switch (guard.Fold(codec, arrived.Message.Body, layout, head.Samples, round.Sum!))
+        switch (_guard.Fold(_codec, arrived.Message.Body, layout, head.Samples, round.Sum!))
         {
             case SumRefusal.ValueOutOfRange:
                 return Refuse(round, worker, $"{Divergence.OutOfRange} larger than rounds.largestValue ({round.Terms.Step.LargestValue})", isHostile: true);
@@ -150,7 +150,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             Blob = string.Empty,
             Report = head.HasReport ? report : null,
         };
-        update = await store.AddAsync(update, arrived.Message.Body, cancellationToken);
+        update = await _store.AddAsync(update, arrived.Message.Body, cancellationToken);
         round.Count(worker, update, arrived.Message.Body.Length);
         return new VerdictHead("counted", null) { OnTheWay = sinceSent is null ? null : update.Effort?.OnTheWay };
     }
@@ -182,7 +182,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
     private VerdictHead Refuse(CollectedRound round, WorkerId worker, string reason, bool isHostile = false)
     {
         round.Refuse(worker, reason, isHostile);
-        LogRefused(context.Logger, self, round.Terms.Round, worker, reason);
+        LogRefused(context.Logger, _self, round.Terms.Round, worker, reason);
         return new VerdictHead("refused", reason);
     }
 

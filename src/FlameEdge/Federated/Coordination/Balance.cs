@@ -52,7 +52,7 @@ internal static class Balance
     /// <summary>What an aggregator has been given so far, first ready first.</summary>
     private sealed class Lane(Host host)
     {
-        private readonly List<(double ReadyAt, double Seconds)> steps = [];
+        private readonly List<(double ReadyAt, double Seconds)> _steps = [];
 
         public Host Host => host;
 
@@ -60,20 +60,20 @@ internal static class Balance
 
         public int Count => Guests.Count;
 
-        public double End => EndOf(steps);
+        public double End => EndOf(_steps);
 
         public double EndWith(AssignedTrainerLoad guest)
         {
             var at = Place(guest);
-            steps.Insert(at, Step(guest));
+            _steps.Insert(at, Step(guest));
             var end = End;
-            steps.RemoveAt(at);
+            _steps.RemoveAt(at);
             return end;
         }
 
         public void Add(AssignedTrainerLoad guest)
         {
-            steps.Insert(Place(guest), Step(guest));
+            _steps.Insert(Place(guest), Step(guest));
             Guests.Add(guest.Worker);
         }
 
@@ -93,8 +93,8 @@ internal static class Balance
         private int Place(AssignedTrainerLoad guest)
         {
             var readyAt = guest.ReadyAt(host.Worker);
-            var at = steps.FindIndex(step => step.ReadyAt > readyAt);
-            return at < 0 ? steps.Count : at;
+            var at = _steps.FindIndex(step => step.ReadyAt > readyAt);
+            return at < 0 ? _steps.Count : at;
         }
     }
 }

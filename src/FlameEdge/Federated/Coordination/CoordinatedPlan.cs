@@ -17,35 +17,35 @@ namespace FlameEdge.Federated.Coordination;
 internal sealed class CoordinatedPlan : Participation
 {
     private const string Collection = "plans";
-    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
-    private readonly RoleContext context;
-    private readonly IChannel channel;
-    private readonly ChannelInbox inbox;
-    private readonly BackgroundSends sends;
-    private readonly bool isTop;
-    private FollowedPlan? plan;
-    private CollectedRound? told;
-    private Dictionary<string, double?> seconds = new(StringComparer.Ordinal);
-    private IReadOnlyDictionary<string, double>? waiting;
-    private bool isGivenUp;
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(10);
+    private readonly RoleContext _context;
+    private readonly IChannel _channel;
+    private readonly ChannelInbox _inbox;
+    private readonly BackgroundSends _sends;
+    private readonly bool _isTop;
+    private FollowedPlan? _plan;
+    private CollectedRound? _told;
+    private Dictionary<string, double?> _seconds = new(StringComparer.Ordinal);
+    private IReadOnlyDictionary<string, double>? _waiting;
+    private bool _isGivenUp;
 
     private CoordinatedPlan(RoleContext context, IChannel channel)
     {
-        this.context = context;
-this.channel = channel;
-        inbox = new ChannelInbox(channel, context.Time);
-        sends = new BackgroundSends(channel, context.Time, context.Logger, CancellationToken.None);
-        isTop = !context.Job.Graph.Channels.Any(spec => spec.Has(context.Worker.Role, FunctionTags.Fetch));
+        _context = context;
+_channel = channel;
+        _inbox = new ChannelInbox(channel, context.Time);
+        _sends = new BackgroundSends(channel, context.Time, context.Logger, CancellationToken.None);
+        _isTop = !context.Job.Graph.Channels.Any(spec => spec.Has(context.Worker.Role, FunctionTags.Fetch));
     }
 
     /// <summary>The aggregator's end; null where nobody coordinates.</summary>
     public static CoordinatedPlan? For(RoleContext context) => context.FindChannel(FunctionTags.Coordinate) is { } channel ? new(context, channel) : null;
 
     /// <inheritdoc/>
-    public override bool SharesWorkers => !isTop;
+    public override bool SharesWorkers => !_isTop;
 
     /// <inheritdoc/>
-    public override Task JoinAsync(CancellationToken cancellationToken) => channel.JoinAsync(new PeerCard(0), cancellationToken);
+    public override Task JoinAsync(CancellationToken cancellationToken) => _channel.JoinAsync(new PeerCard(0), cancellationToken);
 
     /// <summary>Who takes part in a round: aggregators for the top, trainers for one in the middle. Empty where the plan that the model goes by cannot be had.</summary>
     /// <inheritdoc cref="Participation.ChooseAsync"/>
@@ -54,25 +54,25 @@ this.channel = channel;
     {
         var cohort = members.All;
         var choice = await ChooseAsync(terms, cohort, cancellationToken);
-        return new(isTop ? cohort : choice.Chosen, choice);
+        return new(_isTop ? cohort : choice.Chosen, choice);
     }
 
     /// <summary>The top reports a round with its next question, the others at once.</summary>
     /// <inheritdoc cref="Participation.Report"/>
     public override void Report(CollectedRound round)
     {
-        if (round.Choice is not { } choice || ReferenceEquals(told, round))
+        if (round.Choice is not { } choice || ReferenceEquals(_told, round))
         {
             return;
         }
 
-        told = round;
-        if (isTop)
+        _told = round;
+        if (_isTop)
         {
-            waiting = round.Unanswered;
+            _waiting = round.Unanswered;
 
             // Where nobody is waited for, who brought nothing yet may bring it later.
-            seconds = choice.Chosen.Where(worker => !round.WaitsForNobody || round.IsCounted(worker)).ToDictionary(worker => worker.Value, worker => round.UpdateOf(worker)?.Effort?.Seconds, StringComparer.Ordinal);
+            _seconds = choice.Chosen.Where(worker => !round.WaitsForNobody || round.IsCounted(worker)).ToDictionary(worker => worker.Value, worker => round.UpdateOf(worker)?.Effort?.Seconds, StringComparer.Ordinal);
             return;
         }
 
@@ -86,9 +86,9 @@ this.channel = channel;
             Took = choice.SinceChosen.TotalSeconds,
             Updates = [.. round.Counted.Where(update => update.Effort is not null).Select(update => new MeasuredUpdate(update.Member, update.Effort!.Seconds, update.Effort.Trained, update.Effort.Bytes))], // Not null: just asked.
         }.ToMessage();
-        foreach (var peer in channel.Peers)
+        foreach (var peer in _channel.Peers)
         {
-            sends.Send(peer.Worker, () => message, () => ReferenceEquals(told, round) && channel.Peers.Any(present => present.Worker == peer.Worker));
+            _sends.Send(peer.Worker, () => message, () => ReferenceEquals(_told, round) && _channel.Peers.Any(present => present.Worker == peer.Worker));
         }
     }
 
@@ -96,95 +96,95 @@ this.channel = channel;
     public override async Task EndAsync(Message end, CancellationToken cancellationToken)
     {
         // The top aggregator reports a failure as part of its own farewell.
-        using var deadline = new Deadline(Farewell.Short, context.Time, cancellationToken);
-        await channel.BroadcastAsync(end, channel.Peers.Count, deadline.Token);
-        await channel.LeaveAsync(deadline.Token);
+        using var deadline = new Deadline(Farewell.Short, _context.Time, cancellationToken);
+        await _channel.BroadcastAsync(end, _channel.Peers.Count, deadline.Token);
+        await _channel.LeaveAsync(deadline.Token);
     }
 
     /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
-        await sends.DisposeAsync();
-        await inbox.DisposeAsync();
+        await _sends.DisposeAsync();
+        await _inbox.DisposeAsync();
         await base.DisposeAsync();
     }
 
     private async Task<Choice> ChooseAsync(RoundTerms terms, IReadOnlyList<WorkerId> cohort, CancellationToken cancellationToken)
     {
-        if (context.Replay?.Round(terms.Round) is { } script)
+        if (_context.Replay?.Round(terms.Round) is { } script)
         {
             return Of(Former(script, cohort), 0);
         }
 
         await LoadAsync(terms.Run, cancellationToken);
-        if (!isTop)
+        if (!_isTop)
         {
             await HearAsync(answer => answer.Number == terms.Plan, new() { Step = CoordinationMessage.Ask, Run = terms.Run, Number = terms.Plan }, Bound(), cancellationToken);
-            return Of(plan?.Number == terms.Plan ? Members(cohort) : [], terms.Plan);
+            return Of(_plan?.Number == terms.Plan ? Members(cohort) : [], terms.Plan);
         }
 
-        if (plan is not { Number: > 0 } || plan.Round != terms.Round)
+        if (_plan is not { Number: > 0 } || _plan.Round != terms.Round)
         {
-            var question = new CoordinationMessage { Step = CoordinationMessage.Ask, Run = terms.Run, Round = terms.Round, Number = plan?.Number ?? 0, Seconds = seconds, Waiting = waiting };
-            var isHeard = await HearAsync(answer => answer.Round == terms.Round, question, plan is null ? context.Job.Rounds.Patience : Bound(), cancellationToken);
-            if (plan is null)
+            var question = new CoordinationMessage { Step = CoordinationMessage.Ask, Run = terms.Run, Round = terms.Round, Number = _plan?.Number ?? 0, Seconds = _seconds, Waiting = _waiting };
+            var isHeard = await HearAsync(answer => answer.Round == terms.Round, question, _plan is null ? _context.Job.Rounds.Patience : Bound(), cancellationToken);
+            if (_plan is null)
             {
-                throw new JobFailedException($"{context.Worker.Id} received no plan from its {channel.Endpoint.OtherRole} within {context.Job.Rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
+                throw new JobFailedException($"{_context.Worker.Id} received no plan from its {_channel.Endpoint.OtherRole} within {_context.Job.Rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
             }
 
             if (!isHeard)
             {
-                context.Observer.Say(context.Worker.Id, $"round {terms.Round}: its {channel.Endpoint.OtherRole} does not answer; it goes on with plan {plan.Number}");
-                await KeepAsync(plan with { Round = terms.Round }, cancellationToken);
+                _context.Observer.Say(_context.Worker.Id, $"round {terms.Round}: its {_channel.Endpoint.OtherRole} does not answer; it goes on with plan {_plan.Number}");
+                await KeepAsync(_plan with { Round = terms.Round }, cancellationToken);
             }
         }
 
-        return Of(Members(cohort), plan.Number);
+        return Of(Members(cohort), _plan.Number);
     }
 
-    private Choice Of(IReadOnlyList<WorkerId> chosen, int number) => new(chosen, Math.Max(1, chosen.Count), context.Time) { Plan = number, IsCohort = !isTop };
+    private Choice Of(IReadOnlyList<WorkerId> chosen, int number) => new(chosen, Math.Max(1, chosen.Count), _context.Time) { Plan = number, IsCohort = !_isTop };
 
     private IReadOnlyList<WorkerId> Members(IReadOnlyList<WorkerId> cohort)
     {
-        var named = plan!.Members.ToHashSet(StringComparer.Ordinal); // Not null: who has none does not get here.
+        var named = _plan!.Members.ToHashSet(StringComparer.Ordinal); // Not null: who has none does not get here.
         return [.. cohort.Where(worker => named.Contains(worker.Value))];
     }
 
     private IReadOnlyList<WorkerId> Former(RoundResult script, IReadOnlyList<WorkerId> cohort)
     {
-        var here = script.Verdicts.Where(verdict => isTop ? verdict.Verdict != Verdict.NotSelected : verdict.Via == context.Worker.Id.Value).Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
+        var here = script.Verdicts.Where(verdict => _isTop ? verdict.Verdict != Verdict.NotSelected : verdict.Via == _context.Worker.Id.Value).Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
         return [.. cohort.Where(worker => here.Contains(worker.Value))];
     }
 
     // A coordinator that is away and was away before is not waited for again.
     private TimeSpan Bound()
     {
-        var quarter = context.Job.Rounds.Deadline / 4;
-        return isGivenUp && channel.Peers.Count == 0 ? TimeSpan.Zero : quarter < LongestWait ? quarter : LongestWait;
+        var quarter = _context.Job.Rounds.Deadline / 4;
+        return _isGivenUp && _channel.Peers.Count == 0 ? TimeSpan.Zero : quarter < s_longestWait ? quarter : s_longestWait;
     }
 
     private async Task<bool> HearAsync(Func<CoordinationMessage, bool> isAnswer, CoordinationMessage question, TimeSpan bound, CancellationToken cancellationToken)
     {
-        var start = context.Time.GetTimestamp();
+        var start = _context.Time.GetTimestamp();
         var isAsked = false;
-        while (plan is null || plan.Run != question.Run || !IsAnswered())
+        while (_plan is null || _plan.Run != question.Run || !IsAnswered())
         {
-            var item = await inbox.NextAsync(TimeSpan.Zero, cancellationToken);
-            if (item is null && !isAsked && channel.Peers.Count > 0)
+            var item = await _inbox.NextAsync(TimeSpan.Zero, cancellationToken);
+            if (item is null && !isAsked && _channel.Peers.Count > 0)
             {
                 isAsked = true;
                 var message = question.ToMessage();
-                foreach (var peer in channel.Peers)
+                foreach (var peer in _channel.Peers)
                 {
-                    sends.Send(peer.Worker, () => message, () => !IsAnswered() && channel.Peers.Any(present => present.Worker == peer.Worker));
+                    _sends.Send(peer.Worker, () => message, () => !IsAnswered() && _channel.Peers.Any(present => present.Worker == peer.Worker));
                 }
             }
 
-            var left = bound - context.Time.GetElapsedTime(start);
-            item ??= await inbox.NextAsync(left, cancellationToken);
+            var left = bound - _context.Time.GetElapsedTime(start);
+            item ??= await _inbox.NextAsync(left, cancellationToken);
             if (item is null && left <= TimeSpan.Zero)
             {
-                isGivenUp = true;
+                _isGivenUp = true;
                 return false;
             }
 
@@ -199,10 +199,10 @@ this.channel = channel;
             }
         }
 
-        isGivenUp = false;
+        _isGivenUp = false;
         return true;
 
-        bool IsAnswered() => plan is not null && isAnswer(plan.ToMessage());
+        bool IsAnswered() => _plan is not null && isAnswer(_plan.ToMessage());
     }
 
     private async Task TakeAsync(Message message, string run, CancellationToken cancellationToken)
@@ -215,7 +215,7 @@ this.channel = channel;
         try
         {
             var heard = CoordinationMessage.Read(message);
-            if (heard is { Step: CoordinationMessage.Plan, Number: > 0, Members: { } members } && heard.Run == run && heard.Number >= (plan?.Number ?? 0))
+            if (heard is { Step: CoordinationMessage.Plan, Number: > 0, Members: { } members } && heard.Run == run && heard.Number >= (_plan?.Number ?? 0))
             {
                 await KeepAsync(new() { Run = heard.Run, Round = heard.Round, Number = heard.Number, Members = members }, cancellationToken);
             }
@@ -228,21 +228,21 @@ this.channel = channel;
 
     private async Task LoadAsync(string run, CancellationToken cancellationToken)
     {
-        if (plan is null && await context.State.ReadAsync(Collection, context.Worker.Id.Value, cancellationToken) is { } json)
+        if (_plan is null && await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json)
         {
-            plan = FederatedJson.Read(json, PlanJson.Default.FollowedPlan);
+            _plan = FederatedJson.Read(json, PlanJson.Default.FollowedPlan);
         }
 
-        if (plan?.Run != run)
+        if (_plan?.Run != run)
 {
-plan = null;
+_plan = null;
 }
     }
 
     private async Task KeepAsync(FollowedPlan next, CancellationToken cancellationToken)
     {
-        await context.State.CommitAsync([new StateChange(Collection, context.Worker.Id.Value, FederatedJson.Write(next, PlanJson.Default.FollowedPlan))], cancellationToken);
-        plan = next;
+        await _context.State.CommitAsync([new StateChange(Collection, _context.Worker.Id.Value, FederatedJson.Write(next, PlanJson.Default.FollowedPlan))], cancellationToken);
+        _plan = next;
     }
 }
 

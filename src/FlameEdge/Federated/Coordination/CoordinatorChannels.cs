@@ -10,15 +10,15 @@ namespace FlameEdge.Federated.Coordination;
 /// <summary>A coordinator's three channels, read as one, and who is there.</summary>
 internal sealed class CoordinatorChannels : IAsyncDisposable
 {
-    private readonly RoleContext context;
-    private readonly List<ChannelInbox> inboxes;
+    private readonly RoleContext _context;
+    private readonly List<ChannelInbox> _inboxes;
 
     public CoordinatorChannels(RoleContext context)
     {
-        this.context = context;
+        _context = context;
         (Top, Middle, Trainers) = (Towards(Seat.Top), Towards(Seat.Middle), Towards(Seat.Trainer));
         IsAsynchronous = context.Job.Graph.Roles.First(role => role.Name == Top.Endpoint.OtherRole).Program == Programs.AsynchronousAggregator;
-        inboxes = [.. new[] { Top, Middle, Trainers }.Select(channel => new ChannelInbox(channel, context.Time))];
+        _inboxes = [.. new[] { Top, Middle, Trainers }.Select(channel => new ChannelInbox(channel, context.Time))];
     }
 
     private enum Seat
@@ -39,7 +39,7 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
 
     public async Task JoinAsync(CancellationToken cancellationToken)
     {
-        foreach (var inbox in inboxes)
+        foreach (var inbox in _inboxes)
         {
             await inbox.Source.JoinAsync(new PeerCard(0), cancellationToken);
         }
@@ -47,7 +47,7 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
 
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        foreach (var inbox in inboxes)
+        foreach (var inbox in _inboxes)
         {
             await inbox.Source.LeaveAsync(cancellationToken);
         }
@@ -56,19 +56,19 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     /// <summary>The next event of any channel; nothing where <paramref name="wait"/> was over first.</summary>
     public async Task<(IChannel? Channel, ChannelEvent? Item)> NextAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
-        await Signal.AnyAsync(wait.Bounded(), context.Time, cancellationToken, [.. inboxes.Select(inbox => inbox.Arrival)]);
+        await Signal.AnyAsync(wait.Bounded(), _context.Time, cancellationToken, [.. _inboxes.Select(inbox => inbox.Arrival)]);
         cancellationToken.ThrowIfCancellationRequested();
-        return inboxes.Find(inbox => inbox.HasNext) is { } ready ? (ready.Source, await ready.NextAsync(null, cancellationToken)) : default;
+        return _inboxes.Find(inbox => inbox.HasNext) is { } ready ? (ready.Source, await ready.NextAsync(null, cancellationToken)) : default;
     }
 
     /// <summary>Waits until everybody of the plan is there, at most <paramref name="bound"/>: the first plan is made for all where that costs little.</summary>
     public async Task SettleAsync(TimeSpan bound, CancellationToken cancellationToken)
     {
-        var start = context.Time.GetTimestamp();
-        var expected = context.CohortOf(Middle).Count + context.CohortOf(Trainers).Count;
-        while (Present().Count < expected && context.Time.GetElapsedTime(start) < bound)
+        var start = _context.Time.GetTimestamp();
+        var expected = _context.CohortOf(Middle).Count + _context.CohortOf(Trainers).Count;
+        while (Present().Count < expected && _context.Time.GetElapsedTime(start) < bound)
         {
-            await Task.Delay(bound / 20, context.Time, cancellationToken);
+            await Task.Delay(bound / 20, _context.Time, cancellationToken);
         }
     }
 
@@ -80,14 +80,14 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     {
         var middle = Middle.Endpoint.OtherRole;
 var trainer = Trainers.Endpoint.OtherRole;
-        var between = context.Job.Graph.Channels.First(channel => channel.Has(middle, FunctionTags.Distribute) && channel.Has(trainer, FunctionTags.Fetch)).Name;
-        var trainers = context.CohortOf(Trainers).ToLookup(worker => worker.Groups[between], worker => worker.Id);
-        return [.. context.CohortOf(Middle).GroupBy(worker => worker.Groups[between]).Select(group => new PlannedGroup([.. group.Select(worker => worker.Id)], [.. trainers[group.Key]]))];
+        var between = _context.Job.Graph.Channels.First(channel => channel.Has(middle, FunctionTags.Distribute) && channel.Has(trainer, FunctionTags.Fetch)).Name;
+        var trainers = _context.CohortOf(Trainers).ToLookup(worker => worker.Groups[between], worker => worker.Id);
+        return [.. _context.CohortOf(Middle).GroupBy(worker => worker.Groups[between]).Select(group => new PlannedGroup([.. group.Select(worker => worker.Id)], [.. trainers[group.Key]]))];
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var inbox in inboxes)
+        foreach (var inbox in _inboxes)
         {
             await inbox.DisposeAsync();
         }
@@ -95,11 +95,11 @@ var trainer = Trainers.Endpoint.OtherRole;
 
     private IChannel Towards(Seat seat)
     {
-        var graph = context.Job.Graph;
-        ChannelSpec[] found = [.. graph.Channels.Where(channel => context.Channels.ContainsKey(channel.Name) && SeatOf(channel.OtherThan(context.Worker.Role)) == seat)];
+        var graph = _context.Job.Graph;
+        ChannelSpec[] found = [.. graph.Channels.Where(channel => _context.Channels.ContainsKey(channel.Name) && SeatOf(channel.OtherThan(_context.Worker.Role)) == seat)];
         return found is [var only]
-            ? context.Channels[only.Name]
-            : throw new TopologyException($"role '{context.Worker.Role}' coordinates and needs one channel each to the top aggregator, the aggregators in the middle and the trainers; it has {found.Length} of the {(seat == Seat.Top ? "first" : seat == Seat.Middle ? "second" : "third")} kind");
+            ? _context.Channels[only.Name]
+            : throw new TopologyException($"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, the aggregators in the middle and the trainers; it has {found.Length} of the {(seat == Seat.Top ? "first" : seat == Seat.Middle ? "second" : "third")} kind");
 
         Seat SeatOf(RoleName role) =>
             !graph.Channels.Any(channel => channel.Has(role, FunctionTags.Distribute)) ? Seat.Trainer

@@ -12,15 +12,15 @@ internal sealed class ChannelInbox : IAsyncDisposable
 {
     // Events carry buffers: a slow role must slow its channel, not fill memory.
     private const int Capacity = 64;
-    private readonly Channel<ChannelEvent> queue = Channel.CreateBounded<ChannelEvent>(new BoundedChannelOptions(Capacity) { SingleReader = true, SingleWriter = true });
-    private readonly Lock gate = new();
-    private readonly Dictionary<WorkerId, Peer> present = [];
+    private readonly Channel<ChannelEvent> _queue = Channel.CreateBounded<ChannelEvent>(new BoundedChannelOptions(Capacity) { SingleReader = true, SingleWriter = true });
+    private readonly Lock _gate = new();
+    private readonly Dictionary<WorkerId, Peer> _present = [];
     // Never changed, only replaced: sends that are repeated ask who is there on threads of their own.
-    private Dictionary<WorkerId, Peer>? copy;
-    private readonly Signal arrived = new();
-    private readonly TimeProvider time;
-    private readonly HeldScores? scores;
-    private readonly TaskGroup pump;
+    private Dictionary<WorkerId, Peer>? _copy;
+    private readonly Signal _arrived = new();
+    private readonly TimeProvider _time;
+    private readonly HeldScores? _scores;
+    private readonly TaskGroup _pump;
 
     /// <param name="channel">What it reads.</param>
     /// <param name="time">The clock of waits.</param>
@@ -28,10 +28,10 @@ internal sealed class ChannelInbox : IAsyncDisposable
     public ChannelInbox(IChannel channel, TimeProvider time, HeldScores? scores = null)
     {
         Source = channel;
-        this.time = time;
-this.scores = scores;
-        pump = new TaskGroup(Close);
-        pump.AddOnPool(PumpAsync);
+        _time = time;
+_scores = scores;
+        _pump = new TaskGroup(Close);
+        _pump.AddOnPool(PumpAsync);
     }
 
     public IChannel Source { get; }
@@ -41,22 +41,22 @@ this.scores = scores;
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return copy ??= new(present);
+                return _copy ??= new(_present);
             }
         }
     }
 
     /// <summary>True if <see cref="NextAsync"/> would not wait: an event is queued, or the channel has ended.</summary>
-    public bool HasNext => queue.Reader.Count > 0 || queue.Reader.Completion.IsCompleted;
+    public bool HasNext => _queue.Reader.Count > 0 || _queue.Reader.Completion.IsCompleted;
 
     /// <summary>Completes at the latest when <see cref="HasNext"/> becomes true. For a role that also waits for other things.</summary>
     public Task Arrival
     {
         get
         {
-            var next = arrived.Next;
+            var next = _arrived.Next;
             return HasNext ? Task.CompletedTask : next;
         }
     }
@@ -64,17 +64,17 @@ this.scores = scores;
     /// <summary>The next event, or null when <paramref name="wait"/> is over first; null for who bounds it by the token.</summary>
     public async Task<ChannelEvent?> NextAsync(TimeSpan? wait, CancellationToken cancellationToken)
     {
-        if (!queue.Reader.TryRead(out var item))
+        if (!_queue.Reader.TryRead(out var item))
         {
             if (wait <= TimeSpan.Zero)
             {
                 return null;
             }
 
-            using var deadline = new Deadline(wait?.Bounded() ?? Timeout.InfiniteTimeSpan, time, cancellationToken);
+            using var deadline = new Deadline(wait?.Bounded() ?? Timeout.InfiniteTimeSpan, _time, cancellationToken);
             try
             {
-                item = await queue.Reader.ReadAsync(deadline.Token);
+                item = await _queue.Reader.ReadAsync(deadline.Token);
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
@@ -94,10 +94,10 @@ this.scores = scores;
     /// <exception cref="Diagnostics.JobFailedException">Nobody came within <paramref name="patience"/>.</exception>
     public async Task WaitForAnyAsync(TimeSpan patience, CancellationToken cancellationToken)
     {
-        var start = time.GetTimestamp();
-        while (present.Count == 0)
+        var start = _time.GetTimestamp();
+        while (_present.Count == 0)
         {
-            var left = patience - time.GetElapsedTime(start);
+            var left = patience - _time.GetElapsedTime(start);
             if (left <= TimeSpan.Zero)
             {
                 throw new Diagnostics.JobFailedException($"no worker joined {Source.Endpoint.Self} within {patience.TotalSeconds:0} s. Start its workers, or raise rounds.patience.") { IsTimeout = true };
@@ -109,9 +109,9 @@ this.scores = scores;
 
     public async ValueTask DisposeAsync()
     {
-        await pump.DisposeAsync();
-        queue.Writer.TryComplete();
-        while (queue.Reader.TryRead(out var item))
+        await _pump.DisposeAsync();
+        _queue.Writer.TryComplete();
+        while (_queue.Reader.TryRead(out var item))
         {
             (item as IDisposable)?.Dispose();
         }
@@ -119,17 +119,17 @@ this.scores = scores;
 
     private void Note(ChannelEvent item)
     {
-        lock (gate)
+        lock (_gate)
         {
             switch (item)
             {
                 case PeerJoined joined:
-                    present[joined.Worker] = joined.Peer;
-copy = null;
+                    _present[joined.Worker] = joined.Peer;
+_copy = null;
                     break;
                 case PeerLeft left:
-                    present.Remove(left.Worker);
-                    copy = null;
+                    _present.Remove(left.Worker);
+                    _copy = null;
                     break;
             }
         }
@@ -139,10 +139,10 @@ copy = null;
     {
         await foreach (var item in Source.ReceiveAsync(stopping))
         {
-            if (item is not MessageArrived message || scores?.Take(message) != true)
+            if (item is not MessageArrived message || _scores?.Take(message) != true)
             {
-                await queue.Writer.WriteAsync(item, stopping);
-                arrived.Send();
+                await _queue.Writer.WriteAsync(item, stopping);
+                _arrived.Send();
             }
         }
 
@@ -152,7 +152,7 @@ copy = null;
     // The reader gets the cause after the queued events.
     private void Close(Exception cause)
     {
-        queue.Writer.TryComplete(cause);
-        arrived.Send();
+        _queue.Writer.TryComplete(cause);
+        _arrived.Send();
     }
 }

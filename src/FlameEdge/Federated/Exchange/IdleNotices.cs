@@ -7,9 +7,9 @@ namespace FlameEdge.Federated.Exchange;
 /// <summary>Tells workers that a round goes on without them, so that they neither work in vain nor take the silence for the end. Sent behind the round's back: only the newest round's matter.</summary>
 internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyncDisposable
 {
-    private readonly Lock gate = new();
-    private readonly BackgroundSends sends = new(channel, context.Time, context.Logger, CancellationToken.None);
-    private volatile int newest;
+    private readonly Lock _gate = new();
+    private readonly BackgroundSends _sends = new(channel, context.Time, context.Logger, CancellationToken.None);
+    private volatile int _newest;
 
     /// <summary>True for an answer that is such a notice.</summary>
     public static bool Is(VerdictHead verdict) => verdict.Answer is VerdictHead.NotSelected or VerdictHead.NotNeeded;
@@ -18,12 +18,12 @@ internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyn
     public void Tell(IEnumerable<WorkerId> workers, int round, string answer)
     {
         var head = FederatedJson.Write(new VerdictHead(answer, null), FederatedJson.Default.VerdictHead);
-        lock (gate)
+        lock (_gate)
         {
-            newest = round;
+            _newest = round;
             foreach (var worker in workers)
             {
-                sends.Send(worker, () => new Message { Kind = MessageKind.Verdict, Round = round, Head = head }, () => newest == round && channel.Peers.Any(peer => peer.Worker == worker));
+                _sends.Send(worker, () => new Message { Kind = MessageKind.Verdict, Round = round, Head = head }, () => _newest == round && channel.Peers.Any(peer => peer.Worker == worker));
             }
         }
     }
@@ -38,5 +38,5 @@ internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyn
     }
 
     /// <summary>Ends what is under way.</summary>
-    public ValueTask DisposeAsync() => sends.DisposeAsync();
+    public ValueTask DisposeAsync() => _sends.DisposeAsync();
 }

@@ -27,20 +27,20 @@ internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, Me
 /// </summary>
 internal sealed class ModelFeed : IAsyncDisposable
 {
-    private readonly Lock gate = new();
-    private readonly Wakeup changed = new();
-    private readonly IChannel channel;
-    private readonly TimeProvider time;
-    private readonly Action<WorkerId, int, VerdictHead> onVerdict;
-    private readonly Action<MessageArrived>? onMessage;
-    private readonly Action? onPeers;
-    private readonly TaskGroup pump;
-    private readonly List<ModelRequest> pending = [];
-    private ModelRequest? current;
-    private CancellationTokenSource work = new();
-    private bool isUploading;
-    private Exception? fault;
-    private long heard;
+    private readonly Lock _gate = new();
+    private readonly Wakeup _changed = new();
+    private readonly IChannel _channel;
+    private readonly TimeProvider _time;
+    private readonly Action<WorkerId, int, VerdictHead> _onVerdict;
+    private readonly Action<MessageArrived>? _onMessage;
+    private readonly Action? _onPeers;
+    private readonly TaskGroup _pump;
+    private readonly List<ModelRequest> _pending = [];
+    private ModelRequest? _current;
+    private CancellationTokenSource _work = new();
+    private bool _isUploading;
+    private Exception? _fault;
+    private long _heard;
 
     /// <param name="channel">The lower end of a channel.</param>
     /// <param name="time">The clock of waits.</param>
@@ -49,13 +49,13 @@ internal sealed class ModelFeed : IAsyncDisposable
     /// <param name="onPeers">Hears that an upper side came or left; quick. Null where that does not matter.</param>
     public ModelFeed(IChannel channel, TimeProvider time, Action<WorkerId, int, VerdictHead> onVerdict, Action<MessageArrived>? onMessage = null, Action? onPeers = null)
     {
-        this.onMessage = onMessage;
-this.onPeers = onPeers;
-        this.channel = channel;
-        this.time = time;
-        this.onVerdict = onVerdict;
-        pump = new TaskGroup(Close);
-        pump.AddOnPool(PumpAsync);
+        _onMessage = onMessage;
+_onPeers = onPeers;
+        _channel = channel;
+        _time = time;
+        _onVerdict = onVerdict;
+        _pump = new TaskGroup(Close);
+        _pump.AddOnPool(PumpAsync);
     }
 
     /// <summary>How the upper side ended the job; null while it has not.</summary>
@@ -66,9 +66,9 @@ this.onPeers = onPeers;
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return work.Token;
+                return _work.Token;
             }
         }
     }
@@ -78,15 +78,15 @@ this.onPeers = onPeers;
     public async Task<ModelRequest?> NextAsync(TimeSpan patience, TimeSpan silence, CancellationToken cancellationToken)
     {
         FinishCurrent();
-        var start = time.GetTimestamp();
-        long? alone = channel.Peers.Count == 0 ? start : null;
+        var start = _time.GetTimestamp();
+        long? alone = _channel.Peers.Count == 0 ? start : null;
         while (true)
         {
-            lock (gate)
+            lock (_gate)
             {
-                if (fault is not null)
+                if (_fault is not null)
                 {
-                    throw new ChannelException($"channel '{channel.Endpoint.Channel}' of {channel.Endpoint.Self} ended: {fault.Message}", fault);
+                    throw new ChannelException($"channel '{_channel.Endpoint.Channel}' of {_channel.Endpoint.Self} ended: {_fault.Message}", _fault);
                 }
 
                 if (End is not null)
@@ -94,44 +94,44 @@ this.onPeers = onPeers;
                     return null;
                 }
 
-                if (pending is [var first, ..])
+                if (_pending is [var first, ..])
                 {
-                    current = first;
-                    isUploading = false;
-                    pending.RemoveAt(0);
-                    work.Dispose();
-                    work = new CancellationTokenSource();
-                    return current;
+                    _current = first;
+                    _isUploading = false;
+                    _pending.RemoveAt(0);
+                    _work.Dispose();
+                    _work = new CancellationTokenSource();
+                    return _current;
                 }
             }
 
-            alone = channel.Peers.Count > 0 ? null : alone ?? time.GetTimestamp();
-            var left = alone is { } since ? patience - time.GetElapsedTime(since) : silence - time.GetElapsedTime(Math.Max(start, Volatile.Read(ref heard)));
+            alone = _channel.Peers.Count > 0 ? null : alone ?? _time.GetTimestamp();
+            var left = alone is { } since ? patience - _time.GetElapsedTime(since) : silence - _time.GetElapsedTime(Math.Max(start, Volatile.Read(ref _heard)));
             if (left <= TimeSpan.Zero)
             {
                 throw new JobFailedException(alone is null
-                    ? $"{channel.Endpoint.Self} received nothing from its {channel.Endpoint.OtherRole} for {silence.TotalSeconds:0} s, although that is online"
-                    : $"{channel.Endpoint.Self} found no {channel.Endpoint.OtherRole} for {patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
+                    ? $"{_channel.Endpoint.Self} received nothing from its {_channel.Endpoint.OtherRole} for {silence.TotalSeconds:0} s, although that is online"
+                    : $"{_channel.Endpoint.Self} found no {_channel.Endpoint.OtherRole} for {patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
             }
 
-            await changed.WaitAsync((left < patience ? left : patience).Bounded(), time, cancellationToken);
+            await _changed.WaitAsync((left < patience ? left : patience).Bounded(), _time, cancellationToken);
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        await pump.DisposeAsync();
+        await _pump.DisposeAsync();
         FinishCurrent();
         Forget(static _ => true);
-        work.Dispose();
+        _work.Dispose();
     }
 
     /// <summary>Gives a model back before it was worked on, so that the same one may come once more in another form.</summary>
     public void Finish(ModelRequest request)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (ReferenceEquals(current, request))
+            if (ReferenceEquals(_current, request))
             {
                 FinishCurrent();
             }
@@ -141,9 +141,9 @@ this.onPeers = onPeers;
     /// <summary>Marks the current update as made. A takeover then cancels the work, which may be sending to a lost replica.</summary>
     public void BeginUpload()
     {
-        lock (gate)
+        lock (_gate)
         {
-            isUploading = true;
+            _isUploading = true;
             CancelUploadIfTakenOver();
         }
     }
@@ -151,7 +151,7 @@ this.onPeers = onPeers;
     /// <summary>Drops what came so far: this worker was not on the channel for a while.</summary>
     public void Forget()
     {
-        lock (gate)
+        lock (_gate)
         {
             FinishCurrent();
             Forget(static _ => true);
@@ -160,19 +160,19 @@ this.onPeers = onPeers;
 
     private void FinishCurrent()
     {
-        lock (gate)
+        lock (_gate)
         {
-            current?.Dispose();
-            current = null;
+            _current?.Dispose();
+            _current = null;
         }
     }
 
     private async Task PumpAsync(CancellationToken stopping)
     {
-        await foreach (var item in channel.ReceiveAsync(stopping))
+        await foreach (var item in _channel.ReceiveAsync(stopping))
         {
             Take(item);
-            changed.Send();
+            _changed.Send();
         }
 
         Close(new InvalidOperationException("it was closed"));
@@ -181,12 +181,12 @@ this.onPeers = onPeers;
     // The next wait for a model throws with this cause.
     private void Close(Exception cause)
     {
-        lock (gate)
+        lock (_gate)
         {
-            fault = cause;
+            _fault = cause;
         }
 
-        changed.Send();
+        _changed.Send();
     }
 
     private void Take(ChannelEvent item)
@@ -198,12 +198,12 @@ this.onPeers = onPeers;
 
         if (item is not MessageArrived arrived)
         {
-            onPeers?.Invoke();
+            _onPeers?.Invoke();
             return;
         }
 
         var isKept = false;
-        Volatile.Write(ref heard, time.GetTimestamp());
+        Volatile.Write(ref _heard, _time.GetTimestamp());
         try
         {
             isKept = Read(arrived);
@@ -223,12 +223,12 @@ this.onPeers = onPeers;
 
     private bool Read(MessageArrived arrived)
     {
-        onMessage?.Invoke(arrived);
+        _onMessage?.Invoke(arrived);
         var head = arrived.Message.Head.Span;
         switch (arrived.Message.Kind)
         {
             case MessageKind.Model:
-                return Offer(new ModelRequest(arrived.Worker, arrived.Message.Round, FederatedJson.Read(head, FederatedJson.Default.ModelHead), arrived, time.GetTimestamp()));
+                return Offer(new ModelRequest(arrived.Worker, arrived.Message.Round, FederatedJson.Read(head, FederatedJson.Default.ModelHead), arrived, _time.GetTimestamp()));
             case MessageKind.Verdict:
                 var verdict = FederatedJson.Read(head, FederatedJson.Default.VerdictHead);
                 if (IdleNotices.Is(verdict))
@@ -236,14 +236,14 @@ this.onPeers = onPeers;
                     Drop(arrived.Message.Round);
                 }
 
-                onVerdict(arrived.Worker, arrived.Message.Round, verdict);
+                _onVerdict(arrived.Worker, arrived.Message.Round, verdict);
                 return false;
             case MessageKind.End:
                 var end = FederatedJson.Read(head, FederatedJson.Default.EndHead);
-                lock (gate)
+                lock (_gate)
                 {
                     End = end;
-                    work.Cancel();
+                    _work.Cancel();
                 }
 
                 return false;
@@ -254,18 +254,18 @@ this.onPeers = onPeers;
 
     private bool Offer(ModelRequest request)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (current is not null && request.TakesOver(current))
+            if (_current is not null && request.TakesOver(_current))
             {
                 // Training continues, because the same update answers the new request.
                 Forget(request.Asks);
-                pending.Add(request);
+                _pending.Add(request);
                 CancelUploadIfTakenOver();
                 return true;
             }
 
-            if (current?.Asks(request) == true || current?.IsAfter(request) == true || pending.Exists(known => known.IsAfter(request)))
+            if (_current?.Asks(request) == true || _current?.IsAfter(request) == true || _pending.Exists(known => known.IsAfter(request)))
             {
                 return false;
             }
@@ -273,10 +273,10 @@ this.onPeers = onPeers;
             // Rounds end together: the newest model makes all others pointless. Where nobody waits for anybody, several aggregators in turn may each have asked for something.
             var isAlone = request.Head.Ticket == 0;
             Forget(known => isAlone || known.From == request.From);
-            pending.Add(request);
-            if (isAlone || current is null || current.From == request.From || channel.Peers.All(peer => peer.Worker != current.From))
+            _pending.Add(request);
+            if (isAlone || _current is null || _current.From == request.From || _channel.Peers.All(peer => peer.Worker != _current.From))
             {
-                work.Cancel();
+                _work.Cancel();
             }
 
             return true;
@@ -285,38 +285,38 @@ this.onPeers = onPeers;
 
     private void CancelUploadIfTakenOver()
     {
-        if (isUploading && current is { } uploaded && pending.Exists(request => request.TakesOver(uploaded)))
+        if (_isUploading && _current is { } uploaded && _pending.Exists(request => request.TakesOver(uploaded)))
         {
-            work.Cancel();
+            _work.Cancel();
         }
     }
 
     // What was done for somebody who is gone cannot be handed over; others wait.
     private void Lose(WorkerId worker)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (pending.Count > 0 && current?.From == worker)
+            if (_pending.Count > 0 && _current?.From == worker)
             {
-                work.Cancel();
+                _work.Cancel();
             }
         }
     }
 
     private void Forget(Predicate<ModelRequest> isForgotten)
     {
-        pending.FindAll(isForgotten).ForEach(request => request.Dispose());
-        pending.RemoveAll(isForgotten);
+        _pending.FindAll(isForgotten).ForEach(request => request.Dispose());
+        _pending.RemoveAll(isForgotten);
     }
 
     // The round goes on, or is over, without this worker: work on it, or on one before it, is pointless.
     private void Drop(int round)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (current?.Round <= round)
+            if (_current?.Round <= round)
             {
-                work.Cancel();
+                _work.Cancel();
             }
 
             Forget(request => request.Round <= round);

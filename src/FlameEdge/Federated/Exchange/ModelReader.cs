@@ -8,14 +8,14 @@ namespace FlameEdge.Federated.Exchange;
 /// <summary>The lower end of a channel's way down: what <see cref="ModelWriter"/> wrote, to the bit.</summary>
 internal sealed class ModelReader(UpdateCodec codec)
 {
-    private string heldHash = string.Empty;
-    private ParameterSet? held;
-    private ParameterSet? room;
+    private string _heldHash = string.Empty;
+    private ParameterSet? _held;
+    private ParameterSet? _room;
 
     /// <summary>The layout of a model that this worker has no engine for; null where it comes as a change and this worker holds none.</summary>
     /// <exception cref="PayloadException">The body is no model.</exception>
     public ParameterLayout? LayoutOf(ModelHead head, ReadOnlySequence<byte> body) =>
-        codec.IsDelta && head.Against is not null ? held?.Layout : (codec.IsDelta ? UpdateCodec.Plain : codec).LayoutOf(body);
+        codec.IsDelta && head.Against is not null ? _held?.Layout : (codec.IsDelta ? UpdateCodec.Plain : codec).LayoutOf(body);
 
     /// <summary>Reads a model, which is the caller's to read until the next one; null where it is a change of one this worker does not hold, and it must ask for the whole.</summary>
     /// <exception cref="PayloadException">The body is no model, or not the one its head names.</exception>
@@ -34,33 +34,33 @@ internal sealed class ModelReader(UpdateCodec codec)
         }
 
         // A repeated request may find its change applied already.
-        if (held is null || (heldHash != head.Base && heldHash != head.Against))
+        if (_held is null || (_heldHash != head.Base && _heldHash != head.Against))
         {
             return null;
         }
 
-        if (heldHash == head.Base)
+        if (_heldHash == head.Base)
         {
-            return held;
+            return _held;
         }
 
         // What is half added is no version of anything: it is held again only when its hash is right.
-        var changed = held;
-held = null;
+        var changed = _held;
+_held = null;
         codec.DecodeAndAdd(body, layout, changed.Values);
         return Hold(head, changed);
     }
 
     private ParameterSet Decode(UpdateCodec from, ReadOnlySequence<byte> body, ParameterLayout layout)
     {
-        held = null;
-        if (room?.Layout.Signature != layout.Signature)
+        _held = null;
+        if (_room?.Layout.Signature != layout.Signature)
         {
-            room = new ParameterSet(layout);
+            _room = new ParameterSet(layout);
         }
 
-        from.Decode(body, layout, room.Values);
-        return room;
+        from.Decode(body, layout, _room.Values);
+        return _room;
     }
 
     private ParameterSet Hold(ModelHead head, ParameterSet read)
@@ -71,8 +71,8 @@ held = null;
             throw new PayloadException($"the model has the hash {hash[..12]}, but its head names {head.Base[..Math.Min(12, head.Base.Length)]}");
         }
 
-        held = read;
-heldHash = hash;
+        _held = read;
+_heldHash = hash;
         return read;
     }
 }

@@ -11,15 +11,15 @@ namespace FlameEdge.Federated.Exchange;
 /// </summary>
 internal sealed class ModelWriter(UpdateCodec codec)
 {
-    private string heldHash = string.Empty;
-    private ArrayBufferWriter<byte>? latest;
-    private ArrayBufferWriter<byte>? former;
+    private string _heldHash = string.Empty;
+    private ArrayBufferWriter<byte>? _latest;
+    private ArrayBufferWriter<byte>? _former;
 
     /// <summary>What everybody below holds, where models go down as changes; null elsewhere, and before the first. It is part of a checkpoint.</summary>
     public ParameterSet? Held { get; private set; }
 
     /// <summary>Goes on where a checkpoint stands.</summary>
-    public void Resume(ParameterSet held) => (Held, heldHash) = (held, held.ContentHash());
+    public void Resume(ParameterSet held) => (Held, _heldHash) = (held, held.ContentHash());
 
     /// <summary>The next model to send, whose values have the SHA-256 <paramref name="hash"/>.</summary>
     /// <exception cref="JobFailedException">The codec cannot carry it.</exception>
@@ -63,24 +63,24 @@ internal sealed class ModelWriter(UpdateCodec codec)
     private OutgoingModel First(ParameterSet model, string hash)
     {
         Held = model.Clone();
-heldHash = hash;
-        return OutgoingModel.Complete(heldHash, Encode(UpdateCodec.Plain, Held));
+_heldHash = hash;
+        return OutgoingModel.Complete(_heldHash, Encode(UpdateCodec.Plain, Held));
     }
 
     private OutgoingModel Changed(ParameterSet model, ParameterSet held)
     {
         var body = Write(model.Layout.Length, output => codec.EncodeChange(model.Layout, held.Values, model.Values, output));
-        var against = heldHash;
-        heldHash = held.ContentHash();
-        return new OutgoingModel(heldHash, against, body, new Lazy<ReadOnlySequence<byte>>(() => Encode(UpdateCodec.Plain, held.Clone())));
+        var against = _heldHash;
+        _heldHash = held.ContentHash();
+        return new OutgoingModel(_heldHash, against, body, new Lazy<ReadOnlySequence<byte>>(() => Encode(UpdateCodec.Plain, held.Clone())));
     }
 
     // Two buffers in turn: the body before may still be on its way to somebody, the one before that is on nobody's.
     private ReadOnlySequence<byte> Write(int length, Action<IBufferWriter<byte>> write)
     {
-        (latest, former) = (former ?? new ArrayBufferWriter<byte>(checked((int)codec.LargestBytesOf(length))), latest);
-        latest.ResetWrittenCount();
-        write(latest);
-        return new ReadOnlySequence<byte>(latest.WrittenMemory);
+        (_latest, _former) = (_former ?? new ArrayBufferWriter<byte>(checked((int)codec.LargestBytesOf(length))), _latest);
+        _latest.ResetWrittenCount();
+        write(_latest);
+        return new ReadOnlySequence<byte>(_latest.WrittenMemory);
     }
 }

@@ -44,7 +44,7 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
     public const string Collection = "outbox";
 
     // The file of the update that this instance saved last, if no other document can name it.
-    private string? ownFile;
+    private string? _ownFile;
 
     /// <summary>The kept update with its bytes, if it answers exactly this request.</summary>
     public async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> FindAsync(ModelHead request, int round, CancellationToken cancellationToken)
@@ -83,12 +83,12 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
     private async Task DeleteFormerAsync(OutboxEntry entry, CancellationToken cancellationToken)
     {
         var blobs = state.BlobsOf(owner);
-        if (ownFile is not null)
+        if (_ownFile is not null)
         {
-            await blobs.DeleteAsync(ownFile, cancellationToken);
+            await blobs.DeleteAsync(_ownFile, cancellationToken);
         }
 
-        ownFile = ChecksumName.Is(entry.Blob) ? entry.Blob : null;
+        _ownFile = ChecksumName.Is(entry.Blob) ? entry.Blob : null;
         if ((await blobs.ListAsync(cancellationToken)).Any(blob => blob != entry.Blob))
         {
             await BlobSweep.RunAsync(state, owner, cancellationToken);

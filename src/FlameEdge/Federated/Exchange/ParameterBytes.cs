@@ -10,9 +10,9 @@ internal sealed class ParameterBytes : MemoryManager<byte>
     // A span counts bytes in 31 bits.
     private const int PartLength = 1 << 28;
 
-    private readonly ReadOnlyMemory<float> values;
+    private readonly ReadOnlyMemory<float> _values;
 
-    private ParameterBytes(ReadOnlyMemory<float> values) => this.values = values;
+    private ParameterBytes(ReadOnlyMemory<float> values) => _values = values;
 
     /// <summary>True where memory has the order of the wire.</summary>
     public static bool IsPossible => BitConverter.IsLittleEndian;
@@ -31,13 +31,13 @@ internal sealed class ParameterBytes : MemoryManager<byte>
 
     public override Span<byte> GetSpan()
     {
-        var bytes = MemoryMarshal.AsBytes(values.Span);
+        var bytes = MemoryMarshal.AsBytes(_values.Span);
         return MemoryMarshal.CreateSpan(ref MemoryMarshal.GetReference(bytes), bytes.Length);
     }
 
     public override MemoryHandle Pin(int elementIndex = 0)
     {
-        var pinned = values.Pin();
+        var pinned = _values.Pin();
         unsafe
         {
             return new MemoryHandle((byte*)pinned.Pointer + elementIndex, default, new Unpinning(pinned));

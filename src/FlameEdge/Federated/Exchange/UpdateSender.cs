@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Exchange;
 /// <summary>The way up of an update: out of the outbox, repeated until the aggregator's transport holds it or the round is over.</summary>
 internal sealed class UpdateSender(RoleContext context, IChannel channel)
 {
-    private readonly ResiliencePipeline retry = ChannelRetry.On(context.Time);
+    private readonly ResiliencePipeline _retry = ChannelRetry.On(context.Time);
 
     /// <summary>True when the update was handed over, which it is only once it is <paramref name="kept"/>; false when <paramref name="superseded"/> came first.</summary>
     public async Task<bool> SendAsync(WorkerId to, int round, UpdateHead head, ReadOnlySequence<byte> body, List<WorkerVerdict>? report, Task kept, CancellationToken superseded, CancellationToken cancellationToken)
@@ -19,7 +19,7 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         using var both = CancellationTokenSource.CreateLinkedTokenSource(superseded, cancellationToken);
         try
         {
-            await retry.ExecuteAsync(SendOnceAsync, both.Token);
+            await _retry.ExecuteAsync(SendOnceAsync, both.Token);
             return true;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

@@ -58,7 +58,7 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
 {
     public const string Collection = "updates";
 
-    private readonly List<StateChange> waiting = [];
+    private readonly List<StateChange> _waiting = [];
 
     /// <summary>Tells updates that are wanted and whose bytes are still whole, one after the other; all others are forgotten.</summary>
     public async Task LoadAsync(Func<StoredUpdate, bool> isWanted, Action<StoredUpdate, ReadOnlySequence<byte>> take, CancellationToken cancellationToken)
@@ -98,26 +98,26 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
         var (blob, inRow) = await UpdateBody.PlaceAsync(state, owner, body, cancellationToken);
         CrashPoint.Reach("update-blob-stored");
         var row = FederatedJson.Write(update with { Blob = blob, Body = inRow }, FederatedJson.Default.StoredUpdate);
-        waiting.Add(new StateChange(Collection, KeyOf(update), row));
+        _waiting.Add(new StateChange(Collection, KeyOf(update), row));
         return update with { Blob = blob };
     }
 
     /// <summary>Makes all added updates durable together.</summary>
     public async Task CommitAsync(CancellationToken cancellationToken)
     {
-        if (waiting.Count == 0)
+        if (_waiting.Count == 0)
         {
             return;
         }
 
-        StateChange[] rows = [.. waiting];
-        waiting.Clear();
+        StateChange[] rows = [.. _waiting];
+        _waiting.Clear();
         await state.CommitAsync(rows, cancellationToken);
         Array.ForEach(rows, static _ => CrashPoint.Reach("update-stored"));
     }
 
     /// <summary>Drops the updates that were added and not committed.</summary>
-    public void DropWaiting() => waiting.Clear();
+    public void DropWaiting() => _waiting.Clear();
 
     /// <summary>The changes that forget a round's updates, to be committed with what replaces them.</summary>
     public IEnumerable<StateChange> Forget(IEnumerable<StoredUpdate> updates) =>

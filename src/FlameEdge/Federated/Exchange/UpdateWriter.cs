@@ -14,8 +14,8 @@ namespace FlameEdge.Federated.Exchange;
 /// </summary>
 internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerId owner)
 {
-    private readonly Outbox outbox = new(state, owner);
-    private ArrayBufferWriter<byte>? output;
+    private readonly Outbox _outbox = new(state, owner);
+    private ArrayBufferWriter<byte>? _output;
 
     /// <summary>Writes and keeps a change in place of the former one. The body may be a view of <paramref name="change"/>, which must not change while it is used; with an
     /// error to keep, what is left in <paramref name="change"/> is that error.</summary>
@@ -35,7 +35,7 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
 
     /// <summary>What this worker carries after its last update of a run; null for nothing yet.</summary>
     public async Task<byte[]?> CarriedAsync(string run, CancellationToken cancellationToken) =>
-        await outbox.LastAsync(cancellationToken) is { Carried.After: { } blob } last && last.Head.Run == run ? await state.BlobsOf(owner).ReadAsync(blob, cancellationToken) : null;
+        await _outbox.LastAsync(cancellationToken) is { Carried.After: { } blob } last && last.Head.Run == run ? await state.BlobsOf(owner).ReadAsync(blob, cancellationToken) : null;
 
     /// <summary>As <c>KeepAsync</c>, with the body at hand while it is still being kept: it may be on its way meanwhile, but nobody may have all of it before it is.</summary>
     public async Task<(ReadOnlySequence<byte> Body, Task<OutboxEntry> Kept)> WriteAsync(int round, UpdateHead head, ParameterSet change, List<WorkerVerdict>? report, ReadOnlySequence<byte> carried, IReadOnlyList<StateChange> also, CancellationToken cancellationToken)
@@ -43,7 +43,7 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
         if (!codec.KeepsError)
         {
             var body = codec.IsExact ? ModelWriter.Encode(codec, change) : Write(change, output => codec.Encode(change.Layout, change.Values, output));
-            return (body, Task.Run(async () => await outbox.SaveAsync(round, head, body, report, new(null, await CarryAsync()), also, cancellationToken), CancellationToken.None));
+            return (body, Task.Run(async () => await _outbox.SaveAsync(round, head, body, report, new(null, await CarryAsync()), also, cancellationToken), CancellationToken.None));
         }
 
         var before = await BeforeAsync(head.Run, round, head.Ticket, entry => entry.Error, cancellationToken);
@@ -56,7 +56,7 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
             // What is left of the change is the error now.
             var after = isSound ? await state.BlobsOf(owner).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, change), cancellationToken) : before;
             CrashPoint.Reach("error-kept");
-            return await outbox.SaveAsync(round, head, written, report, new(new(before, after), await CarryAsync()), also, cancellationToken);
+            return await _outbox.SaveAsync(round, head, written, report, new(new(before, after), await CarryAsync()), also, cancellationToken);
         }
 
         async Task<CarriedBlobs?> CarryAsync() => carried.IsEmpty ? null
@@ -64,11 +64,11 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
     }
 
     /// <summary>A piece of the last body may still be under way: the next is written elsewhere.</summary>
-    public void Abandon() => output = null;
+    public void Abandon() => _output = null;
 
     // The last update is that of the round before, or of this one, made once already.
     private async Task<string?> BeforeAsync(string run, int round, int ticket, Func<OutboxEntry, CarriedBlobs?> of, CancellationToken cancellationToken) =>
-        await outbox.LastAsync(cancellationToken) is { } last && last.Head.Run == run && of(last) is { } blobs
+        await _outbox.LastAsync(cancellationToken) is { } last && last.Head.Run == run && of(last) is { } blobs
             ? last.Round < round || last.Head.Ticket < ticket ? blobs.After : blobs.Before
             : null;
 
@@ -94,9 +94,9 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
 
     private ReadOnlySequence<byte> Write(ParameterSet change, Action<IBufferWriter<byte>> write)
     {
-        output ??= new ArrayBufferWriter<byte>(checked((int)codec.LargestBytesOf(change.Layout.Length)));
-        output.ResetWrittenCount();
-        write(output);
-        return new ReadOnlySequence<byte>(output.WrittenMemory);
+        _output ??= new ArrayBufferWriter<byte>(checked((int)codec.LargestBytesOf(change.Layout.Length)));
+        _output.ResetWrittenCount();
+        write(_output);
+        return new ReadOnlySequence<byte>(_output.WrittenMemory);
     }
 }

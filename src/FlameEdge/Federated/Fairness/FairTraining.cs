@@ -15,16 +15,16 @@ namespace FlameEdge.Federated.Fairness;
 internal sealed class FairTraining : IDisposable
 {
     private const int RowsAtOnce = 256;
-    private readonly FairnessSpec spec;
-    private readonly TrainingSpec training;
-    private readonly Dataset data;
-    private readonly IGradientPass pass;
-    private readonly BatchOrder order;
-    private readonly bool[] isPositive;
-    private readonly bool[] isInGroup;
-    private readonly float[] features;
-    private readonly float[] logits;
-    private readonly float[] slopes;
+    private readonly FairnessSpec _spec;
+    private readonly TrainingSpec _training;
+    private readonly Dataset _data;
+    private readonly IGradientPass _pass;
+    private readonly BatchOrder _order;
+    private readonly bool[] _isPositive;
+    private readonly bool[] _isInGroup;
+    private readonly float[] _features;
+    private readonly float[] _logits;
+    private readonly float[] _slopes;
 
     /// <param name="spec">The job's.</param>
     /// <param name="trainer">Opened for <paramref name="data"/>.</param>
@@ -39,17 +39,17 @@ internal sealed class FairTraining : IDisposable
             throw new TopologyException($"optimizer: fedgft: positive is {spec.Positive}, and dataset '{data.Name}' has the classes 0 to {data.ClassCount - 1}; name one of them");
         }
 
-        this.spec = spec;
-this.training = training;
-this.data = data;
-        pass = (trainer as IGradientSource)?.OpenPass([]) ?? throw new TopologyException("optimizer: fedgft adds to the loss of single rows, which the engine cannot; set training.runtime to onnx or torch");
-        order = new BatchOrder(data.Count, training.BatchSize);
-        isPositive = [.. data.Labels.ToArray().Select(label => label == spec.Positive)];
-        isInGroup = [.. Enumerable.Range(0, data.Count).Select(row => data.Features.Span[(row * data.FeatureCount) + column] > spec.Above)];
-        features = new float[order.Size * data.FeatureCount];
-        var rows = Math.Max(order.Size, Math.Min(RowsAtOnce, data.Count));
-        logits = new float[rows * data.ClassCount];
-slopes = new float[order.Size * data.ClassCount];
+        _spec = spec;
+_training = training;
+_data = data;
+        _pass = (trainer as IGradientSource)?.OpenPass([]) ?? throw new TopologyException("optimizer: fedgft adds to the loss of single rows, which the engine cannot; set training.runtime to onnx or torch");
+        _order = new BatchOrder(data.Count, training.BatchSize);
+        _isPositive = [.. data.Labels.ToArray().Select(label => label == spec.Positive)];
+        _isInGroup = [.. Enumerable.Range(0, data.Count).Select(row => data.Features.Span[(row * data.FeatureCount) + column] > spec.Above)];
+        _features = new float[_order.Size * data.FeatureCount];
+        var rows = Math.Max(_order.Size, Math.Min(RowsAtOnce, data.Count));
+        _logits = new float[rows * data.ClassCount];
+_slopes = new float[_order.Size * data.ClassCount];
     }
 
     /// <summary>Of this client's rows under the model the last training began with: what it sends beside its change.</summary>
@@ -76,50 +76,50 @@ names = [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, [
     public TrainingResult Train(FairnessTerms known, ulong seed, CancellationToken cancellationToken)
     {
         Measure(cancellationToken);
-        order.Start(seed);
-        var steps = training.Steps ?? checked(training.Epochs * order.BatchesPerEpoch);
+        _order.Start(seed);
+        var steps = _training.Steps ?? checked(_training.Epochs * _order.BatchesPerEpoch);
         var loss = 0.0;
         for (var step = 0; step < steps; step++)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var rows = order.Next();
+            var rows = _order.Next();
             for (var i = 0; i < rows.Length; i++)
             {
-                data.Features.Span.Slice(rows[i] * data.FeatureCount, data.FeatureCount).CopyTo(features.AsSpan(i * data.FeatureCount));
+                _data.Features.Span.Slice(rows[i] * _data.FeatureCount, _data.FeatureCount).CopyTo(_features.AsSpan(i * _data.FeatureCount));
             }
 
-            var outputs = logits.AsSpan(0, rows.Length * data.ClassCount);
-            pass.Forward(features.AsMemory(0, rows.Length * data.FeatureCount), outputs);
-            var gradient = slopes.AsSpan(0, outputs.Length);
+            var outputs = _logits.AsSpan(0, rows.Length * _data.ClassCount);
+            _pass.Forward(_features.AsMemory(0, rows.Length * _data.FeatureCount), outputs);
+            var gradient = _slopes.AsSpan(0, outputs.Length);
             loss += Slopes(known, rows, outputs, gradient);
-            pass.Step(gradient);
+            _pass.Step(gradient);
         }
 
-        return new TrainingResult(data.Count, steps, steps == 0 ? 0 : loss / steps);
+        return new TrainingResult(_data.Count, steps, steps == 0 ? 0 : loss / steps);
     }
 
     /// <inheritdoc/>
-    public void Dispose() => pass.Dispose();
+    public void Dispose() => _pass.Dispose();
 
     /// <summary>Writes the gradient of the batch's mean loss and penalty, and returns the mean cross-entropy.</summary>
     internal double Slopes(FairnessTerms known, ReadOnlySpan<int> rows, ReadOnlySpan<float> outputs, Span<float> gradient)
     {
         var loss = 0.0;
-var penalty = known.PenaltySlope(spec);
-var classes = data.ClassCount;
+var penalty = known.PenaltySlope(_spec);
+var classes = _data.ClassCount;
         Span<double> shares = classes <= 64 ? stackalloc double[classes] : new double[classes];
         for (var i = 0; i < rows.Length; i++)
         {
             var own = outputs.Slice(i * classes, classes);
             var row = rows[i];
-            var label = data.Labels.Span[row];
+            var label = _data.Labels.Span[row];
             loss += Scoring.CrossEntropy(own, label);
             Softmax(own, shares);
-            var score = shares[spec.Positive];
-            var pull = penalty * known.SlopeOf(spec.Fair, isPositive[row], isInGroup[row]) * score;
+            var score = shares[_spec.Positive];
+            var pull = penalty * known.SlopeOf(_spec.Fair, _isPositive[row], _isInGroup[row]) * score;
             for (var k = 0; k < classes; k++)
             {
-                var slope = shares[k] - (k == label ? 1 : 0) + (pull * ((k == spec.Positive ? 1 : 0) - shares[k]));
+                var slope = shares[k] - (k == label ? 1 : 0) + (pull * ((k == _spec.Positive ? 1 : 0) - shares[k]));
                 gradient[(i * classes) + k] = (float)(slope / rows.Length);
             }
         }
@@ -145,21 +145,21 @@ var sum = 0.0;
 
     private void Measure(CancellationToken cancellationToken)
     {
-        var scores = new double[data.Count];
-var shares = new double[data.ClassCount];
-        for (var start = 0; start < data.Count; start += RowsAtOnce)
+        var scores = new double[_data.Count];
+var shares = new double[_data.ClassCount];
+        for (var start = 0; start < _data.Count; start += RowsAtOnce)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var count = Math.Min(RowsAtOnce, data.Count - start);
-            var outputs = logits.AsSpan(0, count * data.ClassCount);
-            pass.Forward(data.Features.Slice(start * data.FeatureCount, count * data.FeatureCount), outputs);
+            var count = Math.Min(RowsAtOnce, _data.Count - start);
+            var outputs = _logits.AsSpan(0, count * _data.ClassCount);
+            _pass.Forward(_data.Features.Slice(start * _data.FeatureCount, count * _data.FeatureCount), outputs);
             for (var row = 0; row < count; row++)
             {
-                Softmax(outputs.Slice(row * data.ClassCount, data.ClassCount), shares);
-                scores[start + row] = shares[spec.Positive];
+                Softmax(outputs.Slice(row * _data.ClassCount, _data.ClassCount), shares);
+                scores[start + row] = shares[_spec.Positive];
             }
         }
 
-        Terms = FairnessTerms.Of(spec.Fair, scores, isPositive, isInGroup);
+        Terms = FairnessTerms.Of(_spec.Fair, scores, _isPositive, _isInGroup);
     }
 }

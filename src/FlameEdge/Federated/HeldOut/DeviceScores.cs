@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.HeldOut;
 /// <summary>A trainer's part in scoring: each model that it receives is scored on the rows that its device holds out, before it is trained.</summary>
 internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Dataset held) : TrainerPart
 {
-    private readonly RoleContext context = local.Context;
+    private readonly RoleContext _context = local.Context;
 
     /// <summary>Loads the rows; null where nothing is held out, or where others score.</summary>
     public static async Task<DeviceScores?> ForAsync(LocalModel local, IChannel channel, CancellationToken cancellationToken)
@@ -26,10 +26,10 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
         using var both = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
         try
         {
-            var score = await context.Compute.RunAsync(context.Training.Threads, () => Score(round.Received.Span, both.Token), both.Token);
-            if (HeldScores.IsSecret(context.Job))
+            var score = await _context.Compute.RunAsync(_context.Training.Threads, () => Score(round.Received.Span, both.Token), both.Token);
+            if (HeldScores.IsSecret(_context.Job))
             {
-                context.Observer.Say(context.Worker.Id, $"{(score.Numbers is { } numbers ? string.Join(", ", numbers) : $"accuracy {score.Accuracy:0.0000}")} on the {score.Samples} rows that it holds out");
+                _context.Observer.Say(_context.Worker.Id, $"{(score.Numbers is { } numbers ? string.Join(", ", numbers) : $"accuracy {score.Accuracy:0.0000}")} on the {score.Samples} rows that it holds out");
                 return;
             }
 

@@ -12,9 +12,9 @@ namespace FlameEdge.Federated.HeldOut;
 /// <remarks>Scores arrive while a round goes on. They are not durable: after a restart the model goes out again, and is scored again.</remarks>
 internal sealed class HeldScores(RoleContext context, IChannel channel)
 {
-    private readonly Lock gate = new();
-    private readonly HashSet<WorkerId> senders = [];
-    private ScoreTally? tally;
+    private readonly Lock _gate = new();
+    private readonly HashSet<WorkerId> _senders = [];
+    private ScoreTally? _tally;
 
     /// <summary>For a worker above trainers on other devices; null where they hold nothing out, or where others score.</summary>
     public static HeldScores? For(RoleContext context, IChannel channel) =>
@@ -36,10 +36,10 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
             try
             {
                 var score = HeldScore.Read(arrived.Message);
-                lock (gate)
+                lock (_gate)
                 {
-                    senders.Add(arrived.Worker);
-                    tally?.Add(arrived.Worker, arrived.Message.Round, score);
+                    _senders.Add(arrived.Worker);
+                    _tally?.Add(arrived.Worker, arrived.Message.Round, score);
                 }
             }
             catch (PayloadException)
@@ -59,9 +59,9 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     public async Task<HeldScore?> AskAsync(ModelHead head, int round, ReadOnlySequence<byte> model, TimeSpan wait, CancellationToken cancellationToken)
     {
         List<WorkerId> asked;
-        lock (gate)
+        lock (_gate)
         {
-            asked = [.. channel.Peers.Select(peer => peer.Worker).Where(senders.Contains)];
+            asked = [.. channel.Peers.Select(peer => peer.Worker).Where(_senders.Contains)];
         }
 
         if (asked.Count == 0)
@@ -79,16 +79,16 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
 
     private ScoreTally Begin(string run, int round, IEnumerable<WorkerId> expected)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return tally = new(run, round, expected);
+            return _tally = new(run, round, expected);
         }
     }
 
     private async Task<HeldScore?> EndAsync(ScoreTally begun, CancellationToken until)
     {
         await begun.Whole.WaitAsync(until).IgnoreCancellationAsync();
-        lock (gate)
+        lock (_gate)
         {
             return begun.Sum;
         }

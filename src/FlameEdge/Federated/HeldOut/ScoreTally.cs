@@ -8,30 +8,30 @@ namespace FlameEdge.Federated.HeldOut;
 /// <param name="expected">Who is asked.</param>
 internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> expected)
 {
-    private readonly HashSet<WorkerId> missing = [.. expected];
-    private readonly SortedDictionary<string, double?> losses = new(StringComparer.Ordinal);
-    private readonly TaskCompletionSource whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private HeldScore? sum;
+    private readonly HashSet<WorkerId> _missing = [.. expected];
+    private readonly SortedDictionary<string, double?> _losses = new(StringComparer.Ordinal);
+    private readonly TaskCompletionSource _whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private HeldScore? _sum;
 
     /// <summary>Completes when everyone who is asked has answered.</summary>
-    public Task Whole => whole.Task;
+    public Task Whole => _whole.Task;
 
     /// <summary>The sum so far; null of none. Losses are added in the order of names, so that the order of arrival changes no digit.</summary>
-    public HeldScore? Sum => sum is null ? null : sum with { Loss = HeldScore.Finite(losses.Values.Aggregate((total, loss) => total + loss)) };
+    public HeldScore? Sum => _sum is null ? null : _sum with { Loss = HeldScore.Finite(_losses.Values.Aggregate((total, loss) => total + loss)) };
 
     /// <summary>Adds a worker's score, unless it is of another model.</summary>
     public void Add(WorkerId worker, int scored, HeldScore score)
     {
-        if (scored != round || score.Run != run || !losses.TryAdd(worker.Value, score.Loss))
+        if (scored != round || score.Run != run || !_losses.TryAdd(worker.Value, score.Loss))
         {
             return;
         }
 
-        sum = sum?.Plus(score) ?? score;
-        missing.Remove(worker);
-        if (missing.Count == 0)
+        _sum = _sum?.Plus(score) ?? score;
+        _missing.Remove(worker);
+        if (_missing.Count == 0)
         {
-            whole.TrySetResult();
+            _whole.TrySetResult();
         }
     }
 }

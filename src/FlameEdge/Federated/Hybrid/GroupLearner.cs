@@ -17,44 +17,44 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 {
     // What is left of the aggregator's deadline after this share is for the way up.
     private const double ShareOfDeadline = 0.8;
-    private readonly RoleContext context;
-    private readonly LocalTraining training;
-    private readonly GroupUplink uplink;
-    private GroupMemberState? holding;
-    private ParameterSet values;
+    private readonly RoleContext _context;
+    private readonly LocalTraining _training;
+    private readonly GroupUplink _uplink;
+    private GroupMemberState? _holding;
+    private ParameterSet _values;
 
     private GroupLearner(RoleContext context, LocalTraining training, GroupUplink uplink)
     {
-        this.context = context;
-this.training = training;
-this.uplink = uplink;
-        values = new ParameterSet(training.Layout);
+        _context = context;
+_training = training;
+_uplink = uplink;
+        _values = new ParameterSet(training.Layout);
     }
 
     /// <inheritdoc/>
-    public RingStanding Standing => holding?.Standing ?? new(string.Empty, 0, string.Empty);
+    public RingStanding Standing => _holding?.Standing ?? new(string.Empty, 0, string.Empty);
 
     /// <inheritdoc/>
-    public int Length => training.Layout.Length;
+    public int Length => _training.Layout.Length;
 
     /// <inheritdoc/>
-    public bool CanTrain => holding is { Part: null };
+    public bool CanTrain => _holding is { Part: null };
 
     /// <inheritdoc/>
-    public TimeSpan Deadline => holding is null ? context.Job.Rounds.Deadline
-        : TimeSpan.FromSeconds(Math.Clamp(holding.Terms.RemainingSeconds, 0, context.Job.Rounds.Deadline.TotalSeconds)) * ShareOfDeadline;
+    public TimeSpan Deadline => _holding is null ? _context.Job.Rounds.Deadline
+        : TimeSpan.FromSeconds(Math.Clamp(_holding.Terms.RemainingSeconds, 0, _context.Job.Rounds.Deadline.TotalSeconds)) * ShareOfDeadline;
 
     /// <inheritdoc/>
-    public bool IsLed => uplink.IsJoined;
+    public bool IsLed => _uplink.IsJoined;
 
     /// <inheritdoc/>
-    public EndHead? End => uplink.End;
+    public EndHead? End => _uplink.End;
 
     /// <inheritdoc/>
-    public Task? News => uplink.News;
+    public Task? News => _uplink.News;
 
     /// <summary>How much this member's change counts.</summary>
-    public long Samples => training.Samples;
+    public long Samples => _training.Samples;
 
     /// <summary>Loads what it learns from, and what its group had done when this member was last there.</summary>
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
@@ -66,15 +66,15 @@ this.uplink = uplink;
     }
 
     /// <inheritdoc/>
-    public Task<RingChange> TrainAsync(CancellationToken cancellationToken) => training.TrainAsync(values, holding!.Round, cancellationToken); // not null: it can train.
+    public Task<RingChange> TrainAsync(CancellationToken cancellationToken) => _training.TrainAsync(_values, _holding!.Round, cancellationToken); // not null: it can train.
 
     /// <inheritdoc/>
-    public ReadOnlySequence<byte> Snapshot() => holding is null ? default : GroupSnapshot.Write(holding, values);
+    public ReadOnlySequence<byte> Snapshot() => _holding is null ? default : GroupSnapshot.Write(_holding, _values);
 
     /// <inheritdoc/>
     public async Task AdoptAsync(RingStanding standing, ReadOnlySequence<byte> snapshot, CancellationToken cancellationToken)
     {
-        var (taken, of) = GroupSnapshot.Read(snapshot, training.Layout);
+        var (taken, of) = GroupSnapshot.Read(snapshot, _training.Layout);
         if (taken.Standing != standing)
         {
             throw new PayloadException($"the received state is not its sender's after {standing.Round} steps");
@@ -93,30 +93,30 @@ this.uplink = uplink;
             return;
         }
 
-        if (!uplink.IsJoined)
+        if (!_uplink.IsJoined)
         {
-            await uplink.JoinAsync(samples.Value, cancellationToken);
+            await _uplink.JoinAsync(samples.Value, cancellationToken);
         }
 
-        if (await uplink.LookAsync() is not { } request)
+        if (await _uplink.LookAsync() is not { } request)
         {
             return;
         }
 
-        if (holding?.Answers(request) != true)
+        if (_holding?.Answers(request) != true)
         {
             await TakeAsync(request, cancellationToken);
         }
-        else if (holding is { Part: { } part, Report: { } report })
+        else if (_holding is { Part: { } part, Report: { } report })
         {
-            uplink.Send(part, values, report);
+            _uplink.Send(part, _values, report);
         }
     }
 
     /// <inheritdoc/>
     public async Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken)
     {
-        var terms = holding!.Terms; // not null: the sum is of changes of its model.
+        var terms = _holding!.Terms; // not null: the sum is of changes of its model.
         var head = new UpdateHead { Run = terms.Run, Base = terms.Base, Ticket = terms.Ticket, Samples = outcome.Attempt.Total, Loss = outcome.Loss, HasReport = true };
         var part = new GroupPart(head, [.. outcome.Verdicts]);
         await DoneAsync(outcome, part, cancellationToken);
@@ -127,27 +127,27 @@ this.uplink = uplink;
     public async Task FollowAsync(RingOutcome outcome, string hash, ReadOnlySequence<byte> body, CancellationToken cancellationToken)
     {
         var part = FederatedJson.Read(body.ToArray(), HybridJson.Default.GroupPart);
-        var terms = holding!.Terms; // not null: the sum is of changes of its model.
+        var terms = _holding!.Terms; // not null: the sum is of changes of its model.
         if (hash != outcome.Attempt.Hash() || part.Head.Run != terms.Run || part.Head.Base != terms.Base || part.Head.Ticket != terms.Ticket || part.Head.Samples != outcome.Attempt.Total)
         {
-            throw new PayloadException($"{outcome.Attempt.Coordinator} makes another part of round {holding.Round} of the sum than {context.Worker.Id}");
+            throw new PayloadException($"{outcome.Attempt.Coordinator} makes another part of round {_holding.Round} of the sum than {_context.Worker.Id}");
         }
 
         await DoneAsync(outcome, part, cancellationToken);
     }
 
     /// <summary>Leaves the channel above.</summary>
-    public Task LeaveAsync(CancellationToken cancellationToken) => uplink.IsJoined ? uplink.LeaveAsync(cancellationToken) : Task.CompletedTask;
+    public Task LeaveAsync(CancellationToken cancellationToken) => _uplink.IsJoined ? _uplink.LeaveAsync(cancellationToken) : Task.CompletedTask;
 
     public async ValueTask DisposeAsync()
     {
-        await uplink.DisposeAsync();
-        training.Dispose();
+        await _uplink.DisposeAsync();
+        _training.Dispose();
     }
 
     private async Task TakeAsync(ModelRequest request, CancellationToken cancellationToken)
     {
-        if (await uplink.ReadAsync(training.Layout, cancellationToken) is not { } model)
+        if (await _uplink.ReadAsync(_training.Layout, cancellationToken) is not { } model)
         {
             return;
         }
@@ -159,8 +159,8 @@ this.uplink = uplink;
     }
 
     private Task DoneAsync(RingOutcome outcome, GroupPart part, CancellationToken cancellationToken) => StandAsync(
-        holding! with { Standing = Standing with { Round = outcome.Round, Base = outcome.Attempt.Hash() }, Part = part.Head, Report = part.Report }, // not null: it was summed.
-        new ParameterSet(training.Layout, outcome.Attempt.Mean.ToArray()),
+        _holding! with { Standing = Standing with { Round = outcome.Round, Base = outcome.Attempt.Hash() }, Part = part.Head, Report = part.Report }, // not null: it was summed.
+        new ParameterSet(_training.Layout, outcome.Attempt.Mean.ToArray()),
         cancellationToken);
 
     // A model is had again from any member, or from above; what a group has come to must outlive its members.
@@ -168,30 +168,30 @@ this.uplink = uplink;
     {
         if (next.Part is not null)
         {
-            next = next with { Blob = await context.State.BlobsOf(context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, of), cancellationToken) };
+            next = next with { Blob = await _context.State.BlobsOf(_context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, of), cancellationToken) };
             CrashPoint.Reach("group-stored");
-            await context.State.CommitAsync([new StateChange(GroupMemberState.Collection, context.Worker.Id.Value, FederatedJson.Write(next, HybridJson.Default.GroupMemberState))], cancellationToken);
-            await BlobSweep.RunAsync(context.State, context.Worker.Id, cancellationToken);
+            await _context.State.CommitAsync([new StateChange(GroupMemberState.Collection, _context.Worker.Id.Value, FederatedJson.Write(next, HybridJson.Default.GroupMemberState))], cancellationToken);
+            await BlobSweep.RunAsync(_context.State, _context.Worker.Id, cancellationToken);
         }
 
-        holding = next;
-values = of;
+        _holding = next;
+_values = of;
     }
 
     private async Task ResumeAsync(CancellationToken cancellationToken)
     {
-        if (await context.State.ReadAsync(GroupMemberState.Collection, context.Worker.Id.Value, cancellationToken) is not { } json)
+        if (await _context.State.ReadAsync(GroupMemberState.Collection, _context.Worker.Id.Value, cancellationToken) is not { } json)
         {
             return;
         }
 
         var kept = FederatedJson.Read(json, HybridJson.Default.GroupMemberState);
-        using var content = kept.Blob is { } blob ? await context.State.BlobsOf(context.Worker.Id).OpenAsync(blob, cancellationToken) : null;
+        using var content = kept.Blob is { } blob ? await _context.State.BlobsOf(_context.Worker.Id).OpenAsync(blob, cancellationToken) : null;
         if (content is not null)
         {
-            UpdateCodec.Plain.Decode(content.Bytes, training.Layout, values.Values);
-            holding = kept;
-            context.Observer.Say(context.Worker.Id, $"resuming after its group's part in round {kept.Round}");
+            UpdateCodec.Plain.Decode(content.Bytes, _training.Layout, _values.Values);
+            _holding = kept;
+            _context.Observer.Say(_context.Worker.Id, $"resuming after its group's part in round {kept.Round}");
         }
     }
 }

@@ -13,49 +13,49 @@ namespace FlameEdge.Federated.Hybrid;
 /// <summary>A leader's end of the channel above: joined while it leads its group, left when another member does. Called from one task.</summary>
 internal sealed partial class GroupUplink : IAsyncDisposable
 {
-    private readonly RoleContext context;
-    private readonly IChannel channel;
-    private readonly ModelFeed feed;
-    private readonly ModelReader reader;
-    private readonly UpdateWriter writer;
-    private readonly UpdateSender sender;
-    private readonly PendingWork<ModelRequest?> asking;
-    private readonly PendingWork<bool> sending;
-    private ModelRequest? request;
-    private Task? superseded;
+    private readonly RoleContext _context;
+    private readonly IChannel _channel;
+    private readonly ModelFeed _feed;
+    private readonly ModelReader _reader;
+    private readonly UpdateWriter _writer;
+    private readonly UpdateSender _sender;
+    private readonly PendingWork<ModelRequest?> _asking;
+    private readonly PendingWork<bool> _sending;
+    private ModelRequest? _request;
+    private Task? _superseded;
 
     public GroupUplink(RoleContext context, IChannel channel)
     {
-        this.context = context;
-this.channel = channel;
-        feed = new ModelFeed(channel, context.Time, (_, round, verdict) => LogVerdict(context.Logger, context.Worker.Id.Value, round, verdict.Answer, verdict.Reason ?? string.Empty));
-        reader = new ModelReader(context.DownCodecOf(channel));
-        writer = new UpdateWriter(context.UpCodecOf(channel), context.State, context.Worker.Id);
-        sender = new UpdateSender(context, channel);
-        asking = new(BackgroundLog.Of(context, "waiting for its group's model"));
-        sending = new(BackgroundLog.Of(context, "sending its group's update"));
+        _context = context;
+_channel = channel;
+        _feed = new ModelFeed(channel, context.Time, (_, round, verdict) => LogVerdict(context.Logger, context.Worker.Id.Value, round, verdict.Answer, verdict.Reason ?? string.Empty));
+        _reader = new ModelReader(context.DownCodecOf(channel));
+        _writer = new UpdateWriter(context.UpCodecOf(channel), context.State, context.Worker.Id);
+        _sender = new UpdateSender(context, channel);
+        _asking = new(BackgroundLog.Of(context, "waiting for its group's model"));
+        _sending = new(BackgroundLog.Of(context, "sending its group's update"));
     }
 
     /// <summary>True while this member stands on the channel.</summary>
     public bool IsJoined { get; private set; }
 
     /// <summary>How the job ended; null while it has not.</summary>
-    public EndHead? End => feed.End;
+    public EndHead? End => _feed.End;
 
     /// <summary>Completes when <see cref="LookAsync"/> has something new.</summary>
-    public Task? News => sending.Completion ?? asking.Completion ?? superseded;
+    public Task? News => _sending.Completion ?? _asking.Completion ?? _superseded;
 
-    private RoundSpec Rounds => context.Job.Rounds;
+    private RoundSpec Rounds => _context.Job.Rounds;
 
     /// <summary>Presents the group above, with what it has to learn from.</summary>
     public async Task JoinAsync(long samples, CancellationToken cancellationToken)
     {
         // What came before this member led may be long over.
-        feed.Forget();
+        _feed.Forget();
         IsJoined = true;
-        await channel.JoinAsync(new PeerCard(samples), cancellationToken);
+        await _channel.JoinAsync(new PeerCard(samples), cancellationToken);
         Ask();
-        context.Observer.Say(context.Worker.Id, "leads its group");
+        _context.Observer.Say(_context.Worker.Id, "leads its group");
     }
 
     /// <summary>Another member leads from now on, or the job is over.</summary>
@@ -65,9 +65,9 @@ this.channel = channel;
         await StopAsync();
         await Farewell.SendAsync(
             Farewell.Short,
-            context.Time,
-            channel.LeaveAsync,
-            cause => context.Observer.Say(context.Worker.Id, $"could not tell the aggregator that it leaves: {cause}"),
+            _context.Time,
+            _channel.LeaveAsync,
+            cause => _context.Observer.Say(_context.Worker.Id, $"could not tell the aggregator that it leaves: {cause}"),
             cancellationToken);
     }
 
@@ -75,49 +75,49 @@ this.channel = channel;
     /// <exception cref="JobFailedException">Nobody is above, or is silent, for too long.</exception>
     public async Task<ModelRequest?> LookAsync()
     {
-        if (sending.IsCompleted)
+        if (_sending.IsCompleted)
         {
-            if (!await sending.TakeAsync())
+            if (!await _sending.TakeAsync())
             {
                 // A piece of it may still be under way.
-                writer.Abandon();
+                _writer.Abandon();
             }
 
             Ask();
         }
 
-        if (sending.Completion is null && request is not null && feed.Superseded.IsCancellationRequested)
+        if (_sending.Completion is null && _request is not null && _feed.Superseded.IsCancellationRequested)
         {
             Ask();
         }
 
-        if (asking.IsCompleted)
+        if (_asking.IsCompleted)
         {
-            request = await asking.TakeAsync();
-            superseded = request is null ? null : Task.Delay(Timeout.InfiniteTimeSpan, context.Time, feed.Superseded);
+            _request = await _asking.TakeAsync();
+            _superseded = _request is null ? null : Task.Delay(Timeout.InfiniteTimeSpan, _context.Time, _feed.Superseded);
         }
 
-        return sending.Completion is null ? request : null;
+        return _sending.Completion is null ? _request : null;
     }
 
     /// <summary>The values of the model asked for; null where it comes as a change of one that is not held here, or cannot be read: it will come again.</summary>
     public async Task<ParameterSet?> ReadAsync(ParameterLayout layout, CancellationToken cancellationToken)
     {
-        var asked = request!; // not null: LookAsync gave it.
+        var asked = _request!; // not null: LookAsync gave it.
         try
         {
-            if (reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model)
+            if (_reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model)
             {
                 // The reader makes the next one in the same memory.
                 return model.Clone();
             }
 
-            feed.Finish(asked);
-            await sender.AskAsync(asked.From, asked.Round, feed.Superseded, cancellationToken);
+            _feed.Finish(asked);
+            await _sender.AskAsync(asked.From, asked.Round, _feed.Superseded, cancellationToken);
         }
         catch (Exception error) when (error is PayloadException or ModelMismatchException)
         {
-            LogUnreadable(context.Logger, context.Worker.Id.Value, asked.Round, error.Message);
+            LogUnreadable(_context.Logger, _context.Worker.Id.Value, asked.Round, error.Message);
         }
 
         Ask();
@@ -127,15 +127,15 @@ this.channel = channel;
     /// <summary>Sends the group's part up, until it has arrived or is no longer wanted. A codec's error stays with who leads.</summary>
     public void Send(UpdateHead head, ParameterSet mean, List<WorkerVerdict> report)
     {
-        var asked = request!; // not null: it is what the part answers.
-        sending.Start(SendAsync);
+        var asked = _request!; // not null: it is what the part answers.
+        _sending.Start(SendAsync);
 
         async Task<bool> SendAsync(CancellationToken cancellationToken)
         {
             // What a codec leaves out takes the place of what it is given.
-            var (entry, body) = await writer.KeepAsync(asked.Round, head, mean.Clone(), report, cancellationToken);
+            var (entry, body) = await _writer.KeepAsync(asked.Round, head, mean.Clone(), report, cancellationToken);
             CrashPoint.Reach("group-kept");
-            var isSent = await sender.SendAsync(asked.From, asked.Round, entry.Head, body, entry.Report, Task.CompletedTask, feed.Superseded, cancellationToken);
+            var isSent = await _sender.SendAsync(asked.From, asked.Round, entry.Head, body, entry.Report, Task.CompletedTask, _feed.Superseded, cancellationToken);
             CrashPoint.Reach("group-sent");
             return isSent;
         }
@@ -144,27 +144,27 @@ this.channel = channel;
     public async ValueTask DisposeAsync()
     {
         await StopAsync();
-        await feed.DisposeAsync();
+        await _feed.DisposeAsync();
     }
 
     private void Ask()
     {
-        request = null;
-        superseded = null;
-        asking.Start(token => feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, token));
+        _request = null;
+        _superseded = null;
+        _asking.Start(token => _feed.NextAsync(Rounds.Patience, (Rounds.Deadline * 2) + Rounds.Patience, token));
     }
 
     private async Task StopAsync()
     {
-        await asking.StopAsync();
-        if (sending.Completion is not null)
+        await _asking.StopAsync();
+        if (_sending.Completion is not null)
         {
-            await sending.StopAsync();
-            writer.Abandon();
+            await _sending.StopAsync();
+            _writer.Abandon();
         }
 
-        request = null;
-        superseded = null;
+        _request = null;
+        _superseded = null;
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Worker}: its group's part in round {Round} was answered '{Answer}' {Reason}")]

@@ -12,27 +12,27 @@ namespace FlameEdge.Federated.Hybrid;
 /// <seealso href="https://arxiv.org/abs/2305.05118">Daga et al. 2023, hybrid federated learning</seealso>
 public sealed class HybridTrainer(RoleContext context) : IRole
 {
-    private GroupLearner? learner;
-    private RingCircle? circle;
+    private GroupLearner? _learner;
+    private RingCircle? _circle;
 
     /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
-        >> new Tasklet("join", token => circle!.JoinAsync(learner!.Samples, token))
-        >> Loop.Until(() => learner?.End is not null || circle?.End is not null, new Tasklet("step", token => circle!.MoveAsync(token)))
+        >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
+        >> Loop.Until(() => _learner?.End is not null || _circle?.End is not null, new Tasklet("step", token => _circle!.MoveAsync(token)))
         >> new Tasklet("finish", FinishAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (circle is not null)
+        if (_circle is not null)
         {
-            await circle.DisposeAsync();
+            await _circle.DisposeAsync();
         }
 
-        if (learner is not null)
+        if (_learner is not null)
         {
-            await learner.DisposeAsync();
+            await _learner.DisposeAsync();
         }
     }
 
@@ -43,15 +43,15 @@ public sealed class HybridTrainer(RoleContext context) : IRole
             throw new TopologyException("a job with rings cannot be replayed: their sums are rounded in the order of the members. Run it without --replay");
         }
 
-        learner = await GroupLearner.OpenAsync(context, context.ChannelOf(FunctionTags.Fetch), cancellationToken);
-        circle = new RingCircle(context, context.ChannelOf(FunctionTags.RingAllReduce), learner, cancellationToken);
+        _learner = await GroupLearner.OpenAsync(context, context.ChannelOf(FunctionTags.Fetch), cancellationToken);
+        _circle = new RingCircle(context, context.ChannelOf(FunctionTags.RingAllReduce), _learner, cancellationToken);
     }
 
     // Who heard it from above tells the group.
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("group-ended");
-        await circle!.LeaveAsync(learner!.End, cancellationToken);
-        await learner.LeaveAsync(cancellationToken);
+        await _circle!.LeaveAsync(_learner!.End, cancellationToken);
+        await _learner.LeaveAsync(cancellationToken);
     }
 }

@@ -10,16 +10,16 @@ namespace FlameEdge.Federated.Privacy;
 /// <remarks>The server's noise is in models, which a round without a quorum does not make; a client's is in its update, which has left it whatever became of the round.</remarks>
 public sealed class PrivacyBudget
 {
-    private readonly PrivacySpec spec;
-    private readonly RdpAccountant accountant;
+    private readonly PrivacySpec _spec;
+    private readonly RdpAccountant _accountant;
 
     /// <param name="spec">The job's.</param>
     /// <param name="samplingRate">Probability with which each client takes part in a round, by itself; 1 for another choice.</param>
     public PrivacyBudget(PrivacySpec spec, double samplingRate = 1)
     {
-        this.spec = spec;
-        accountant = new(samplingRate, spec.Noise);
-        LargestReleases = spec.Epsilon is { } epsilon ? accountant.LargestSteps(epsilon, spec.Delta) : long.MaxValue;
+        _spec = spec;
+        _accountant = new(samplingRate, spec.Noise);
+        LargestReleases = spec.Epsilon is { } epsilon ? _accountant.LargestSteps(epsilon, spec.Delta) : long.MaxValue;
     }
 
     /// <summary>The probability with which a job's clients are drawn for a round, each by itself, under the server's noise; null where they are not.</summary>
@@ -33,16 +33,16 @@ public sealed class PrivacyBudget
     public long LargestReleases { get; }
 
     /// <summary>ε of that many releases, at the job's δ.</summary>
-    public double EpsilonOf(long releases) => accountant.Epsilon(releases, spec.Delta).Epsilon;
+    public double EpsilonOf(long releases) => _accountant.Epsilon(releases, _spec.Delta).Epsilon;
 
     /// <summary>Releases of these rounds.</summary>
-    public int ReleasesOf(IEnumerable<RoundResult> rounds) => rounds.Count(round => spec.Kind == PrivacySpec.Client || round.Outcome == RoundOutcome.Completed);
+    public int ReleasesOf(IEnumerable<RoundResult> rounds) => rounds.Count(round => _spec.Kind == PrivacySpec.Client || round.Outcome == RoundOutcome.Completed);
 
     /// <summary>True where a further round would spend more than is allowed.</summary>
     public bool IsSpent(IEnumerable<RoundResult> rounds) => LargestReleases < long.MaxValue && ReleasesOf(rounds) >= LargestReleases;
 
     /// <summary>Releases of a run so far.</summary>
-    internal int ReleasesOf(RoundHistory rounds) => spec.Kind == PrivacySpec.Client ? rounds.Count : rounds.Completed;
+    internal int ReleasesOf(RoundHistory rounds) => _spec.Kind == PrivacySpec.Client ? rounds.Count : rounds.Completed;
 
     /// <summary>True where a further round of a run would spend more than is allowed.</summary>
     internal bool IsSpent(RoundHistory rounds) => ReleasesOf(rounds) >= LargestReleases;

@@ -10,17 +10,17 @@ public sealed class RdpAccountant
 {
     // Below, the integral of a sample takes millions of steps; without sampling ε is above 200 there, which protects nobody, and that bound holds for every sample too.
     private const double LeastSampledNoise = 0.05;
-    private readonly double[] orders;
-    private readonly double[] perStep;
+    private readonly double[] _orders;
+    private readonly double[] _perStep;
 
     /// <param name="samplingRate">q, in [0, 1].</param>
     /// <param name="noiseMultiplier">σ, above 0.</param>
     /// <param name="orders">Orders α to try, above 1; null for <see cref="DefaultOrders"/>. More orders can only lower ε.</param>
     public RdpAccountant(double samplingRate, double noiseMultiplier, IReadOnlyList<double>? orders = null)
     {
-        this.orders = [.. orders ?? DefaultOrders];
-        ArgumentOutOfRangeException.ThrowIfZero(this.orders.Length, nameof(orders));
-        perStep = [.. this.orders.Select(order => Divergence(samplingRate, noiseMultiplier, order))];
+        _orders = [.. orders ?? DefaultOrders];
+        ArgumentOutOfRangeException.ThrowIfZero(_orders.Length, nameof(orders));
+        _perStep = [.. _orders.Select(order => Divergence(samplingRate, noiseMultiplier, order))];
     }
 
     /// <summary>1.1 to 10.9 by tenths, 11 to 64 by ones, and some up to 1024.</summary>
@@ -69,11 +69,11 @@ public sealed class RdpAccountant
             throw new ArgumentOutOfRangeException(nameof(delta), delta, "must be in (0, 1)");
         }
 
-        var best = (Epsilon: double.PositiveInfinity, Order: this.orders[0]);
-        for (var i = 0; i < this.orders.Length; i++)
+        var best = (Epsilon: double.PositiveInfinity, Order: _orders[0]);
+        for (var i = 0; i < _orders.Length; i++)
         {
-            var order = this.orders[i];
-var divergence = steps * perStep[i];
+            var order = _orders[i];
+var divergence = steps * _perStep[i];
             var epsilon = conversion == RdpConversion.Classic
                 ? divergence - (Math.Log(delta) / (order - 1))
                 : divergence + Math.Log((order - 1) / order) - ((Math.Log(delta) + Math.Log(order)) / (order - 1));

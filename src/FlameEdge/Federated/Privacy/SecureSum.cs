@@ -10,12 +10,12 @@ namespace FlameEdge.Federated.Privacy;
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4, the server's column</seealso>
 public sealed class SecureSum
 {
-    private readonly MaskedRing ring;
-    private readonly ulong[] sum;
-    private readonly string context;
-    private readonly int threshold;
-    private readonly Dictionary<byte, SecureMember> partners;
-    private readonly HashSet<byte> counted = [];
+    private readonly MaskedRing _ring;
+    private readonly ulong[] _sum;
+    private readonly string _context;
+    private readonly int _threshold;
+    private readonly Dictionary<byte, SecureMember> _partners;
+    private readonly HashSet<byte> _counted = [];
 
     /// <param name="ring">The round's.</param>
     /// <param name="length">Values of an update.</param>
@@ -24,29 +24,29 @@ public sealed class SecureSum
     /// <param name="context">That of the members.</param>
     public SecureSum(MaskedRing ring, int length, IEnumerable<SecureMember> partners, int threshold, string context)
     {
-        this.ring = ring;
-this.sum = new ulong[length];
-this.threshold = threshold;
-this.context = context;
-        this.partners = partners.ToDictionary(member => member.Index);
+        _ring = ring;
+_sum = new ulong[length];
+_threshold = threshold;
+_context = context;
+        _partners = partners.ToDictionary(member => member.Index);
     }
 
     /// <summary>Whose updates are in the sum.</summary>
-    public IReadOnlyCollection<byte> Counted => this.counted;
+    public IReadOnlyCollection<byte> Counted => _counted;
 
     /// <summary>Whose are not: what members are asked to reveal the keys of.</summary>
-    public IReadOnlyCollection<byte> Dropped => [.. this.partners.Keys.Where(index => !this.counted.Contains(index)).Order()];
+    public IReadOnlyCollection<byte> Dropped => [.. _partners.Keys.Where(index => !_counted.Contains(index)).Order()];
 
     /// <summary>Adds a masked update.</summary>
     /// <exception cref="PayloadException">The sender is no partner or was counted already, or the length differs.</exception>
     public void Add(byte index, ReadOnlySpan<ulong> masked)
     {
-        if (!this.partners.ContainsKey(index) || masked.Length != this.sum.Length || !this.counted.Add(index))
+        if (!_partners.ContainsKey(index) || masked.Length != _sum.Length || !_counted.Add(index))
         {
-            throw new PayloadException($"a masked update of {masked.Length} values from member {index}: no partner, counted already, or not of {this.sum.Length} values");
+            throw new PayloadException($"a masked update of {masked.Length} values from member {index}: no partner, counted already, or not of {_sum.Length} values");
         }
 
-        this.ring.Add(masked, this.sum);
+        _ring.Add(masked, _sum);
     }
 
     /// <summary>Takes the masks off and returns the sum of the updates, exact to their rounding.</summary>
@@ -54,32 +54,32 @@ this.context = context;
     /// <exception cref="PayloadException">Too few reveals, a share missing or of another's index, or shares that do not give a member's secret.</exception>
     public double[] Finish(IReadOnlyDictionary<byte, SecureReveal> reveals)
     {
-        var sum = this.sum.ToArray();
-var mask = new ulong[this.sum.Length];
-        foreach (var index in this.counted)
+        var sum = _sum.ToArray();
+var mask = new ulong[_sum.Length];
+        foreach (var index in _counted)
         {
             MaskStream.Fill(Secret(reveals, reveal => reveal.Seeds, index, MaskStream.KeyBytes), mask);
-            this.ring.Subtract(mask, sum);
+            _ring.Subtract(mask, sum);
         }
 
         foreach (var index in Dropped)
         {
             using var key = AgreementKey.Recover(Secret(reveals, reveal => reveal.Keys, index, null));
-            if (!key.Public().AsSpan().SequenceEqual(this.partners[index].MaskKey))
+            if (!key.Public().AsSpan().SequenceEqual(_partners[index].MaskKey))
             {
                 throw new PayloadException($"the shares of member {index} give another key than it announced: a member revealed a false share");
             }
 
-            foreach (var partner in this.counted)
+            foreach (var partner in _counted)
             {
                 // The missing member's side of the mask cancels the partner's.
-                MaskStream.Fill(SecureClient.PairKey(key, index, this.partners[partner], this.context), mask);
-                this.ring.ApplyPair(index, partner, mask, sum);
+                MaskStream.Fill(SecureClient.PairKey(key, index, _partners[partner], _context), mask);
+                _ring.ApplyPair(index, partner, mask, sum);
             }
         }
 
         var values = new double[sum.Length];
-        this.ring.Decode(sum, values);
+        _ring.Decode(sum, values);
         return values;
     }
 
@@ -88,13 +88,13 @@ var mask = new ulong[this.sum.Length];
         var shares = new List<SecretShare>();
         foreach (var (member, reveal) in reveals)
         {
-            if (this.partners.ContainsKey(member) && kind(reveal).TryGetValue(index, out var share) && share.Index == member)
+            if (_partners.ContainsKey(member) && kind(reveal).TryGetValue(index, out var share) && share.Index == member)
             {
                 shares.Add(share);
             }
         }
 
-        var secret = SecretShares.Combine(shares, this.threshold);
+        var secret = SecretShares.Combine(shares, _threshold);
         return length is null || secret.Length == length ? secret : throw new PayloadException($"the shares of member {index} give {secret.Length} bytes, not {length}");
     }
 }

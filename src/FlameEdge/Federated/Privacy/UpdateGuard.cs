@@ -7,16 +7,16 @@ namespace FlameEdge.Federated.Privacy;
 /// <summary>What a job's privacy does to updates: bounds them where they are made and again where they are taken in, and adds the noise. Does nothing in a job without.</summary>
 internal sealed class UpdateGuard(PrivacySpec? spec)
 {
-    private readonly DpFedAvg? averaging = spec is null ? null : new(spec.Clip, spec.Noise);
-    private float[]? taken;
-    private double[]? normals;
+    private readonly DpFedAvg? _averaging = spec is null ? null : new(spec.Clip, spec.Noise);
+    private float[]? _taken;
+    private double[]? _normals;
 
     private bool IsAtServer => spec?.Kind == PrivacySpec.Server;
 
     /// <summary>Makes a client's change what may leave it.</summary>
     public void Protect(Span<float> change)
     {
-        if (averaging is null)
+        if (_averaging is null)
         {
             return;
         }
@@ -27,10 +27,10 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
             change.Clear();
         }
 
-        averaging.Clip(change);
+        _averaging.Clip(change);
         if (!IsAtServer)
         {
-            DpFedAvg.AddNoise(change, Normals(change.Length), averaging.SumDeviation);
+            DpFedAvg.AddNoise(change, Normals(change.Length), _averaging.SumDeviation);
         }
     }
 
@@ -42,18 +42,18 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
             return codec.Fold(body, layout, weight, sum);
         }
 
-        if (taken?.Length != layout.Length)
+        if (_taken?.Length != layout.Length)
 {
-taken = new float[layout.Length];
+_taken = new float[layout.Length];
 }
 
-        codec.Decode(body, layout, taken);
-        if (float.IsFinite(ParameterMath.LargestMagnitude(taken)))
+        codec.Decode(body, layout, _taken);
+        if (float.IsFinite(ParameterMath.LargestMagnitude(_taken)))
         {
-            averaging!.Clip(taken); // There at the server.
+            _averaging!.Clip(_taken); // There at the server.
         }
 
-        return sum.Add(weight, taken);
+        return sum.Add(weight, _taken);
     }
 
     /// <summary>Hides every client in the mean of that many, or of so many expected, where that is the server's part.</summary>
@@ -61,19 +61,19 @@ taken = new float[layout.Length];
     {
         if (IsAtServer)
         {
-            DpFedAvg.AddNoise(mean, Normals(mean.Length), averaging!.SumDeviation / clients); // There at the server.
+            DpFedAvg.AddNoise(mean, Normals(mean.Length), _averaging!.SumDeviation / clients); // There at the server.
         }
     }
 
     // Drawn anew for every release, by nobody to be repeated.
     private double[] Normals(int count)
     {
-        if (normals?.Length != count)
+        if (_normals?.Length != count)
 {
-normals = new double[count];
+_normals = new double[count];
 }
 
-        SecretNormals.Fill(normals);
-        return normals;
+        SecretNormals.Fill(_normals);
+        return _normals;
     }
 }

@@ -17,22 +17,22 @@ namespace FlameEdge.Federated.Replicas;
 internal sealed class ReplicaChooser : AggregatorChoice
 {
     private const string Collection = "replica";
-    private readonly RoleContext context;
-    private readonly IChannel channel;
-    private readonly Lock gate = new();
-    private readonly Wakeup changed = new();
-    private readonly TaskGroup announcing;
-    private PeerCard card = new(0);
-    private WorkerId? with;
-    private GivenUpdate? given;
-    private bool isAtWork;
+    private readonly RoleContext _context;
+    private readonly IChannel _channel;
+    private readonly Lock _gate = new();
+    private readonly Wakeup _changed = new();
+    private readonly TaskGroup _announcing;
+    private PeerCard _card = new(0);
+    private WorkerId? _with;
+    private GivenUpdate? _given;
+    private bool _isAtWork;
 
     private ReplicaChooser(RoleContext context, IChannel channel)
         : base(channel)
     {
-        this.context = context;
-        this.channel = channel;
-        announcing = new TaskGroup(BackgroundLog.Of(context, "choosing a replica"));
+        _context = context;
+        _channel = channel;
+        _announcing = new TaskGroup(BackgroundLog.Of(context, "choosing a replica"));
     }
 
     /// <summary>The one of a trainer that may meet several aggregators; null where there is one, or a coordinator that says which.</summary>
@@ -42,25 +42,25 @@ internal sealed class ReplicaChooser : AggregatorChoice
     /// <summary>Shows itself to all of them; which one it takes follows as soon as it sees any.</summary>
     public override async Task JoinAsync(PeerCard plain, CancellationToken cancellationToken)
     {
-        if (await context.State.ReadAsync(Collection, context.Worker.Id.Value, cancellationToken) is { } json)
+        if (await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json)
         {
-            given = PresenceJson.ReadGiven(json);
+            _given = PresenceJson.ReadGiven(json);
         }
 
-        card = plain;
-        await channel.JoinAsync(card, cancellationToken);
-        announcing.StartAndRestart(ChannelRetry.Pause, context.Time, KeepAnnouncingAsync);
+        _card = plain;
+        await _channel.JoinAsync(_card, cancellationToken);
+        _announcing.StartAndRestart(ChannelRetry.Pause, _context.Time, KeepAnnouncingAsync);
     }
 
     /// <summary>Somebody has come or gone.</summary>
-    public override void Review() => changed.Send();
+    public override void Review() => _changed.Send();
 
     /// <summary>It waits for a model: a replica that is a better one for it may have it from the next round on.</summary>
     public override void Rest()
     {
-        lock (gate)
+        lock (_gate)
         {
-            isAtWork = false;
+            _isAtWork = false;
         }
 
         Review();
@@ -69,21 +69,21 @@ internal sealed class ReplicaChooser : AggregatorChoice
     /// <summary>It has a model to work on.</summary>
     public override void Work()
     {
-        lock (gate)
+        lock (_gate)
         {
-            isAtWork = true;
+            _isAtWork = true;
         }
     }
 
     /// <summary>Who gets the update of a round: no other replica gets it afterwards, except in a takeover.</summary>
     public override (WorkerId To, IReadOnlyList<StateChange> Changes) Bind(string run, int round, WorkerId asker)
     {
-        lock (gate)
+        lock (_gate)
         {
             // In a replay it is the one that counted it.
-            var to = HolderOf(run, round) ?? (context.Replay is null ? with ?? asker : asker);
-            given = new GivenUpdate(to.Value, run, round);
-            return (to, [ChangeOf(given)]);
+            var to = HolderOf(run, round) ?? (_context.Replay is null ? _with ?? asker : asker);
+            _given = new GivenUpdate(to.Value, run, round);
+            return (to, [ChangeOf(_given)]);
         }
     }
 
@@ -91,10 +91,10 @@ internal sealed class ReplicaChooser : AggregatorChoice
     public override async Task RebindAsync(string run, int round, WorkerId to, CancellationToken cancellationToken)
     {
         var moved = new GivenUpdate(to.Value, run, round);
-        await context.State.CommitAsync([ChangeOf(moved)], cancellationToken);
-        lock (gate)
+        await _context.State.CommitAsync([ChangeOf(moved)], cancellationToken);
+        lock (_gate)
         {
-            given = moved;
+            _given = moved;
         }
 
         Review();
@@ -103,36 +103,36 @@ internal sealed class ReplicaChooser : AggregatorChoice
     /// <summary>Who has the update of a round that is kept.</summary>
     public override WorkerId? HolderOf(string run, int round)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return given is { } last && last.Run == run && last.Round == round ? new(last.To) : null;
+            return _given is { } last && last.Run == run && last.Round == round ? new(last.To) : null;
         }
     }
 
     /// <summary>Tells nothing any more, and leaves.</summary>
     public override async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        await announcing.DisposeAsync();
+        await _announcing.DisposeAsync();
         await base.LeaveAsync(cancellationToken);
     }
 
     /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
-        await announcing.DisposeAsync();
+        await _announcing.DisposeAsync();
         await base.DisposeAsync();
     }
 
-    private StateChange ChangeOf(GivenUpdate update) => new(Collection, context.Worker.Id.Value, PresenceJson.Write(update));
+    private StateChange ChangeOf(GivenUpdate update) => new(Collection, _context.Worker.Id.Value, PresenceJson.Write(update));
 
     private async Task KeepAnnouncingAsync(CancellationToken stopping)
     {
         // While the broker is offline, so are all replicas: each attempt chooses again.
-        var retry = ChannelRetry.On(context.Time);
+        var retry = ChannelRetry.On(_context.Time);
         while (true)
         {
             await retry.ExecuteAsync(AnnounceAsync, stopping);
-            await changed.WaitAsync(stopping);
+            await _changed.WaitAsync(stopping);
         }
     }
 
@@ -141,36 +141,36 @@ internal sealed class ReplicaChooser : AggregatorChoice
         Choose();
         while (Next() is { } next)
         {
-            await channel.JoinAsync(next, cancellationToken);
-            card = next;
+            await _channel.JoinAsync(next, cancellationToken);
+            _card = next;
         }
     }
 
     private void Choose()
     {
-        var present = channel.Peers;
-        lock (gate)
+        var present = _channel.Peers;
+        lock (_gate)
         {
-            if (isAtWork && present.Any(peer => peer.Worker == with))
+            if (_isAtWork && present.Any(peer => peer.Worker == _with))
             {
                 return;
             }
 
             // One that has just started may not be ready yet; it says when it is.
-            with = Rendezvous.Of(context.Worker.Id, present.Where(peer => peer.Card.Replica?.With == peer.Worker.Value).Select(peer => peer.Worker)) ?? with;
+            _with = Rendezvous.Of(_context.Worker.Id, present.Where(peer => peer.Card.Replica?.With == peer.Worker.Value).Select(peer => peer.Worker)) ?? _with;
         }
     }
 
     // Null where all is told.
     private PeerCard? Next()
     {
-        lock (gate)
+        lock (_gate)
         {
             // A lost replica that comes back must see that the update has moved, or it would wait for it.
-            var isRebound = card.Replica?.Given is { } shown && given is { } last && shown.Run == last.Run && shown.Round == last.Round
+            var isRebound = _card.Replica?.Given is { } shown && _given is { } last && shown.Run == last.Run && shown.Round == last.Round
                 && shown.To != last.To;
-            return with is { } chosen && (card.Replica?.With != chosen.Value || isRebound)
-                ? card with { Replica = new(chosen.Value, given) }
+            return _with is { } chosen && (_card.Replica?.With != chosen.Value || isRebound)
+                ? _card with { Replica = new(chosen.Value, _given) }
                 : null;
         }
     }

@@ -14,16 +14,16 @@ internal sealed class ReplicaMembers : Participation
 {
     /// <summary>What a trainer takes at most to hear that a replica is there and to change to it.</summary>
     public static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(10);
     private const int MostDoublings = 6;
-    private readonly RoleContext context;
-    private readonly ChannelInbox inbox;
-    private HashSet<(WorkerId Worker, long Incarnation)> awaitedInVain = [];
-    private (string Run, int Round, int Ticket, int Times) behind;
+    private readonly RoleContext _context;
+    private readonly ChannelInbox _inbox;
+    private HashSet<(WorkerId Worker, long Incarnation)> _awaitedInVain = [];
+    private (string Run, int Round, int Ticket, int Times) _behind;
 
     private ReplicaMembers(RoleContext context, ChannelInbox inbox) {
-this.context = context;
-this.inbox = inbox;
+_context = context;
+_inbox = inbox;
 }
 
     /// <inheritdoc/>
@@ -32,7 +32,7 @@ this.inbox = inbox;
     /// <inheritdoc/>
     public override bool MovesWorkers => true;
 
-    private WorkerId Self => context.Worker.Id;
+    private WorkerId Self => _context.Worker.Id;
 
     /// <summary>The one of an aggregator that has equals in its group; null where it is alone, or a coordinator gives it its trainers.</summary>
     public static ReplicaMembers? For(RoleContext context, ChannelInbox inbox)
@@ -42,7 +42,7 @@ this.inbox = inbox;
     }
 
     /// <summary>Shows trainers that it takes them: it is ready. Those of a replica that was away come back only now.</summary>
-    public override Task OpenAsync(CancellationToken cancellationToken) => inbox.Source.JoinAsync(new PeerCard(0) { Replica = new(Self.Value) }, cancellationToken);
+    public override Task OpenAsync(CancellationToken cancellationToken) => _inbox.Source.JoinAsync(new PeerCard(0) { Replica = new(Self.Value) }, cancellationToken);
 
     /// <inheritdoc/>
     public override async Task<Participants> ChooseAsync(RoundTerms terms, CohortMembers members, OutgoingModel model, TimeSpan deadline, CancellationToken cancellationToken) =>
@@ -54,19 +54,19 @@ this.inbox = inbox;
     /// </summary>
     public async Task<List<WorkerId>> MembersAsync(RoundTerms terms, IReadOnlyList<WorkerId> group, Action<ChannelEvent?> note, CancellationToken cancellationToken)
     {
-        if (context.Replay is not null)
+        if (_context.Replay is not null)
         {
             return [.. group.Where(worker => Had(worker, terms.Round))];
         }
 
-        var start = context.Time.GetTimestamp();
-        var quarter = context.Job.Rounds.Deadline / 4;
-        var bound = Sooner(quarter, LongestWait);
+        var start = _context.Time.GetTimestamp();
+        var quarter = _context.Job.Rounds.Deadline / 4;
+        var bound = Sooner(quarter, s_longestWait);
         ChannelEvent? item;
         do
         {
             // What came since the last round, for choices are among it; then, where somebody is lacking, what comes.
-            item = await inbox.NextAsync(TimeSpan.Zero, cancellationToken) ?? await inbox.NextAsync(WaitFor() - context.Time.GetElapsedTime(start), cancellationToken);
+            item = await _inbox.NextAsync(TimeSpan.Zero, cancellationToken) ?? await _inbox.NextAsync(WaitFor() - _context.Time.GetElapsedTime(start), cancellationToken);
 
             // Whatever it was, it will be asked for again: its sender keeps it.
             note(item);
@@ -75,12 +75,12 @@ this.inbox = inbox;
         while (item is not null);
 
         // Nobody is waited for twice: who is long at work with another would hold up every round.
-        awaitedInVain = [.. Coming(terms).Select(peer => (peer.Worker, peer.Incarnation))];
-        var chosen = inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().ToHashSet();
-        return chosen.Contains(Self) ? [.. group.Where(worker => (inbox.Present.TryGetValue(worker, out var peer) ? SeatOf(peer, terms) : Rendezvous.Of(worker, chosen)) == Self)] : [];
+        _awaitedInVain = [.. Coming(terms).Select(peer => (peer.Worker, peer.Incarnation))];
+        var chosen = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().ToHashSet();
+        return chosen.Contains(Self) ? [.. group.Where(worker => (_inbox.Present.TryGetValue(worker, out var peer) ? SeatOf(peer, terms) : Rendezvous.Of(worker, chosen)) == Self)] : [];
 
-        TimeSpan WaitFor() => inbox.Present.Values.Any(peer => HasToChoose(peer, terms)) ? bound
-            : Coming(terms).Any(peer => !awaitedInVain.Contains((peer.Worker, peer.Incarnation))) ? Sooner(Moment, bound)
+        TimeSpan WaitFor() => _inbox.Present.Values.Any(peer => HasToChoose(peer, terms)) ? bound
+            : Coming(terms).Any(peer => !_awaitedInVain.Contains((peer.Worker, peer.Incarnation))) ? Sooner(Moment, bound)
             : TimeSpan.Zero;
     }
 
@@ -90,36 +90,36 @@ this.inbox = inbox;
     /// </summary>
     public override TimeSpan? PatienceBehind(RoundTerms terms)
     {
-        if (context.Replay is not null || !inbox.Present.Values.Any(peer => peer.Card.Replica?.With == Self.Value && SeatOf(peer, terms) != Self))
+        if (_context.Replay is not null || !_inbox.Present.Values.Any(peer => peer.Card.Replica?.With == Self.Value && SeatOf(peer, terms) != Self))
         {
             return null;
         }
 
-        if (behind.Run != terms.Run || behind.Round != terms.Round)
+        if (_behind.Run != terms.Run || _behind.Round != terms.Round)
         {
-            behind = (terms.Run, terms.Round, terms.Ticket, 0);
+            _behind = (terms.Run, terms.Round, terms.Ticket, 0);
         }
-        else if (behind.Ticket != terms.Ticket)
+        else if (_behind.Ticket != terms.Ticket)
         {
-            behind = behind with { Ticket = terms.Ticket, Times = behind.Times + 1 };
+            _behind = _behind with { Ticket = terms.Ticket, Times = _behind.Times + 1 };
         }
 
-        return Moment * (1 << Math.Min(behind.Times, MostDoublings));
+        return Moment * (1 << Math.Min(_behind.Times, MostDoublings));
     }
 
     /// <summary>True for a trainer that is there and is its own in this round.</summary>
     public override bool Has(WorkerId worker, RoundTerms terms) =>
-        context.Replay is not null ? Had(worker, terms.Round) : inbox.Present.TryGetValue(worker, out var peer) && SeatOf(peer, terms) == Self;
+        _context.Replay is not null ? Had(worker, terms.Round) : _inbox.Present.TryGetValue(worker, out var peer) && SeatOf(peer, terms) == Self;
 
     // Who works with another and, by all that is known here, would work with this one.
     private List<Peer> Coming(RoundTerms terms)
     {
-        var replicas = inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().Append(Self).ToHashSet();
-        return [.. inbox.Present.Values.Where(peer => peer.Card.Replica is { } choice && choice.With != Self.Value && !IsGiven(choice, terms) && Rendezvous.Of(peer.Worker, replicas) == Self)];
+        var replicas = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().Append(Self).ToHashSet();
+        return [.. _inbox.Present.Values.Where(peer => peer.Card.Replica is { } choice && choice.With != Self.Value && !IsGiven(choice, terms) && Rendezvous.Of(peer.Worker, replicas) == Self)];
     }
 
     // In the run that is replayed.
-    private bool Had(WorkerId worker, int round) => context.Replay?.Round(round)?.Verdicts.Any(verdict => verdict.Worker == worker.Value && verdict.Via == Self.Value) == true;
+    private bool Had(WorkerId worker, int round) => _context.Replay?.Round(round)?.Verdicts.Any(verdict => verdict.Worker == worker.Value && verdict.Via == Self.Value) == true;
 
     // Who has given its update of the round away stays with whoever has it.
     private static WorkerId? SeatOf(Peer peer, RoundTerms terms) => peer.Card.Replica is not { } choice ? null

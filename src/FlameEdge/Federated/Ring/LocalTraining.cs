@@ -9,11 +9,11 @@ namespace FlameEdge.Federated.Ring;
 /// <summary>A member's own steps from a model: the part of its work that is the same whoever makes the next one.</summary>
 internal sealed class LocalTraining : IDisposable
 {
-    private readonly LocalModel local;
+    private readonly LocalModel _local;
 
     private LocalTraining(LocalModel local)
     {
-        this.local = local;
+        _local = local;
         if (local.Step.Travel != Layout || local.Step.State.Count > 0)
         {
             throw new TopologyException($"optimizer '{local.Context.Job.Optimizer.Kind}' sends more than a change, which is not possible in a ring; use fedavg, fedavgm, fedadagrad, fedadam, fedyogi or fedprox");
@@ -21,13 +21,13 @@ internal sealed class LocalTraining : IDisposable
     }
 
     /// <summary>The engine's model.</summary>
-    public ITrainer Trainer => local.Trainer;
+    public ITrainer Trainer => _local.Trainer;
 
     /// <summary>Its tensors, which are all that travels.</summary>
     public ParameterLayout Layout => Trainer.Layout;
 
     /// <summary>How much this member's change counts.</summary>
-    public long Samples => local.WeightOf(local.Rows.Count);
+    public long Samples => _local.WeightOf(_local.Rows.Count);
 
     /// <summary>Loads what it learns from.</summary>
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
@@ -36,15 +36,15 @@ internal sealed class LocalTraining : IDisposable
     /// <summary>Trains as a trainer below an aggregator does: the same draws for the same worker and round.</summary>
     public async Task<RingChange> TrainAsync(ParameterSet from, int round, CancellationToken cancellationToken)
     {
-        var context = local.Context;
-        var seed = local.SeedOf(round);
+        var context = _local.Context;
+        var seed = _local.SeedOf(round);
         var change = new float[Layout.Length];
         var began = context.Time.GetTimestamp();
         var result = await context.Compute.RunAsync(
-            context.Training.Threads, () => local.Step.Train(from.Values, default, change, () => Trainer.Train(local.Rows, seed, cancellationToken)), cancellationToken);
+            context.Training.Threads, () => _local.Step.Train(from.Values, default, change, () => Trainer.Train(_local.Rows, seed, cancellationToken)), cancellationToken);
         TrainingMetrics.Record(context, context.Time.GetElapsedTime(began));
-        return new(change, local.WeightOf(result.Samples), double.IsFinite(result.Loss) ? result.Loss : null);
+        return new(change, _local.WeightOf(result.Samples), double.IsFinite(result.Loss) ? result.Loss : null);
     }
 
-    public void Dispose() => local.Dispose();
+    public void Dispose() => _local.Dispose();
 }

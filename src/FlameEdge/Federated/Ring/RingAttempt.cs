@@ -10,11 +10,11 @@ namespace FlameEdge.Federated.Ring;
 /// <summary>One try at a round's sum: who takes part, and how far this member's part of it is.</summary>
 internal sealed class RingAttempt
 {
-    private readonly Dictionary<int, float[]> early = [];
-    private readonly RingMember ring;
-    private readonly RingSchedule schedule;
-    private readonly int position;
-    private int step;
+    private readonly Dictionary<int, float[]> _early = [];
+    private readonly RingMember _ring;
+    private readonly RingSchedule _schedule;
+    private readonly int _position;
+    private int _step;
 
     /// <param name="order">Its number; a later one takes the place of an earlier one.</param>
     /// <param name="coordinator">Who began it.</param>
@@ -28,9 +28,9 @@ internal sealed class RingAttempt
         Weights = weights;
         Members = [.. weights.Keys.Order(StringComparer.Ordinal).Select(name => new WorkerId(name))];
         Total = weights.Values.Sum();
-        position = Members.IndexOf(self);
-        schedule = new RingSchedule(Members.Count, change.Length);
-        ring = new RingMember(schedule, position, change, weights[self.Value], Total);
+        _position = Members.IndexOf(self);
+        _schedule = new RingSchedule(Members.Count, change.Length);
+        _ring = new RingMember(_schedule, _position, change, weights[self.Value], Total);
     }
 
     public int Order { get; }
@@ -49,36 +49,36 @@ internal sealed class RingAttempt
     /// <summary>The hashes they said.</summary>
     public Dictionary<WorkerId, string> Hashes { get; } = [];
 
-    public bool IsComplete => ring.IsComplete;
+    public bool IsComplete => _ring.IsComplete;
 
     /// <summary>The weighted mean, once <see cref="IsComplete"/>.</summary>
-    public ReadOnlySpan<float> Mean => ring.Values;
+    public ReadOnlySpan<float> Mean => _ring.Values;
 
     /// <summary>SHA-256 of it: members that hold the same have the same bits.</summary>
     public string Hash() => Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes(Mean)));
 
-    public WorkerId Left => Members[(position + Members.Count - 1) % Members.Count];
+    public WorkerId Left => Members[(_position + Members.Count - 1) % Members.Count];
 
-    public WorkerId Right => Members[(position + 1) % Members.Count];
+    public WorkerId Right => Members[(_position + 1) % Members.Count];
 
     /// <summary>The step to be sent next, and its bytes.</summary>
-    public (int Step, ReadOnlySequence<byte> Body) Outgoing() => (step, new ReadOnlySequence<byte>(BytesOf(ring.Outgoing)));
+    public (int Step, ReadOnlySequence<byte> Body) Outgoing() => (_step, new ReadOnlySequence<byte>(BytesOf(_ring.Outgoing)));
 
     /// <summary>Takes a part of the left neighbour, in whatever order they come; true where <see cref="Advance"/> has what it needs.</summary>
     /// <exception cref="PayloadException">It is no part of this schedule, or not a finite one.</exception>
     public bool Take(int of, ReadOnlySequence<byte> body)
     {
-        if (of < step || early.ContainsKey(of))
+        if (of < _step || _early.ContainsKey(of))
         {
             return IsNext();
         }
 
-        if (of >= schedule.Steps || body.Length != 4L * schedule.Chunk(schedule.ReceivedChunk(position, of)).Length)
+        if (of >= _schedule.Steps || body.Length != 4L * _schedule.Chunk(_schedule.ReceivedChunk(_position, of)).Length)
         {
             throw new PayloadException($"step {of} with {body.Length} bytes does not belong to this ring");
         }
 
-        early[of] = ValuesOf(body);
+        _early[of] = ValuesOf(body);
         return IsNext();
     }
 
@@ -86,21 +86,21 @@ internal sealed class RingAttempt
     /// <exception cref="PayloadException">A value is not finite.</exception>
     public bool Advance()
     {
-        early.Remove(step, out var values);
+        _early.Remove(_step, out var values);
         try
         {
-            ring.Receive(values);
+            _ring.Receive(values);
         }
         catch (ArgumentException error)
         {
             throw new PayloadException(error.Message, error);
         }
 
-        step++;
+        _step++;
         return IsNext();
     }
 
-    private bool IsNext() => !IsComplete && early.ContainsKey(step);
+    private bool IsNext() => !IsComplete && _early.ContainsKey(_step);
 
     private static byte[] BytesOf(ReadOnlySpan<float> values)
     {

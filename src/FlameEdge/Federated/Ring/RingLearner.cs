@@ -21,57 +21,57 @@ internal sealed class RingLearner : IRingWork, IDisposable
 {
     private const int PrefixBytes = 4;
     private const int LargestHistory = 256 << 20;
-    private readonly RoleContext context;
-    private readonly IChannel channel;
-    private readonly Checkpoints checkpoints;
-    private readonly LocalTraining training;
-    private readonly Dataset? evaluation;
-    private readonly ServerStep step;
-    private ParameterSet model;
-    private List<RoundResult> rounds = [];
-    private string run = string.Empty;
-    private ChannelTraffic before;
+    private readonly RoleContext _context;
+    private readonly IChannel _channel;
+    private readonly Checkpoints _checkpoints;
+    private readonly LocalTraining _training;
+    private readonly Dataset? _evaluation;
+    private readonly ServerStep _step;
+    private ParameterSet _model;
+    private List<RoundResult> _rounds = [];
+    private string _run = string.Empty;
+    private ChannelTraffic _before;
 
     private RingLearner(RoleContext context, IChannel channel, LocalTraining training, Dataset? evaluation)
     {
-        this.context = context;
-this.channel = channel;
-this.training = training;
-this.evaluation = evaluation;
-        checkpoints = new Checkpoints(context.State, context.Worker.Id);
-        step = new ServerStep(context.Job, training.Layout);
-        model = new ParameterSet(training.Layout);
+        _context = context;
+_channel = channel;
+_training = training;
+_evaluation = evaluation;
+        _checkpoints = new Checkpoints(context.State, context.Worker.Id);
+        _step = new ServerStep(context.Job, training.Layout);
+        _model = new ParameterSet(training.Layout);
         Trainer.Initialize(context.Job.Seed);
-        Trainer.Save(model.Values);
-        Standing = new(run, 0, step.Keep(model).ContentHash());
+        Trainer.Save(_model.Values);
+        Standing = new(_run, 0, _step.Keep(_model).ContentHash());
     }
 
     /// <inheritdoc/>
     public RingStanding Standing { get; private set; }
 
     /// <inheritdoc/>
-    public int Length => training.Layout.Length;
+    public int Length => _training.Layout.Length;
 
     /// <inheritdoc/>
-    public bool CanTrain => rounds.Count < context.Job.Rounds.Count;
+    public bool CanTrain => _rounds.Count < _context.Job.Rounds.Count;
 
     /// <summary>How much this member's change counts.</summary>
-    public long Samples => training.Samples;
+    public long Samples => _training.Samples;
 
-    private ITrainer Trainer => training.Trainer;
+    private ITrainer Trainer => _training.Trainer;
 
     /// <summary>Loads what it learns from, and goes on where it stood.</summary>
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
     public static async Task<RingLearner> OpenAsync(RoleContext context, IChannel channel, CancellationToken cancellationToken)
     {
         var learner = new RingLearner(context, channel, await LocalTraining.OpenAsync(context, cancellationToken), await EvaluationData.LoadAsync(context, cancellationToken));
-        if (await learner.checkpoints.LoadAsync(learner.step.Kept, learner.step.Travel, cancellationToken) is { } stored)
+        if (await learner._checkpoints.LoadAsync(learner._step.Kept, learner._step.Travel, cancellationToken) is { } stored)
         {
-            learner.run = stored.Checkpoint.Run;
-learner.rounds = stored.Rounds;
-            learner.Standing = new(learner.run, stored.Checkpoint.Round, stored.Model.ContentHash());
-            learner.model = learner.step.Resume(stored.Model);
-            context.Observer.Say(context.Worker.Id, $"resuming after round {learner.rounds.Count} of {context.Job.Rounds.Count}");
+            learner._run = stored.Checkpoint.Run;
+learner._rounds = stored.Rounds;
+            learner.Standing = new(learner._run, stored.Checkpoint.Round, stored.Model.ContentHash());
+            learner._model = learner._step.Resume(stored.Model);
+            context.Observer.Say(context.Worker.Id, $"resuming after round {learner._rounds.Count} of {context.Job.Rounds.Count}");
         }
 
         return learner;
@@ -80,16 +80,16 @@ learner.rounds = stored.Rounds;
     /// <inheritdoc/>
     public Task<RingChange> TrainAsync(CancellationToken cancellationToken)
     {
-        before = (channel as IMeteredChannel)?.Traffic ?? default;
-        return training.TrainAsync(model, rounds.Count + 1, cancellationToken);
+        _before = (_channel as IMeteredChannel)?.Traffic ?? default;
+        return _training.TrainAsync(_model, _rounds.Count + 1, cancellationToken);
     }
 
     /// <inheritdoc/>
     public ReadOnlySequence<byte> Snapshot()
     {
         // A copy: the model goes on while this travels.
-        var kept = step.Keep(model);
-        var history = FederatedJson.Write(rounds, RingJson.Default.ListRoundResult);
+        var kept = _step.Keep(_model);
+        var history = FederatedJson.Write(_rounds, RingJson.Default.ListRoundResult);
         var content = new ArrayBufferWriter<byte>();
         BinaryPrimitives.WriteInt32LittleEndian(content.GetSpan(PrefixBytes), history.Length);
         content.Advance(PrefixBytes);
@@ -103,7 +103,7 @@ learner.rounds = stored.Rounds;
     {
         var length = ReadLength(snapshot);
         var history = FederatedJson.Read(snapshot.Slice(PrefixBytes, length).ToArray(), RingJson.Default.ListRoundResult);
-        var kept = new ParameterSet(step.Kept);
+        var kept = new ParameterSet(_step.Kept);
         UpdateCodec.Plain.Decode(snapshot.Slice(PrefixBytes + length), kept.Layout, kept.Values);
         if (kept.ContentHash() != standing.Base || history.Count != standing.Round || history.Where((round, index) => round?.Round != index + 1).Any())
         {
@@ -111,12 +111,12 @@ learner.rounds = stored.Rounds;
         }
 
         var former = Standing.Round;
-        run = standing.Run;
-rounds = history;
-        model = step.Resume(kept);
-        await SaveAsync(kept, checkpoints.Replace(former, history), cancellationToken);
+        _run = standing.Run;
+_rounds = history;
+        _model = _step.Resume(kept);
+        await SaveAsync(kept, _checkpoints.Replace(former, history), cancellationToken);
         Standing = standing;
-        context.Observer.Say(context.Worker.Id, $"took over its ring's state after round {standing.Round}");
+        _context.Observer.Say(_context.Worker.Id, $"took over its ring's state after round {standing.Round}");
         CrashPoint.Reach("ring-adopted");
     }
 
@@ -124,7 +124,7 @@ rounds = history;
     public async Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken)
     {
         var (next, kept, hash) = Next(outcome);
-        var after = (channel as IMeteredChannel)?.Traffic ?? default;
+        var after = (_channel as IMeteredChannel)?.Traffic ?? default;
         var result = new RoundResult
         {
             Round = outcome.Round,
@@ -133,21 +133,21 @@ rounds = history;
             Norm = ParameterMath.Norm(next.Values),
             Samples = outcome.Attempt.Total,
             Seconds = outcome.Seconds,
-            BytesUp = after.Received - before.Received,
-            BytesDown = after.Sent - before.Sent,
-            Base = model.ContentHash(),
+            BytesUp = after.Received - _before.Received,
+            BytesDown = after.Sent - _before.Sent,
+            Base = _model.ContentHash(),
             Model = next.ContentHash(),
             Verdicts = outcome.Verdicts,
         };
-        if (evaluation is not null)
+        if (_evaluation is not null)
         {
             Trainer.Load(next.Values);
-            var score = await context.Compute.RunAsync(context.Training.Threads, () => Trainer.Evaluate(evaluation, cancellationToken), cancellationToken);
-            result = result.With(score, context.Description);
+            var score = await _context.Compute.RunAsync(_context.Training.Threads, () => Trainer.Evaluate(_evaluation, cancellationToken), cancellationToken);
+            result = result.With(score, _context.Description);
         }
 
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
-        context.Observer.RoundEnded(context.Worker.Id, result);
+        _context.Observer.RoundEnded(_context.Worker.Id, result);
         return (hash, FederatedJson.Write(result, RoundsJson.Default.RoundResult));
     }
 
@@ -159,7 +159,7 @@ rounds = history;
         if (own != hash || result.Round != outcome.Round)
         {
             // An optimizer that has taken its step cannot take it back: it goes on from what is durable.
-            throw new ModelMismatchException($"{context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: run the same version on the same kind of processor in the whole ring");
+            throw new ModelMismatchException($"{_context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: run the same version on the same kind of processor in the whole ring");
         }
 
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
@@ -169,15 +169,15 @@ rounds = history;
     public EndHead Tell(string? reason)
     {
         var state = reason is null ? "completed" : "failed";
-        Trainer.Load(model.Values);
-        var doubts = reason is null ? ModelDoubts.Of(context, rounds.LastOrDefault()) : [];
-        var end = new JobEnd(run, state, ModelDoubts.After(reason, doubts), rounds, model, Trainer as IModelExporter);
-        context.Observer.JobEnded(context.Worker.Id, end with { Description = context.Description, Data = context.Data, Doubts = doubts });
+        Trainer.Load(_model.Values);
+        var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault()) : [];
+        var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, Trainer as IModelExporter);
+        _context.Observer.JobEnded(_context.Worker.Id, end with { Description = _context.Description, Data = _context.Data, Doubts = doubts });
         CrashPoint.Reach("job-ended");
-        return new EndHead(run, state, reason);
+        return new EndHead(_run, state, reason);
     }
 
-    public void Dispose() => training.Dispose();
+    public void Dispose() => _training.Dispose();
 
     private static int ReadLength(ReadOnlySequence<byte> snapshot)
     {
@@ -196,27 +196,27 @@ rounds = history;
 
     private (ParameterSet Next, ParameterSet Kept, string Hash) Next(RingOutcome outcome)
     {
-        var next = new ParameterSet(training.Layout);
+        var next = new ParameterSet(_training.Layout);
         var counted = outcome.Attempt.Weights.Values.Count(weight => weight > 0);
-        step.Step(outcome.Attempt.Mean.ToArray(), (double)counted / context.CohortOf(channel).Count, model, next);
-        var kept = step.Keep(next);
+        _step.Step(outcome.Attempt.Mean.ToArray(), (double)counted / _context.CohortOf(_channel).Count, _model, next);
+        var kept = _step.Keep(next);
         return (next, kept, kept.ContentHash());
     }
 
     private async Task CommitAsync(string run, ParameterSet next, ParameterSet kept, string hash, RoundResult result, CancellationToken cancellationToken)
     {
-        this.run = run;
-model = next;
-        rounds = [.. rounds.Select(round => round.AsFormer()), result];
+        _run = run;
+_model = next;
+        _rounds = [.. _rounds.Select(round => round.AsFormer()), result];
         await SaveAsync(kept, [], cancellationToken);
         Standing = new(run, result.Round, hash);
     }
 
     private async Task SaveAsync(ParameterSet kept, IEnumerable<StateChange> also, CancellationToken cancellationToken)
     {
-        var blob = await context.State.BlobsOf(context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, kept), cancellationToken);
+        var blob = await _context.State.BlobsOf(_context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, kept), cancellationToken);
         CrashPoint.Reach("model-stored");
-        var checkpoint = new Checkpoint { Run = run, Round = rounds.Count, Blob = blob, Samples = [] };
-        await checkpoints.SaveAsync(checkpoint, rounds.Count > 0 ? rounds[^1] : null, also, cancellationToken);
+        var checkpoint = new Checkpoint { Run = _run, Round = _rounds.Count, Blob = blob, Samples = [] };
+        await _checkpoints.SaveAsync(checkpoint, _rounds.Count > 0 ? _rounds[^1] : null, also, cancellationToken);
     }
 }

@@ -11,25 +11,25 @@ namespace FlameEdge.Federated.Ring;
 /// <seealso href="https://doi.org/10.1016/j.jpdc.2008.09.002">Patarasuk and Yuan 2009, bandwidth optimal all-reduce</seealso>
 public sealed class RingTrainer(RoleContext context) : IRole
 {
-    private RingLearner? learner;
-    private RingCircle? circle;
+    private RingLearner? _learner;
+    private RingCircle? _circle;
 
     /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
-        >> new Tasklet("join", token => circle!.JoinAsync(learner!.Samples, token))
-        >> Loop.Until(() => learner?.CanTrain == false || circle?.End is not null, new Tasklet("round", token => RoundAsync(token)))
-        >> new Tasklet("finish", token => circle!.FinishAsync(() => learner!.Tell(null), token));
+        >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
+        >> Loop.Until(() => _learner?.CanTrain == false || _circle?.End is not null, new Tasklet("round", token => RoundAsync(token)))
+        >> new Tasklet("finish", token => _circle!.FinishAsync(() => _learner!.Tell(null), token));
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        if (circle is not null)
+        if (_circle is not null)
         {
-            await circle.DisposeAsync();
+            await _circle.DisposeAsync();
         }
 
-        learner?.Dispose();
+        _learner?.Dispose();
     }
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
@@ -40,19 +40,19 @@ public sealed class RingTrainer(RoleContext context) : IRole
         }
 
         var channel = context.ChannelOf(FunctionTags.RingAllReduce);
-        learner = await RingLearner.OpenAsync(context, channel, cancellationToken);
-        circle = new RingCircle(context, channel, learner, cancellationToken);
+        _learner = await RingLearner.OpenAsync(context, channel, cancellationToken);
+        _circle = new RingCircle(context, channel, _learner, cancellationToken);
     }
 
     private async Task RoundAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await circle!.MoveAsync(cancellationToken);
+            await _circle!.MoveAsync(cancellationToken);
         }
-        catch (FlameEdgeException error) when (error is JobFailedException or UserCodeException && circle!.IsCoordinator)
+        catch (FlameEdgeException error) when (error is JobFailedException or UserCodeException && _circle!.IsCoordinator)
         {
-            learner!.Tell(error.Message);
+            _learner!.Tell(error.Message);
             throw;
         }
     }

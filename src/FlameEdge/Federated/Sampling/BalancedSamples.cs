@@ -14,15 +14,15 @@ internal sealed class BalancedSamples : IDisposable
     // Of the vector beside the losses.
     private const int Measured = 0, PerRow = 1, OnTheWay = 2;
     private const double Percentile = 0.8;
-    private readonly SamplerSpec spec;
-    private readonly TrainingSpec training;
-    private readonly Dataset data;
-    private readonly SampleLosses measure;
-    private readonly float[] losses;
-    private readonly float[] story = new float[3];
-    private double secondsPerRow;
-    private double onTheWay = -1;
-    private int rows;
+    private readonly SamplerSpec _spec;
+    private readonly TrainingSpec _training;
+    private readonly Dataset _data;
+    private readonly SampleLosses _measure;
+    private readonly float[] _losses;
+    private readonly float[] _story = new float[3];
+    private double _secondsPerRow;
+    private double _onTheWay = -1;
+    private int _rows;
 
     /// <param name="spec">The job's.</param>
     /// <param name="trainer">Opened for <paramref name="data"/>.</param>
@@ -30,12 +30,12 @@ internal sealed class BalancedSamples : IDisposable
     /// <param name="training">This worker's.</param>
     public BalancedSamples(SamplerSpec spec, ITrainer trainer, Dataset data, TrainingSpec training)
     {
-        this.spec = spec;
-this.data = data;
-this.training = training;
-        measure = new SampleLosses(trainer, training);
-        losses = new float[data.Count];
-        State = [new StateVector("sample-losses", losses), new StateVector("sample-speed", story)];
+        _spec = spec;
+_data = data;
+_training = training;
+        _measure = new SampleLosses(trainer, training);
+        _losses = new float[data.Count];
+        State = [new StateVector("sample-losses", _losses), new StateVector("sample-speed", _story)];
     }
 
     /// <summary>What a client carries from round to round.</summary>
@@ -49,7 +49,7 @@ this.training = training;
     {
         if (seconds is >= 0 and <= float.MaxValue)
         {
-            Volatile.Write(ref onTheWay, seconds.Value);
+            Volatile.Write(ref _onTheWay, seconds.Value);
         }
     }
 
@@ -61,25 +61,25 @@ this.training = training;
     /// <param name="cancellationToken">Stops it.</param>
     public TrainingResult Train(ITrainer trainer, double threshold, TimeSpan? left, ulong seed, CancellationToken cancellationToken)
     {
-        var isFirst = story[Measured] == 0;
+        var isFirst = _story[Measured] == 0;
         if (isFirst)
         {
-            measure.Measure(data, cancellationToken).CopyTo(losses, 0);
+            _measure.Measure(_data, cancellationToken).CopyTo(_losses, 0);
         }
 
-        var chosen = FedBalancerSampler.Choose(losses, threshold, Fitting(left), spec.HardShare, new PortableRandom(Seeds.Derive(seed, "samples", 0)));
-        rows = chosen.Length;
-        var learned = rows == data.Count ? data : RowSplit.Rows(data, chosen);
+        var chosen = FedBalancerSampler.Choose(_losses, threshold, Fitting(left), _spec.HardShare, new PortableRandom(Seeds.Derive(seed, "samples", 0)));
+        _rows = chosen.Length;
+        var learned = _rows == _data.Count ? _data : RowSplit.Rows(_data, chosen);
         if (!isFirst)
         {
-            var measured = measure.Measure(learned, cancellationToken);
-            for (var i = 0; i < rows; i++)
+            var measured = _measure.Measure(learned, cancellationToken);
+            for (var i = 0; i < _rows; i++)
             {
-                losses[chosen[i]] = measured[i];
+                _losses[chosen[i]] = measured[i];
             }
         }
 
-        story[Measured] = 1;
+        _story[Measured] = 1;
         Report = ReportOn(chosen);
         return trainer.Train(learned, seed, cancellationToken);
     }
@@ -87,36 +87,36 @@ this.training = training;
     /// <summary>How long measuring and training took, waiting for a processor included; at least so long where it was stopped.</summary>
     public void Took(TimeSpan elapsed, bool isWhole)
     {
-        if (rows > 0)
+        if (_rows > 0)
         {
-            var now = elapsed.TotalSeconds / ((double)rows * training.Epochs);
-            secondsPerRow = isWhole ? now : Math.Max(now, secondsPerRow);
-            rows = 0;
+            var now = elapsed.TotalSeconds / ((double)_rows * _training.Epochs);
+            _secondsPerRow = isWhole ? now : Math.Max(now, _secondsPerRow);
+            _rows = 0;
         }
 
-        (story[PerRow], story[OnTheWay]) = ((float)secondsPerRow, (float)Math.Max(0, Volatile.Read(ref onTheWay)));
+        (_story[PerRow], _story[OnTheWay]) = ((float)_secondsPerRow, (float)Math.Max(0, Volatile.Read(ref _onTheWay)));
     }
 
     /// <inheritdoc/>
-    public void Dispose() => measure.Dispose();
+    public void Dispose() => _measure.Dispose();
 
     // A client that does not know its speed yet trains on all it has; nobody trains on less than a batch.
     private int Fitting(TimeSpan? left)
     {
-        if (secondsPerRow == 0)
+        if (_secondsPerRow == 0)
         {
-            secondsPerRow = story[PerRow];
+            _secondsPerRow = _story[PerRow];
         }
 
-        var known = Volatile.Read(ref onTheWay);
-        return left is not { } deadline || secondsPerRow <= 0 ? data.Count
-            : Math.Max(Math.Min(data.Count, training.BatchSize ?? 1), FedBalancerSampler.Trainable(deadline, TimeSpan.FromSeconds(known < 0 ? story[OnTheWay] : known), secondsPerRow, training.Epochs));
+        var known = Volatile.Read(ref _onTheWay);
+        return left is not { } deadline || _secondsPerRow <= 0 ? _data.Count
+            : Math.Max(Math.Min(_data.Count, _training.BatchSize ?? 1), FedBalancerSampler.Trainable(deadline, TimeSpan.FromSeconds(known < 0 ? _story[OnTheWay] : known), _secondsPerRow, _training.Epochs));
     }
 
     private FedBalancerReport? ReportOn(int[] chosen)
     {
-        float[] sorted = [.. losses.Order()];
-        var report = new FedBalancerReport(sorted[0], At(Percentile * (sorted.Length - 1)), chosen.Sum(row => (double)losses[row]), chosen.Length);
+        float[] sorted = [.. _losses.Order()];
+        var report = new FedBalancerReport(sorted[0], At(Percentile * (sorted.Length - 1)), chosen.Sum(row => (double)_losses[row]), chosen.Length);
         return report.IsSound ? report : null;
 
         // Between two ranks in proportion.

@@ -7,10 +7,10 @@ namespace FlameEdge.Federated.Sampling;
 /// <seealso href="https://arxiv.org/abs/2201.01601">Shin et al. 2022, algorithms 2 (loss threshold), 3 (ratios) and 4 (deadline)</seealso>
 public sealed class FedBalancerControl
 {
-    private readonly FedBalancerSettings settings;
-    private readonly List<double> benefits;
-    private double low;
-    private double high;
+    private readonly FedBalancerSettings _settings;
+    private readonly List<double> _benefits;
+    private double _low;
+    private double _high;
 
     /// <param name="settings">Its constants.</param>
     /// <param name="state">Where another one stood; null to begin.</param>
@@ -22,13 +22,13 @@ public sealed class FedBalancerControl
             throw new ArgumentException($"a setting of FedBalancer is out of its range: {settings}", nameof(settings));
         }
 
-        this.settings = settings;
-        (LossRatio, DeadlineRatio, low, high) = state is null ? (0, 1, 0, 0) : (state.LossRatio, state.DeadlineRatio, state.Low, state.High);
-        benefits = [.. state?.Benefits ?? []];
+        _settings = settings;
+        (LossRatio, DeadlineRatio, _low, _high) = state is null ? (0, 1, 0, 0) : (state.LossRatio, state.DeadlineRatio, state.Low, state.High);
+        _benefits = [.. state?.Benefits ?? []];
     }
 
     /// <summary>Where it stands.</summary>
-    public FedBalancerState State => new(LossRatio, DeadlineRatio, low, high, [.. benefits]);
+    public FedBalancerState State => new(LossRatio, DeadlineRatio, _low, _high, [.. _benefits]);
 
     /// <summary>ltr, in [0, 1]: where between low and high losses the threshold lies.</summary>
     public double LossRatio { get; private set; }
@@ -37,7 +37,7 @@ public sealed class FedBalancerControl
     public double DeadlineRatio { get; private set; }
 
     /// <summary>Samples with this loss or more are worth training on; 0 in the first round.</summary>
-    public double LossThreshold => low + ((high - low) * LossRatio);
+    public double LossThreshold => _low + ((_high - _low) * LossRatio);
 
     /// <summary>The most efficient deadline for that many epochs: the time at which (clients done) / time is largest, the earliest on ties.</summary>
     /// <param name="speeds">Each client's time for both transfers and for one epoch over its chosen samples; at least one, above zero together.</param>
@@ -65,7 +65,7 @@ public sealed class FedBalancerControl
     public TimeSpan Deadline(IReadOnlyCollection<(TimeSpan Transfer, TimeSpan Epoch)> speeds)
     {
         var one = MostEfficient(speeds, 1);
-        return one + ((MostEfficient(speeds, settings.Epochs) - one) * DeadlineRatio);
+        return one + ((MostEfficient(speeds, _settings.Epochs) - one) * DeadlineRatio);
     }
 
     /// <summary>Ends a round that waited at most <paramref name="deadline"/> and returns its benefit: mean selected loss per second.</summary>
@@ -79,13 +79,13 @@ public sealed class FedBalancerControl
         }
 
         var benefit = reports.Sum(report => report.SelectedSum) / reports.Sum(report => (double)report.SelectedCount) / deadline.TotalSeconds;
-        low = reports.Min(report => report.Low);
-        high = reports.Average(report => report.High);
-        benefits.Add(benefit);
-        if (benefits.Count >= 2 * settings.Window)
+        _low = reports.Min(report => report.Low);
+        _high = reports.Average(report => report.High);
+        _benefits.Add(benefit);
+        if (_benefits.Count >= 2 * _settings.Window)
         {
             Adjust();
-            benefits.RemoveRange(0, benefits.Count - settings.Window);
+            _benefits.RemoveRange(0, _benefits.Count - _settings.Window);
         }
 
         return benefit;
@@ -93,9 +93,9 @@ public sealed class FedBalancerControl
 
     private void Adjust()
     {
-        var window = settings.Window;
-        var direction = benefits[^(2 * window)..^window].Average() > benefits[^window..].Average() ? 1 : -1;
-        LossRatio = Math.Clamp(LossRatio + (direction * settings.LossStep), 0, 1);
-        DeadlineRatio = Math.Clamp(DeadlineRatio - (direction * settings.DeadlineStep), 0, 1);
+        var window = _settings.Window;
+        var direction = _benefits[^(2 * window)..^window].Average() > _benefits[^window..].Average() ? 1 : -1;
+        LossRatio = Math.Clamp(LossRatio + (direction * _settings.LossStep), 0, 1);
+        DeadlineRatio = Math.Clamp(DeadlineRatio - (direction * _settings.DeadlineStep), 0, 1);
     }
 }

@@ -12,19 +12,19 @@ namespace FlameEdge.Federated.Sampling;
 internal sealed class SamplerPace : IRoundPace
 {
     public const string Collection = "sampling";
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(1);
-    private readonly RoleContext context;
-    private readonly FedBalancerSettings settings;
-    private readonly Dictionary<WorkerId, long> sent = [];
-    private FedBalancerControl control;
-    private SamplingState? state;
-    private long start;
+    private static readonly TimeSpan s_shortest = TimeSpan.FromMilliseconds(1);
+    private readonly RoleContext _context;
+    private readonly FedBalancerSettings _settings;
+    private readonly Dictionary<WorkerId, long> _sent = [];
+    private FedBalancerControl _control;
+    private SamplingState? _state;
+    private long _start;
 
     private SamplerPace(RoleContext context, FedBalancerSettings settings)
     {
-        this.context = context;
-this.settings = settings;
-        control = new FedBalancerControl(settings);
+        _context = context;
+_settings = settings;
+        _control = new FedBalancerControl(settings);
     }
 
     /// <summary>The one of a job that asks for it, where the workers below are its clients: their aggregator alone sees their losses and their speeds.</summary>
@@ -40,8 +40,8 @@ this.settings = settings;
     /// <inheritdoc/>
     public void Begin()
     {
-        sent.Clear();
-        start = context.Time.GetTimestamp();
+        _sent.Clear();
+        _start = _context.Time.GetTimestamp();
     }
 
     /// <inheritdoc/>
@@ -49,30 +49,30 @@ this.settings = settings;
     {
         var known = await LoadAsync(terms.Run, cancellationToken);
         List<ClientSpeed> speeds = [.. clients.Select(worker => known.Speeds.GetValueOrDefault(worker.Value)).OfType<ClientSpeed>()];
-        return terms with { Pace = new(control.LossThreshold, speeds.Count == 0 ? null : DeadlineOf(speeds)) };
+        return terms with { Pace = new(_control.LossThreshold, speeds.Count == 0 ? null : DeadlineOf(speeds)) };
     }
 
     /// <inheritdoc/>
-    public void Sent(WorkerId worker) => sent.TryAdd(worker, context.Time.GetTimestamp());
+    public void Sent(WorkerId worker) => _sent.TryAdd(worker, _context.Time.GetTimestamp());
 
     /// <inheritdoc/>
-    public TimeSpan SinceSent(WorkerId worker) => context.Time.GetElapsedTime(sent.GetValueOrDefault(worker, start));
+    public TimeSpan SinceSent(WorkerId worker) => _context.Time.GetElapsedTime(_sent.GetValueOrDefault(worker, _start));
 
     /// <inheritdoc/>
     public IEnumerable<StateChange> Learn(CollectedRound round)
     {
         var terms = round.Terms;
-        if (state?.Run != terms.Run)
+        if (_state?.Run != terms.Run)
         {
             return [];
         }
 
-        if (state.Round != terms.Round || state.Ticket != terms.Ticket)
+        if (_state.Round != terms.Round || _state.Ticket != terms.Ticket)
         {
-            Take(round, state);
+            Take(round, _state);
         }
 
-        return [new(Collection, context.Worker.Id.Value, FederatedJson.Write(state, SamplingJson.Default.SamplingState), IsManifest: true)];
+        return [new(Collection, _context.Worker.Id.Value, FederatedJson.Write(_state, SamplingJson.Default.SamplingState), IsManifest: true)];
     }
 
     private void Take(CollectedRound round, SamplingState former)
@@ -88,31 +88,31 @@ this.settings = settings;
         if (told.Count > 0)
         {
             // The first round had no deadline, for nobody's speed was known: it is judged by the one its own speeds give.
-            control.Complete([.. told.Select(update => update.Sampled!)], round.Terms.Pace?.Deadline ?? DeadlineOf([.. told.Select(update => speeds[update.Member])]));
+            _control.Complete([.. told.Select(update => update.Sampled!)], round.Terms.Pace?.Deadline ?? DeadlineOf([.. told.Select(update => speeds[update.Member])]));
         }
 
-        state = former with { Round = round.Terms.Round, Ticket = round.Terms.Ticket, Control = control.State, Speeds = speeds };
+        _state = former with { Round = round.Terms.Round, Ticket = round.Terms.Ticket, Control = _control.State, Speeds = speeds };
     }
 
     // What was not spent on training the model and the update were on their way.
-    private ClientSpeed SpeedOf(Effort effort) => new(effort.OnTheWay, (effort.Seconds - effort.OnTheWay) / settings.Epochs);
+    private ClientSpeed SpeedOf(Effort effort) => new(effort.OnTheWay, (effort.Seconds - effort.OnTheWay) / _settings.Epochs);
 
     private TimeSpan DeadlineOf(List<ClientSpeed> speeds)
     {
-        var deadline = control.Deadline([.. speeds.Select(speed => (Shortest + TimeSpan.FromSeconds(speed.Transfer), TimeSpan.FromSeconds(speed.Epoch)))]);
-        return deadline < context.Job.Rounds.Deadline ? deadline : context.Job.Rounds.Deadline;
+        var deadline = _control.Deadline([.. speeds.Select(speed => (s_shortest + TimeSpan.FromSeconds(speed.Transfer), TimeSpan.FromSeconds(speed.Epoch)))]);
+        return deadline < _context.Job.Rounds.Deadline ? deadline : _context.Job.Rounds.Deadline;
     }
 
     private async Task<SamplingState> LoadAsync(string run, CancellationToken cancellationToken)
     {
-        if (state?.Run == run)
+        if (_state?.Run == run)
         {
-            return state;
+            return _state;
         }
 
-        var kept = await context.State.ReadAsync(Collection, context.Worker.Id.Value, cancellationToken) is { } json ? FederatedJson.Read(json, SamplingJson.Default.SamplingState) : null;
-        state = kept?.Run == run ? kept : new() { Run = run };
-        control = new FedBalancerControl(settings, state.Control);
-        return state;
+        var kept = await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json ? FederatedJson.Read(json, SamplingJson.Default.SamplingState) : null;
+        _state = kept?.Run == run ? kept : new() { Run = run };
+        _control = new FedBalancerControl(_settings, _state.Control);
+        return _state;
     }
 }

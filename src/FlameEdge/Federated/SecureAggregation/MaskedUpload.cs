@@ -21,28 +21,28 @@ namespace FlameEdge.Federated.SecureAggregation;
 /// </summary>
 internal sealed partial class MaskedUpload : TrainerPart
 {
-    private readonly Channel<(WorkerId From, int Round, SecureMessage Message)> arrivals =
+    private readonly Channel<(WorkerId From, int Round, SecureMessage Message)> _arrivals =
         Queues.DropOldest<(WorkerId From, int Round, SecureMessage Message)>(16, "secure aggregation");
 
-    private readonly Lock gate = new();
-    private readonly Signal changed = new();
-    private readonly RoleContext context;
-    private readonly IChannel channel;
-    private readonly SecureAggregationSpec spec;
-    private readonly ParameterLayout layout;
-    private readonly ResiliencePipeline retry;
-    private readonly TaskGroup pump;
-    private SecureSession? session;
+    private readonly Lock _gate = new();
+    private readonly Signal _changed = new();
+    private readonly RoleContext _context;
+    private readonly IChannel _channel;
+    private readonly SecureAggregationSpec _spec;
+    private readonly ParameterLayout _layout;
+    private readonly ResiliencePipeline _retry;
+    private readonly TaskGroup _pump;
+    private SecureSession? _session;
 
     private MaskedUpload(RoleContext context, IChannel channel, SecureAggregationSpec spec, ParameterLayout layout)
     {
-        this.context = context;
-this.channel = channel;
-this.spec = spec;
-this.layout = layout;
-        retry = ChannelRetry.On(context.Time);
-        pump = new TaskGroup(BackgroundLog.Of(context, "a step of secure aggregation"));
-        pump.StartAndRestart(ChannelRetry.Pause, context.Time, PumpAsync);
+        _context = context;
+_channel = channel;
+_spec = spec;
+_layout = layout;
+        _retry = ChannelRetry.On(context.Time);
+        _pump = new TaskGroup(BackgroundLog.Of(context, "a step of secure aggregation"));
+        _pump.StartAndRestart(ChannelRetry.Pause, context.Time, PumpAsync);
     }
 
     /// <summary>The part of a job with secure aggregation; null in another.</summary>
@@ -54,24 +54,24 @@ this.layout = layout;
     {
         if (message.Message.Kind == MessageKind.Secure)
         {
-            arrivals.Writer.TryWrite((message.Worker, message.Message.Round, SecureMessage.Of(message.Message)));
+            _arrivals.Writer.TryWrite((message.Worker, message.Message.Round, SecureMessage.Of(message.Message)));
         }
     }
 
     /// <summary>Masks the update as soon as its round's members are known, and sends it so.</summary>
     public override async Task<bool> SendAsync(LocalRound round, Func<Task<bool>> next, CancellationToken cancellationToken)
     {
-        var rounds = context.Job.Rounds;
+        var rounds = _context.Job.Rounds;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
-        using var deadline = new Deadline(((rounds.Deadline * 2) + rounds.Patience).Bounded(), context.Time, either.Token);
+        using var deadline = new Deadline(((rounds.Deadline * 2) + rounds.Patience).Bounded(), _context.Time, either.Token);
         try
         {
-            var values = new float[layout.Length];
-            UpdateCodec.Plain.Decode(round.Body, layout, values);
+            var values = new float[_layout.Length];
+            UpdateCodec.Plain.Decode(round.Body, _layout, values);
             TensorPrimitives.Multiply(values, (float)round.Head.Samples, values);
 
             // An aggregator that comes back begins a new attempt, so each send masks again.
-            await retry.ExecuteAsync(token => SendMaskedAsync(round, values, token), deadline.Token);
+            await _retry.ExecuteAsync(token => SendMaskedAsync(round, values, token), deadline.Token);
             return true;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -80,7 +80,7 @@ this.layout = layout;
         }
         catch (Exception error) when (error is ArgumentException or PayloadException)
         {
-            LogDropped(context.Logger, context.Worker.Id, round.Number, error.Message);
+            LogDropped(_context.Logger, _context.Worker.Id, round.Number, error.Message);
             return false;
         }
     }
@@ -88,8 +88,8 @@ this.layout = layout;
     /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
-        await pump.DisposeAsync();
-        session?.Dispose();
+        await _pump.DisposeAsync();
+        _session?.Dispose();
         await base.DisposeAsync();
     }
 
@@ -99,7 +99,7 @@ this.layout = layout;
         CrashPoint.Reach("secure-masked");
         var head = FederatedJson.Write(round.Head with { Attempt = attempt, Loss = null }, FederatedJson.Default.UpdateHead);
         var message = new Message { Kind = MessageKind.Update, Round = round.Number, Head = head, Body = masked };
-        await channel.SendAsync(round.Receiver, message, cancellationToken);
+        await _channel.SendAsync(round.Receiver, message, cancellationToken);
     }
 
     // Waits until the partners of the round are known.
@@ -108,7 +108,7 @@ this.layout = layout;
     {
         while (true)
         {
-            var change = changed.Next;
+            var change = _changed.Next;
             if (Masked(round.Head.Run, round.Number, values) is { } masked)
             {
                 return masked;
@@ -120,15 +120,15 @@ this.layout = layout;
 
     private (string Attempt, ReadOnlySequence<byte> Masked)? Masked(string run, int round, float[] values)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return session is { IsReady: true } open && open.Run == run && open.Round == round ? (open.Attempt, open.Mask(values)) : null;
+            return _session is { IsReady: true } open && open.Run == run && open.Round == round ? (open.Attempt, open.Mask(values)) : null;
         }
     }
 
     private async Task PumpAsync(CancellationToken stopping)
     {
-        await foreach (var (from, round, message) in arrivals.Reader.ReadAllAsync(stopping))
+        await foreach (var (from, round, message) in _arrivals.Reader.ReadAllAsync(stopping))
         {
             try
             {
@@ -140,25 +140,25 @@ this.layout = layout;
             }
             catch (PayloadException error)
             {
-                LogDropped(context.Logger, context.Worker.Id, round, error.Message);
+                LogDropped(_context.Logger, _context.Worker.Id, round, error.Message);
             }
         }
     }
 
     private SecureMessage? Answer(int round, SecureMessage message)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (message.Step == SecureMessage.Begin && message.Attempt != session?.Attempt)
+            if (message.Step == SecureMessage.Begin && message.Attempt != _session?.Attempt)
             {
-                session?.Dispose();
-                session = null;
-                session = new SecureSession(message, round, context.Worker.Id, spec);
+                _session?.Dispose();
+                _session = null;
+                _session = new SecureSession(message, round, _context.Worker.Id, _spec);
             }
 
             // What belongs to an earlier attempt has nothing to answer any more.
-            var answer = message.Attempt == session?.Attempt ? session.Answer(message) : null;
-            changed.Send();
+            var answer = message.Attempt == _session?.Attempt ? _session.Answer(message) : null;
+            _changed.Send();
             return answer;
         }
     }
@@ -167,7 +167,7 @@ this.layout = layout;
     {
         try
         {
-            await channel.SendAsync(to, message, cancellationToken);
+            await _channel.SendAsync(to, message, cancellationToken);
         }
         catch (ChannelException)
         {

@@ -15,31 +15,31 @@ namespace FlameEdge.Federated.SecureAggregation;
 /// <summary>What is known of one attempt at a round.</summary>
 internal sealed class SecureAttempt
 {
-    private readonly string name = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
-    private readonly Dictionary<string, byte> places;
-    private readonly Dictionary<WorkerId, SecureMember> keys = [];
-    private readonly Dictionary<WorkerId, Dictionary<byte, byte[]>> shares = [];
-    private readonly Dictionary<WorkerId, StoredUpdate> updates = [];
-    private readonly Dictionary<byte, SecureReveal> reveals = [];
-    private readonly HashSet<WorkerId> lost = [];
-    private readonly RoundTerms terms;
-    private readonly ParameterLayout layout;
-    private readonly MaskedRing ring;
-    private readonly double largest;
-    private readonly int threshold;
-    private readonly int needed;
-    private readonly ulong[] numbers;
-    private SecureSum? sum;
-    private string? failure;
+    private readonly string _name = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
+    private readonly Dictionary<string, byte> _places;
+    private readonly Dictionary<WorkerId, SecureMember> _keys = [];
+    private readonly Dictionary<WorkerId, Dictionary<byte, byte[]>> _shares = [];
+    private readonly Dictionary<WorkerId, StoredUpdate> _updates = [];
+    private readonly Dictionary<byte, SecureReveal> _reveals = [];
+    private readonly HashSet<WorkerId> _lost = [];
+    private readonly RoundTerms _terms;
+    private readonly ParameterLayout _layout;
+    private readonly MaskedRing _ring;
+    private readonly double _largest;
+    private readonly int _threshold;
+    private readonly int _needed;
+    private readonly ulong[] _numbers;
+    private SecureSum? _sum;
+    private string? _failure;
 
     public SecureAttempt(RoleContext context, SecureAggregationSpec spec, RoundTerms terms, IReadOnlyList<WorkerId> cohort, ParameterLayout layout, int quorum)
     {
-        (this.terms, this.layout, largest) = (terms, layout, context.Job.Rounds.LargestValue);
-        places = cohort.OrderBy(worker => worker.Value, StringComparer.Ordinal).Select((worker, index) => (worker, index)).ToDictionary(entry => entry.worker.Value, entry => (byte)(entry.index + 1), StringComparer.Ordinal);
-        threshold = spec.ThresholdOf(cohort.Count);
-        needed = Math.Max(threshold, quorum);
-        ring = new MaskedRing(64, spec.FractionBits);
-        numbers = new ulong[layout.Length];
+        (_terms, _layout, _largest) = (terms, layout, context.Job.Rounds.LargestValue);
+        _places = cohort.OrderBy(worker => worker.Value, StringComparer.Ordinal).Select((worker, index) => (worker, index)).ToDictionary(entry => entry.worker.Value, entry => (byte)(entry.index + 1), StringComparer.Ordinal);
+        _threshold = spec.ThresholdOf(cohort.Count);
+        _needed = Math.Max(_threshold, quorum);
+        _ring = new MaskedRing(64, spec.FractionBits);
+        _numbers = new ulong[layout.Length];
         Round = new CollectedRound(terms, cohort, layout.Length) { Sum = new ExactSum(layout.Length, terms.Step) };
     }
 
@@ -48,61 +48,61 @@ internal sealed class SecureAttempt
     /// <summary>True while members may still come.</summary>
     public bool IsOpen { get; private set; } = true;
 
-    public IReadOnlyCollection<WorkerId> WithKeys => keys.Keys;
+    public IReadOnlyCollection<WorkerId> WithKeys => _keys.Keys;
 
-    public IReadOnlyCollection<WorkerId> WithShares => shares.Keys;
+    public IReadOnlyCollection<WorkerId> WithShares => _shares.Keys;
 
-    public Dictionary<WorkerId, StoredUpdate>.KeyCollection WithUpdate => updates.Keys;
+    public Dictionary<WorkerId, StoredUpdate>.KeyCollection WithUpdate => _updates.Keys;
 
-    public bool HasEnoughReveals => reveals.Count >= threshold;
+    public bool HasEnoughReveals => _reveals.Count >= _threshold;
 
-    public bool Has(WorkerId worker) => places.ContainsKey(worker.Value);
+    public bool Has(WorkerId worker) => _places.ContainsKey(worker.Value);
 
-    public bool HasKeysOf(IEnumerable<WorkerId> present) => keys.Count >= needed && present.Where(Has).All(worker => keys.ContainsKey(worker) || lost.Contains(worker));
+    public bool HasKeysOf(IEnumerable<WorkerId> present) => _keys.Count >= _needed && present.Where(Has).All(worker => _keys.ContainsKey(worker) || _lost.Contains(worker));
 
-    public bool HasSharesOf(IEnumerable<WorkerId> present) => shares.Count >= needed && Left(keys.Keys, shares.ContainsKey, present);
+    public bool HasSharesOf(IEnumerable<WorkerId> present) => _shares.Count >= _needed && Left(_keys.Keys, _shares.ContainsKey, present);
 
-    public bool HasUpdatesOf(IEnumerable<WorkerId> present) => Left(shares.Keys, updates.ContainsKey, present);
+    public bool HasUpdatesOf(IEnumerable<WorkerId> present) => Left(_shares.Keys, _updates.ContainsKey, present);
 
     public bool CloseKeys()
     {
         IsOpen = false;
-        return IsEnough(keys.Count, "gave keys");
+        return IsEnough(_keys.Count, "gave keys");
     }
 
     public bool CloseShares()
     {
-        sum = new SecureSum(ring, layout.Length, keys.Where(entry => shares.ContainsKey(entry.Key)).Select(entry => entry.Value), threshold, SecureSession.ContextOf(terms.Run, terms.Round, name));
-        return IsEnough(shares.Count, "gave shares of their secrets");
+        _sum = new SecureSum(_ring, _layout.Length, _keys.Where(entry => _shares.ContainsKey(entry.Key)).Select(entry => entry.Value), _threshold, SecureSession.ContextOf(_terms.Run, _terms.Round, _name));
+        return IsEnough(_shares.Count, "gave shares of their secrets");
     }
 
-    public bool CloseUpdates() => IsEnough(updates.Count, "sent an update");
+    public bool CloseUpdates() => IsEnough(_updates.Count, "sent an update");
 
-    public SecureMessage Begin() => new() { Step = SecureMessage.Begin, Attempt = name, Run = terms.Run, Threshold = threshold, Places = places };
+    public SecureMessage Begin() => new() { Step = SecureMessage.Begin, Attempt = _name, Run = _terms.Run, Threshold = _threshold, Places = _places };
 
-    public SecureMessage Roster() => new() { Step = SecureMessage.Keys, Attempt = name, Members = [.. keys.Values.OrderBy(member => member.Index)] };
+    public SecureMessage Roster() => new() { Step = SecureMessage.Keys, Attempt = _name, Members = [.. _keys.Values.OrderBy(member => member.Index)] };
 
     public SecureMessage SharesFor(WorkerId partner)
     {
-        var index = keys[partner].Index;
+        var index = _keys[partner].Index;
         return new()
         {
             Step = SecureMessage.Shares,
-            Attempt = name,
-            Partners = [.. shares.Keys.Select(worker => keys[worker].Index).Order()],
-            Sealed = shares.Where(entry => entry.Key != partner && entry.Value.ContainsKey(index)).ToDictionary(entry => keys[entry.Key].Index, entry => entry.Value[index]),
+            Attempt = _name,
+            Partners = [.. _shares.Keys.Select(worker => _keys[worker].Index).Order()],
+            Sealed = _shares.Where(entry => entry.Key != partner && entry.Value.ContainsKey(index)).ToDictionary(entry => _keys[entry.Key].Index, entry => entry.Value[index]),
         };
     }
 
-    public SecureMessage Question() => new() { Step = SecureMessage.Reveal, Attempt = name, Counted = [.. sum!.Counted.Order()], Dropped = [.. sum.Dropped] }; // Shares are closed.
+    public SecureMessage Question() => new() { Step = SecureMessage.Reveal, Attempt = _name, Counted = [.. _sum!.Counted.Order()], Dropped = [.. _sum.Dropped] }; // Shares are closed.
 
     /// <summary>It has left: nothing more is waited for of it, what it gave stays.</summary>
-    public void Lose(WorkerId worker) => lost.Add(worker);
+    public void Lose(WorkerId worker) => _lost.Add(worker);
 
     /// <exception cref="PayloadException">Its step does not fit.</exception>
     public void Take(WorkerId from, SecureMessage message)
     {
-        if (message.Attempt != name || !places.TryGetValue(from.Value, out var index))
+        if (message.Attempt != _name || !_places.TryGetValue(from.Value, out var index))
         {
             return;
         }
@@ -115,19 +115,19 @@ internal sealed class SecureAttempt
                     throw new PayloadException($"keys of member {member.Index} from member {index}");
                 }
 
-                lost.Remove(from);
-                keys[from] = member;
+                _lost.Remove(from);
+                _keys[from] = member;
                 break;
-            case { Step: SecureMessage.Shares, Sealed: { } content } when !IsOpen && sum is null && keys.ContainsKey(from):
-                if (keys.Any(entry => entry.Key != from && !content.ContainsKey(entry.Value.Index)))
+            case { Step: SecureMessage.Shares, Sealed: { } content } when !IsOpen && _sum is null && _keys.ContainsKey(from):
+                if (_keys.Any(entry => entry.Key != from && !content.ContainsKey(entry.Value.Index)))
                 {
                     throw new PayloadException("shares for some members are missing");
                 }
 
-                shares[from] = content;
+                _shares[from] = content;
                 break;
-            case { Step: SecureMessage.Reveal, Revealed: { } revealed } when updates.ContainsKey(from):
-                reveals[index] = revealed;
+            case { Step: SecureMessage.Reveal, Revealed: { } revealed } when _updates.ContainsKey(from):
+                _reveals[index] = revealed;
                 break;
         }
     }
@@ -136,24 +136,24 @@ internal sealed class SecureAttempt
     public void Add(WorkerId from, Message message)
     {
         var head = FederatedJson.Read(message.Head.Span, FederatedJson.Default.UpdateHead);
-        if (head.Attempt != name || sum is null || !shares.ContainsKey(from) || updates.ContainsKey(from))
+        if (head.Attempt != _name || _sum is null || !_shares.ContainsKey(from) || _updates.ContainsKey(from))
         {
             return;
         }
 
-        if (head.Samples <= 0 || head.Base != terms.Base || message.Body.Length != (long)numbers.Length * sizeof(ulong))
+        if (head.Samples <= 0 || head.Base != _terms.Base || message.Body.Length != (long)_numbers.Length * sizeof(ulong))
         {
-            throw new PayloadException($"{message.Body.Length} bytes with the weight {head.Samples} are no masked update of {numbers.Length} values");
+            throw new PayloadException($"{message.Body.Length} bytes with the weight {head.Samples} are no masked update of {_numbers.Length} values");
         }
 
         var body = message.Body.ToArray();
-        for (var i = 0; i < numbers.Length; i++)
+        for (var i = 0; i < _numbers.Length; i++)
         {
-            numbers[i] = BinaryPrimitives.ReadUInt64LittleEndian(body.AsSpan(i * sizeof(ulong)));
+            _numbers[i] = BinaryPrimitives.ReadUInt64LittleEndian(body.AsSpan(i * sizeof(ulong)));
         }
 
-        sum.Add(keys[from].Index, numbers);
-        updates[from] = new() { Member = from.Value, Round = terms.Round, Run = head.Run, Base = head.Base, Samples = head.Samples, Blob = string.Empty };
+        _sum.Add(_keys[from].Index, _numbers);
+        _updates[from] = new() { Member = from.Value, Round = _terms.Round, Run = head.Run, Base = head.Base, Samples = head.Samples, Blob = string.Empty };
     }
 
     /// <summary>Unmasks the sum and counts its members; nobody where that cannot be done.</summary>
@@ -161,55 +161,55 @@ internal sealed class SecureAttempt
     {
         try
         {
-            if (failure is null && !HasEnoughReveals)
+            if (_failure is null && !HasEnoughReveals)
             {
-                failure = $"{reveals.Count} of {threshold} members stayed to unmask the sum";
+                _failure = $"{_reveals.Count} of {_threshold} members stayed to unmask the sum";
             }
 
-            if (failure is null)
+            if (_failure is null)
             {
-                Count(sum!.Finish(reveals)); // Closed without a failure.
+                Count(_sum!.Finish(_reveals)); // Closed without a failure.
             }
         }
         catch (Exception error) when (error is PayloadException or CryptographicException or ArgumentException)
         {
-            failure = error.Message;
+            _failure = error.Message;
         }
 
-        why = failure;
+        why = _failure;
         return Round;
     }
 
     private void Count(double[] total)
     {
-        var weight = updates.Values.Sum(update => update.Samples);
+        var weight = _updates.Values.Sum(update => update.Samples);
         var mean = new float[total.Length];
         for (var i = 0; i < total.Length; i++)
         {
             mean[i] = (float)(total[i] / weight);
         }
 
-        if (!(ParameterMath.LargestMagnitude(mean) <= largest) || Round.Sum!.Add(weight, mean) != SumRefusal.None)
+        if (!(ParameterMath.LargestMagnitude(mean) <= _largest) || Round.Sum!.Add(weight, mean) != SumRefusal.None)
         {
-            failure = $"the sum is out of range: a member sent no update, or one beyond rounds.largestValue ({largest})";
+            _failure = $"the sum is out of range: a member sent no update, or one beyond rounds.largestValue ({_largest})";
             return;
         }
 
-        foreach (var (worker, update) in updates)
+        foreach (var (worker, update) in _updates)
         {
-            Round.Count(worker, update, (long)numbers.Length * sizeof(ulong));
+            Round.Count(worker, update, (long)_numbers.Length * sizeof(ulong));
         }
     }
 
     private bool Left(IEnumerable<WorkerId> asked, Func<WorkerId, bool> has, IEnumerable<WorkerId> present)
     {
         var here = present.ToHashSet();
-        return asked.All(worker => has(worker) || lost.Contains(worker) || !here.Contains(worker));
+        return asked.All(worker => has(worker) || _lost.Contains(worker) || !here.Contains(worker));
     }
 
     private bool IsEnough(int count, string did)
     {
-        failure = count >= needed ? null : $"{count} of {needed} members {did}";
-        return failure is null;
+        _failure = count >= _needed ? null : $"{count} of {_needed} members {did}";
+        return _failure is null;
     }
 }

@@ -9,11 +9,11 @@ namespace FlameEdge.Federated.SecureAggregation;
 /// <summary>A member's part in one attempt at a round. Asked again, it gives the same masked bytes. Not thread-safe.</summary>
 internal sealed class SecureSession : IDisposable
 {
-    private readonly SecureClient client;
-    private readonly byte index;
-    private List<byte> partners = [];
-    private bool hasShared;
-    private byte[]? masked;
+    private readonly SecureClient _client;
+    private readonly byte _index;
+    private List<byte> _partners = [];
+    private bool _hasShared;
+    private byte[]? _masked;
 
     /// <param name="begin">The aggregator's first message.</param>
     /// <param name="round">Its round.</param>
@@ -22,7 +22,7 @@ internal sealed class SecureSession : IDisposable
     /// <exception cref="PayloadException">This member is not named, or the threshold is below what the job asks for.</exception>
     public SecureSession(SecureMessage begin, int round, WorkerId self, SecureAggregationSpec spec)
     {
-        if (begin.Places is not { } places || !places.TryGetValue(self.Value, out index) || index == 0 || begin.Run is null)
+        if (begin.Places is not { } places || !places.TryGetValue(self.Value, out _index) || _index == 0 || begin.Run is null)
         {
             throw new PayloadException($"a secure sum that does not name {self}");
         }
@@ -35,7 +35,7 @@ internal sealed class SecureSession : IDisposable
         Run = begin.Run;
 Round = round;
 Attempt = begin.Attempt;
-        client = new SecureClient(index, new MaskedRing(64, spec.FractionBits), begin.Threshold, ContextOf(Run, round, Attempt));
+        _client = new SecureClient(_index, new MaskedRing(64, spec.FractionBits), begin.Threshold, ContextOf(Run, round, Attempt));
     }
 
     public string Run { get; }
@@ -57,21 +57,21 @@ Attempt = begin.Attempt;
         switch (message)
         {
             case { Step: SecureMessage.Begin }:
-                return new() { Step = SecureMessage.Keys, Attempt = Attempt, Members = [client.Member] };
-            case { Step: SecureMessage.Keys, Members: { } members } when !hasShared:
-                hasShared = true;
-                return new() { Step = SecureMessage.Shares, Attempt = Attempt, Sealed = new(client.Share(members)) };
-            case { Step: SecureMessage.Shares, Sealed: { } shares, Partners: { } named } when partners.Count == 0:
+                return new() { Step = SecureMessage.Keys, Attempt = Attempt, Members = [_client.Member] };
+            case { Step: SecureMessage.Keys, Members: { } members } when !_hasShared:
+                _hasShared = true;
+                return new() { Step = SecureMessage.Shares, Attempt = Attempt, Sealed = new(_client.Share(members)) };
+            case { Step: SecureMessage.Shares, Sealed: { } shares, Partners: { } named } when _partners.Count == 0:
                 foreach (var (from, content) in shares)
                 {
-                    client.Receive(from, content);
+                    _client.Receive(from, content);
                 }
 
-                partners = named;
+                _partners = named;
                 IsReady = true;
                 return null;
             case { Step: SecureMessage.Reveal, Counted: { } counted, Dropped: { } dropped }:
-                return new() { Step = SecureMessage.Reveal, Attempt = Attempt, Revealed = client.Reveal(counted, dropped) };
+                return new() { Step = SecureMessage.Reveal, Attempt = Attempt, Revealed = _client.Reveal(counted, dropped) };
             default:
                 throw new PayloadException($"step '{message.Step}' has no place here");
         }
@@ -81,19 +81,19 @@ Attempt = begin.Attempt;
     /// <exception cref="ArgumentException">A value does not fit.</exception>
     public ReadOnlySequence<byte> Mask(ReadOnlySpan<float> values)
     {
-        if (masked is null)
+        if (_masked is null)
         {
-            var numbers = client.Mask(values, partners);
-            masked = new byte[numbers.Length * sizeof(ulong)];
+            var numbers = _client.Mask(values, _partners);
+            _masked = new byte[numbers.Length * sizeof(ulong)];
             for (var i = 0; i < numbers.Length; i++)
             {
-                BinaryPrimitives.WriteUInt64LittleEndian(masked.AsSpan(i * sizeof(ulong)), numbers[i]);
+                BinaryPrimitives.WriteUInt64LittleEndian(_masked.AsSpan(i * sizeof(ulong)), numbers[i]);
             }
         }
 
-        return new(masked);
+        return new(_masked);
     }
 
     /// <inheritdoc/>
-    public void Dispose() => client.Dispose();
+    public void Dispose() => _client.Dispose();
 }

@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Selection;
 /// <summary>A trainer's part in being chosen by oort: it measures the loss of its rows under each model that it receives.</summary>
 internal sealed class MeasuredLosses(LocalModel local) : TrainerPart
 {
-    private readonly SampleLosses losses = new(local.Trainer, local.Context.Training);
+    private readonly SampleLosses _losses = new(local.Trainer, local.Context.Training);
 
     /// <summary>The part of a job with that selector; null in another.</summary>
     public static MeasuredLosses? For(LocalModel local) => local.Context.Job.Graph.Channels.Any(channel => channel.Selector.Kind == SelectorSpec.Oort) ? new(local) : null;
@@ -15,14 +15,14 @@ internal sealed class MeasuredLosses(LocalModel local) : TrainerPart
     /// <inheritdoc/>
     public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken)
     {
-        round.Head = round.Head with { SquaredLoss = SampleLosses.MeanSquare(losses.Measure(local.Rows, cancellationToken)) };
+        round.Head = round.Head with { SquaredLoss = SampleLosses.MeanSquare(_losses.Measure(local.Rows, cancellationToken)) };
         return next();
     }
 
     /// <inheritdoc/>
     public override ValueTask DisposeAsync()
     {
-        losses.Dispose();
+        _losses.Dispose();
         return base.DisposeAsync();
     }
 }

@@ -6,18 +6,18 @@ namespace FlameEdge.Federated.Selection;
 /// <summary>A selector of a program's own. What is wrong with it is reported under its name.</summary>
 internal sealed class OwnSelector : ISelector
 {
-    private readonly OwnKind kind;
-    private readonly ISelector selector;
+    private readonly OwnKind _kind;
+    private readonly ISelector _selector;
 
     /// <exception cref="UserCodeException">The program's code cannot make it.</exception>
     /// <exception cref="TopologyException">This program does not have it.</exception>
     public OwnSelector(OwnKind kind, ulong seed)
     {
-        this.kind = kind;
+        _kind = kind;
         var create = kind.Factory<Func<KindSettings, ulong, ISelector>>();
         try
         {
-            selector = create(kind.Settings, seed);
+            _selector = create(kind.Settings, seed);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
@@ -32,16 +32,16 @@ internal sealed class OwnSelector : ISelector
         IReadOnlyList<Candidate> chosen;
         try
         {
-            chosen = [.. selector.Select(round, candidates)];
+            chosen = [.. _selector.Select(round, candidates)];
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            throw kind.Failed(error);
+            throw _kind.Failed(error);
         }
 
         var left = candidates.Select(static candidate => candidate.Worker).ToHashSet();
         return chosen.FirstOrDefault(candidate => !left.Remove(candidate.Worker)) is { } odd
-            ? throw kind.Failed(candidates.Any(candidate => candidate.Worker == odd.Worker) ? $"chose {odd.Worker} twice" : $"chose {odd.Worker}, who is not among the candidates")
+            ? throw _kind.Failed(candidates.Any(candidate => candidate.Worker == odd.Worker) ? $"chose {odd.Worker} twice" : $"chose {odd.Worker}, who is not among the candidates")
             : chosen;
     }
 }

@@ -4,8 +4,8 @@ namespace FlameEdge.Federated.Selection;
 /// <seealso href="https://arxiv.org/abs/1710.06963">McMahan et al. 2018, algorithm 1: sample users with probability q</seealso>
 public sealed class PoissonSelector : ISelector
 {
-    private readonly double rate;
-    private readonly ulong seed;
+    private readonly double _rate;
+    private readonly ulong _seed;
 
     /// <param name="rate">q, above 0, at most 1.</param>
     /// <param name="seed">The job's; where the draw shall hide who took part, one that nobody knows.</param>
@@ -16,14 +16,14 @@ public sealed class PoissonSelector : ISelector
             throw new ArgumentOutOfRangeException(nameof(rate), rate, "must be above 0, at most 1");
         }
 
-        this.rate = rate;
-this.seed = seed;
+        _rate = rate;
+_seed = seed;
     }
 
     /// <inheritdoc/>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
-        var random = Draw.Generator(seed, round);
-        return [.. Draw.ByName(candidates).Where(_ => random.NextDouble() < rate)];
+        var random = Draw.Generator(_seed, round);
+        return [.. Draw.ByName(candidates).Where(_ => random.NextDouble() < _rate)];
     }
 }

@@ -15,27 +15,27 @@ namespace FlameEdge.Federated.Selection;
 internal sealed class SelectedClients : Participation
 {
     public const string Collection = "selection";
-    private readonly RoleContext context;
-    private readonly SelectorSpec spec;
-    private readonly ISelector selector;
-    private SelectionState? state;
+    private readonly RoleContext _context;
+    private readonly SelectorSpec _spec;
+    private readonly ISelector _selector;
+    private SelectionState? _state;
 
     private SelectedClients(RoleContext context, SelectorSpec spec)
     {
-        this.context = context;
-this.spec = spec;
+        _context = context;
+_spec = spec;
 
         // The job's seed is known to all, and privacy by sampling rests on nobody knowing who was drawn.
         var seed = IsPoisson ? BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) : Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0);
-        selector = Selectors.Of(spec, seed, context.Job.Rounds.Deadline);
+        _selector = Selectors.Of(spec, seed, context.Job.Rounds.Deadline);
     }
 
     // The selector itself says how many it wants.
-    private bool IsOpen => spec.Kind == SelectorSpec.Budget || spec.Own is not null;
+    private bool IsOpen => _spec.Kind == SelectorSpec.Budget || _spec.Own is not null;
 
-    private bool IsPoisson => spec.Kind == SelectorSpec.Poisson;
+    private bool IsPoisson => _spec.Kind == SelectorSpec.Poisson;
 
-    private OortSelector? Oort => selector as OortSelector;
+    private OortSelector? Oort => _selector as OortSelector;
 
     /// <summary>The one a channel asks for; null where everybody takes part.</summary>
     public static SelectedClients? For(RoleContext context, IChannel channel) =>
@@ -55,39 +55,39 @@ this.spec = spec;
     /// <inheritdoc/>
     public override IEnumerable<StateChange> Learn(CollectedRound round)
     {
-        if (round.Choice is not { } choice || state is null || state.Round != round.Terms.Round || state.Ticket != round.Terms.Ticket)
+        if (round.Choice is not { } choice || _state is null || _state.Round != round.Terms.Round || _state.Ticket != round.Terms.Ticket)
         {
             return [];
         }
 
-        if (!state.IsLearned)
+        if (!_state.IsLearned)
         {
-            var known = state.Known.ToDictionary(StringComparer.Ordinal);
+            var known = _state.Known.ToDictionary(StringComparer.Ordinal);
             foreach (var worker in choice.Chosen)
             {
                 known[worker.Value] = After(known.GetValueOrDefault(worker.Value) ?? new(), round.UpdateOf(worker), choice.SinceSent(worker));
             }
 
             Oort?.Complete(round.Counted.Sum(update => OortSelector.StatisticalUtility(update.Samples, SquaredLossOf(update) ?? 0)));
-            state = state with { Known = known, IsLearned = true, PreferredSeconds = Oort?.PreferredDuration.TotalSeconds, Achieved = Oort is null ? null : [.. Oort.Achieved.TakeLast(2 * spec.PacerWindow)] };
+            _state = _state with { Known = known, IsLearned = true, PreferredSeconds = Oort?.PreferredDuration.TotalSeconds, Achieved = Oort is null ? null : [.. Oort.Achieved.TakeLast(2 * _spec.PacerWindow)] };
         }
 
-        return [Change(state)];
+        return [Change(_state)];
     }
 
     private async Task<Choice> ChooseAsync(RoundTerms terms, IReadOnlyList<WorkerId> cohort, CohortMembers members, OutgoingModel model, TimeSpan patience, CancellationToken cancellationToken)
     {
-        if (context.Replay?.Round(terms.Round) is { } script)
+        if (_context.Replay?.Round(terms.Round) is { } script)
         {
             var idle = script.Verdicts.Where(verdict => verdict.Verdict == Verdict.NotSelected).Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
             List<WorkerId> former = [.. cohort.Where(worker => !idle.Contains(worker.Value))];
-            return new(former, former.Count, context.Time) { IsFinal = IsPoisson };
+            return new(former, former.Count, _context.Time) { IsFinal = IsPoisson };
         }
 
         var known = await LoadAsync(terms.Run, cancellationToken);
         if (known.Number > 0 && known.Round == terms.Round && known.Ticket == terms.Ticket)
         {
-            return new([.. known.Chosen.Select(name => new WorkerId(name))], known.Goal, context.Time) { IsFinal = IsPoisson };
+            return new([.. known.Chosen.Select(name => new WorkerId(name))], known.Goal, _context.Time) { IsFinal = IsPoisson };
         }
 
         var number = known.Number + 1;
@@ -96,55 +96,55 @@ this.spec = spec;
         if (IsPoisson && candidates.Count < QuorumOf(cohort.Count))
         {
             // Decided before anybody is drawn, so that it tells nothing of the draw.
-            return new([], 1, context.Time);
+            return new([], 1, _context.Time);
         }
 
         // One of a user's own may never end: its worker stops all the same.
-        var chosen = await Task.Run(() => selector.Select(number, candidates), cancellationToken).WaitAsync(cancellationToken);
+        var chosen = await Task.Run(() => _selector.Select(number, candidates), cancellationToken).WaitAsync(cancellationToken);
         if (chosen.Count == 0 && candidates.Count > 0 && !IsPoisson)
         {
-            throw new JobFailedException($"{context.Worker.Id} chose no worker for round {terms.Round}: {(spec.Own is null ? $"the selector's {spec.Bytes} bytes are not enough for any of its workers, the cheapest of which needs {candidates.Min(candidate => candidate.Cost):0}. Raise bytes of the selector" : $"the selector '{spec.Kind}' wants none of those present. Correct its settings")} and go on with --resume.");
+            throw new JobFailedException($"{_context.Worker.Id} chose no worker for round {terms.Round}: {(_spec.Own is null ? $"the selector's {_spec.Bytes} bytes are not enough for any of its workers, the cheapest of which needs {candidates.Min(candidate => candidate.Cost):0}. Raise bytes of the selector" : $"the selector '{_spec.Kind}' wants none of those present. Correct its settings")} and go on with --resume.");
         }
 
-        state = known with
+        _state = known with
         {
             Round = terms.Round,
             Ticket = terms.Ticket,
             Number = number,
             Chosen = [.. chosen.Select(candidate => candidate.Worker.Value)],
-            Goal = IsPoisson ? chosen.Count : IsOpen ? Math.Max(1, chosen.Count) : Math.Min(spec.Count, cohort.Count),
+            Goal = IsPoisson ? chosen.Count : IsOpen ? Math.Max(1, chosen.Count) : Math.Min(_spec.Count, cohort.Count),
             IsLearned = false,
             Known = cohort.Where(worker => known.Known.ContainsKey(worker.Value)).ToDictionary(worker => worker.Value, worker => known.Known[worker.Value], StringComparer.Ordinal),
         };
-        await context.State.CommitAsync([Change(state)], cancellationToken);
+        await _context.State.CommitAsync([Change(_state)], cancellationToken);
         CrashPoint.Reach("selection-kept");
-        return new([.. chosen.Select(candidate => candidate.Worker)], state.Goal, context.Time) { IsFinal = IsPoisson };
+        return new([.. chosen.Select(candidate => candidate.Worker)], _state.Goal, _context.Time) { IsFinal = IsPoisson };
     }
 
-    private int QuorumOf(int expected) => context.Job.Rounds.QuorumOf(IsOpen ? 1 : IsPoisson ? expected : Math.Min(spec.Count, expected));
+    private int QuorumOf(int expected) => _context.Job.Rounds.QuorumOf(IsOpen ? 1 : IsPoisson ? expected : Math.Min(_spec.Count, expected));
 
     private async Task<SelectionState> LoadAsync(string run, CancellationToken cancellationToken)
     {
-        if (state is null && await context.State.ReadAsync(Collection, context.Worker.Id.Value, cancellationToken) is { } json)
+        if (_state is null && await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json)
         {
-            state = FederatedJson.Read(json, SelectionJson.Default.SelectionState);
-            if (state is { PreferredSeconds: { } seconds, Achieved: { } achieved } && state.Run == run)
+            _state = FederatedJson.Read(json, SelectionJson.Default.SelectionState);
+            if (_state is { PreferredSeconds: { } seconds, Achieved: { } achieved } && _state.Run == run)
             {
                 Oort?.Restore(TimeSpan.FromSeconds(seconds), achieved);
             }
         }
 
-        return state?.Run == run ? state : new() { Run = run };
+        return _state?.Run == run ? _state : new() { Run = run };
     }
 
     private KnownWorker After(KnownWorker before, StoredUpdate? update, TimeSpan sinceSent) => update is null
 
         // Whoever was not counted would have taken at least so long.
-        ? before with { TimesSelected = before.TimesSelected + 1, LastRound = state!.Number, Seconds = Math.Max(before.Seconds ?? 0, sinceSent.TotalSeconds) }
+        ? before with { TimesSelected = before.TimesSelected + 1, LastRound = _state!.Number, Seconds = Math.Max(before.Seconds ?? 0, sinceSent.TotalSeconds) }
         : before with
         {
             TimesSelected = before.TimesSelected + 1,
-            LastRound = state!.Number,
+            LastRound = _state!.Number,
             Loss = update.Loss ?? before.Loss,
             SquaredLoss = SquaredLossOf(update) ?? before.SquaredLoss,
             Seconds = update.Effort?.Seconds ?? before.Seconds,
@@ -170,5 +170,5 @@ this.spec = spec;
         };
     }
 
-    private StateChange Change(SelectionState next) => new(Collection, context.Worker.Id.Value, FederatedJson.Write(next, SelectionJson.Default.SelectionState), IsManifest: true);
+    private StateChange Change(SelectionState next) => new(Collection, _context.Worker.Id.Value, FederatedJson.Write(next, SelectionJson.Default.SelectionState), IsManifest: true);
 }

@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Selection;
 internal static class Selectors
 {
     // From its settings, the job's seed and the deadline of a round.
-    private static readonly Dictionary<string, Func<SelectorSpec, ulong, TimeSpan, ISelector>> Kinds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<SelectorSpec, ulong, TimeSpan, ISelector>> s_kinds = new(StringComparer.Ordinal)
     {
         [SelectorSpec.All] = static (_, _, _) => new AllSelector(),
         [SelectorSpec.Random] = static (spec, seed, _) => new RandomSelector(spec.Drawn, seed),
@@ -25,5 +25,5 @@ internal static class Selectors
     /// <exception cref="TopologyException">There is none of this kind.</exception>
     public static ISelector Of(SelectorSpec spec, ulong seed, TimeSpan deadline) =>
         spec.Own is { } own ? new OwnSelector(own, seed)
-        : Kinds.TryGetValue(spec.Kind, out var create) ? create(spec, seed, deadline) : throw new TopologyException($"there is no selector '{spec.Kind}'; docs/algorithms.md lists them");
+        : s_kinds.TryGetValue(spec.Kind, out var create) ? create(spec, seed, deadline) : throw new TopologyException($"there is no selector '{spec.Kind}'; docs/algorithms.md lists them");
 }

@@ -10,21 +10,21 @@ namespace FlameEdge.Federated.Training;
 /// <param name="vectors">In the order in which they are stored.</param>
 internal sealed class CarriedVectors(IReadOnlyList<StateVector> vectors)
 {
-    private readonly ParameterLayout? layout = vectors.Count == 0 ? null
+    private readonly ParameterLayout? _layout = vectors.Count == 0 ? null
         : ParameterLayout.Of(vectors.Select(vector => ($"client/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer)));
 
     /// <summary>True where nothing is carried.</summary>
-    public bool IsEmpty => layout is null;
+    public bool IsEmpty => _layout is null;
 
     /// <summary>The blob's content; empty where nothing is carried.</summary>
     public ReadOnlySequence<byte> Save()
     {
-        if (layout is null)
+        if (_layout is null)
         {
             return default;
         }
 
-        var values = new ParameterSet(layout);
+        var values = new ParameterSet(_layout);
         var offset = 0;
         foreach (var vector in vectors)
         {
@@ -38,15 +38,15 @@ internal sealed class CarriedVectors(IReadOnlyList<StateVector> vectors)
     /// <summary>Goes on from such content; from the start where there is none.</summary>
     public void Load(byte[]? content)
     {
-        if (layout is null)
+        if (_layout is null)
         {
             return;
         }
 
-        var values = new ParameterSet(layout);
+        var values = new ParameterSet(_layout);
         if (content is not null)
         {
-            UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(content), layout, values.Values);
+            UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(content), _layout, values.Values);
         }
 
         var offset = 0;

@@ -10,27 +10,27 @@ namespace FlameEdge.Federated.Training;
 /// <summary>A client's side of the job's optimizer around its local steps: what it adds to its gradients, what it sends beside its change, and what it carries from round to round.</summary>
 internal sealed class ClientStep : TrainerPart
 {
-    private readonly IClientCorrection? correction;
-    private readonly ITrainer trainer;
-    private readonly ParameterLayout model;
-    private readonly float[]? added;
+    private readonly IClientCorrection? _correction;
+    private readonly ITrainer _trainer;
+    private readonly ParameterLayout _model;
+    private readonly float[]? _added;
 
     /// <param name="optimizer">The job's.</param>
     /// <param name="training">This worker's.</param>
     /// <param name="trainer">The engine's model.</param>
     public ClientStep(OptimizerSpec optimizer, TrainingSpec training, ITrainer trainer)
     {
-        (this.trainer, model) = (trainer, trainer.Layout);
-        correction = Optimizers.Of(optimizer).Client?.Invoke(optimizer, training, model);
-        Travel = TravelLayout.Of(optimizer, model);
-        added = correction is null or FedProxClient or FedNovaClient ? null : new float[model.Length];
+        (_trainer, _model) = (trainer, trainer.Layout);
+        _correction = Optimizers.Of(optimizer).Client?.Invoke(optimizer, training, _model);
+        Travel = TravelLayout.Of(optimizer, _model);
+        _added = _correction is null or FedProxClient or FedNovaClient ? null : new float[_model.Length];
     }
 
     /// <summary>The model and what travels with it.</summary>
     public ParameterLayout Travel { get; }
 
     /// <summary>What the optimizer carries from round to round; stored before all that other parts carry.</summary>
-    public IReadOnlyList<StateVector> State => correction?.State ?? [];
+    public IReadOnlyList<StateVector> State => _correction?.State ?? [];
 
     /// <summary>The training settings with the pull of the optimizer in them: what the trainer is opened with.</summary>
     public static TrainingSpec With(OptimizerSpec optimizer, TrainingSpec training) => Optimizers.Of(optimizer).Pull is { } pull ? training with { Proximal = pull(optimizer) } : training;
@@ -45,31 +45,31 @@ internal sealed class ClientStep : TrainerPart
     /// <param name="train">The local steps.</param>
     public TrainingResult Train(ReadOnlySpan<float> received, ReadOnlySpan<float> start, Span<float> update, Func<TrainingResult> train)
     {
-        var own = received[..model.Length];
-        var beside = received[model.Length..];
-        trainer.Load(start.IsEmpty ? own : start);
-        if (added is not null && trainer is IGradientCorrection corrected)
+        var own = received[.._model.Length];
+        var beside = received[_model.Length..];
+        _trainer.Load(start.IsEmpty ? own : start);
+        if (_added is not null && _trainer is IGradientCorrection corrected)
         {
-            corrected.SetCorrection(correction!.Begin(beside, added) ? added : default);
+            corrected.SetCorrection(_correction!.Begin(beside, _added) ? _added : default);
         }
 
         var result = train();
-        var change = update[..model.Length];
-        var further = update[model.Length..];
-        trainer.Save(change);
-        if (correction is null)
+        var change = update[.._model.Length];
+        var further = update[_model.Length..];
+        _trainer.Save(change);
+        if (_correction is null)
         {
             ParameterMath.Delta(own, change, change);
             return result;
         }
 
         // Where the change is written what was trained stands: it is read before.
-        var trained = ArrayPool<float>.Shared.Rent(model.Length);
+        var trained = ArrayPool<float>.Shared.Rent(_model.Length);
         try
         {
             change.CopyTo(trained);
-            var work = new LocalWork { Received = own, Trained = trained.AsSpan(0, model.Length), Steps = result.Steps };
-            var amount = correction.Complete(work, change, correction.SendsSecond ? further : default);
+            var work = new LocalWork { Received = own, Trained = trained.AsSpan(0, _model.Length), Steps = result.Steps };
+            var amount = _correction.Complete(work, change, _correction.SendsSecond ? further : default);
             if (further.Length == 1)
             {
                 further[0] = (float)amount;

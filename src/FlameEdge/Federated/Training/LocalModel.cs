@@ -9,12 +9,12 @@ namespace FlameEdge.Federated.Training;
 /// <summary>What a client learns with: its rows, the engine's model for them, and the optimizer's step around that model's training.</summary>
 internal sealed class LocalModel : IDisposable
 {
-    private readonly ModelSpec model;
+    private readonly ModelSpec _model;
 
     private LocalModel(RoleContext context, ModelSpec model, Dataset rows)
     {
         Context = context;
-this.model = model;
+_model = model;
 Rows = rows;
         var training = ClientStep.With(context.Job.Optimizer, context.Training);
 
@@ -51,7 +51,7 @@ Rows = rows;
     }
 
     /// <summary>Opens another model of the same kind for the same rows; the caller disposes it.</summary>
-    public ITrainer Open(TrainingSpec training) => Features.OpenModel(Context, model, Rows.SampleShape, Rows.ClassCount, training);
+    public ITrainer Open(TrainingSpec training) => Features.OpenModel(Context, _model, Rows.SampleShape, Rows.ClassCount, training);
 
     /// <summary>How much a change counts that so many rows made.</summary>
     public long WeightOf(int rows) => Context.Job.CountsAlike ? 1 : rows;

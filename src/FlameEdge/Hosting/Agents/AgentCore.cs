@@ -9,11 +9,11 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>What all parts of a running agent share.</summary>
 internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Action changed)
 {
-    private static readonly TimeSpan ClearBound = TimeSpan.FromSeconds(3);
-    private readonly Lock gate = new();
-    private readonly List<(JobId Job, WorkerId Worker)> running = [];
-    private long taskReads;
-    private int contentEnds;
+    private static readonly TimeSpan s_clearBound = TimeSpan.FromSeconds(3);
+    private readonly Lock _gate = new();
+    private readonly List<(JobId Job, WorkerId Worker)> _running = [];
+    private long _taskReads;
+    private int _contentEnds;
 
     public FleetAgentSetup Setup { get; } = setup;
 
@@ -32,16 +32,16 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     public MemoryReturn Memory { get; } = MemoryReturn.Shared;
 
     /// <summary>How often a task was read in this session.</summary>
-    public long TaskReads => Interlocked.Read(ref taskReads);
+    public long TaskReads => Interlocked.Read(ref _taskReads);
 
     /// <summary>Workers that run, in the order in which they began.</summary>
     public IReadOnlyCollection<(JobId Job, WorkerId Worker)> Running
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. running];
+                return [.. _running];
             }
         }
     }
@@ -49,18 +49,18 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     /// <summary>Set by a worker that stopped for want of the broker and may start again when the task was read anew.</summary>
     public bool MustReadTask { get; set; }
 
-    public void TaskWasRead() => Interlocked.Increment(ref taskReads);
+    public void TaskWasRead() => Interlocked.Increment(ref _taskReads);
 
     /// <summary>Counts a worker as running where nothing holds it: judged and counted in one, so that two do not take the last place together.</summary>
     public T? Start<T>(JobId job, WorkerId worker, Func<T?> judge)
         where T : class
     {
-        lock (gate)
+        lock (_gate)
         {
             var hold = judge();
             if (hold is null)
             {
-                running.Add((job, worker));
+                _running.Add((job, worker));
             }
 
             return hold;
@@ -69,9 +69,9 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
 
     public void Stopped(JobId job, WorkerId worker)
     {
-        lock (gate)
+        lock (_gate)
         {
-            running.Remove((job, worker));
+            _running.Remove((job, worker));
         }
     }
 
@@ -82,14 +82,14 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     public volatile bool HasNewRounds;
 
     /// <summary>An incarnation for an end of a <c>spec</c> channel: above all of former runs of the agent, and of this one.</summary>
-    public long NextContentIncarnation() => (Incarnation << 24) + Interlocked.Increment(ref contentEnds);
+    public long NextContentIncarnation() => (Incarnation << 24) + Interlocked.Increment(ref _contentEnds);
 
     /// <summary>Takes down what an aggregator of a job reported from here.</summary>
     public async Task ClearNoticesOfAsync(JobId job)
     {
         foreach (var kind in new[] { BulletinKind.State, BulletinKind.Round })
         {
-            using var bound = new CancellationTokenSource(ClearBound, Setup.Time);
+            using var bound = new CancellationTokenSource(s_clearBound, Setup.Time);
             try
             {
                 await Setup.Bulletin.ClearAsync(BulletinTopic.OfJob(job, Agent, kind), bound.Token);

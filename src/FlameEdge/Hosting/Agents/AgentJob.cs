@@ -11,24 +11,24 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>A job in an agent's task: its text fetched, its workers as they are listed, and a folder that goes when the job goes.</summary>
 internal sealed partial class AgentJob : IAsyncDisposable
 {
-    private static readonly TimeSpan Retry = TimeSpan.FromSeconds(3);
-    private readonly AgentCore core;
-    private readonly ILogger logger;
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Signal pulse = new();
-    private readonly Lock gate = new();
-    private readonly Dictionary<string, AgentWorker> workers = new(StringComparer.Ordinal);
-    private readonly Task running;
-    private volatile Wish wish;
-    private CancellationTokenSource fetching = new();
-    private volatile JobContent? content;
-    private IStateStore? state;
-    private string? read;
-    private bool isTopElsewhere;
+    private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(3);
+    private readonly AgentCore _core;
+    private readonly ILogger _logger;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Signal _pulse = new();
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, AgentWorker> _workers = new(StringComparer.Ordinal);
+    private readonly Task _running;
+    private volatile Wish _wish;
+    private CancellationTokenSource _fetching = new();
+    private volatile JobContent? _content;
+    private IStateStore? _state;
+    private string? _read;
+    private bool _isTopElsewhere;
 
     // Until a document says otherwise: before this agent started, the aggregator may have been here.
-    private bool hasTop = true;
-    private WorkOrder known = new() { Desired = DesiredWork.Run, Trouble = "fetching the job's text" };
+    private bool _hasTop = true;
+    private WorkOrder _known = new() { Desired = DesiredWork.Run, Trouble = "fetching the job's text" };
 
     /// <param name="core">The agent.</param>
     /// <param name="key">Which submission of which job.</param>
@@ -37,11 +37,11 @@ internal sealed partial class AgentJob : IAsyncDisposable
     /// <param name="before">Must be over before anything begins: a former submission has the same places on the channels.</param>
     public AgentJob(AgentCore core, JobKey key, TaskJob job, AgentId controller, Task before)
     {
-        this.core = core;
+        _core = core;
         Key = key;
-        wish = new Wish(job, controller);
-        logger = core.Setup.Loggers.CreateLogger<AgentJob>();
-        running = RunAsync(before);
+        _wish = new Wish(job, controller);
+        _logger = core.Setup.Loggers.CreateLogger<AgentJob>();
+        _running = RunAsync(before);
     }
 
     /// <summary>Which submission of which job.</summary>
@@ -52,43 +52,43 @@ internal sealed partial class AgentJob : IAsyncDisposable
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. workers.Values.Select(worker => worker.Report)];
+                return [.. _workers.Values.Select(worker => worker.Report)];
             }
         }
     }
 
     /// <summary>Without word from the broker, its leased workers have stopped before so long.</summary>
-    public TimeSpan Lease => TimeSpan.FromSeconds(wish.Job.LeaseSeconds);
+    public TimeSpan Lease => TimeSpan.FromSeconds(_wish.Job.LeaseSeconds);
 
     /// <summary>The lease of a worker as the newest task has it, acted on or not: that task is confirmed already. Null for one that is not leased.</summary>
-    public TimeSpan? LeaseOf(WorkerId worker) => wish.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
+    public TimeSpan? LeaseOf(WorkerId worker) => _wish.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
 
     /// <summary>The task says this of it now.</summary>
     public void Set(TaskJob job, AgentId controller)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (wish.Job.Document != job.Document || wish.Controller != controller)
+            if (_wish.Job.Document != job.Document || _wish.Controller != controller)
             {
-                fetching.Cancel();
-                fetching = new CancellationTokenSource();
+                _fetching.Cancel();
+                _fetching = new CancellationTokenSource();
             }
 
-            wish = new Wish(job, controller);
+            _wish = new Wish(job, controller);
         }
 
-        pulse.Send();
+        _pulse.Send();
     }
 
     /// <summary>Something the workers' gates or limits depend on has changed.</summary>
     public void LookAgain()
     {
-        pulse.Send();
-        lock (gate)
+        _pulse.Send();
+        lock (_gate)
         {
-            foreach (var worker in workers.Values)
+            foreach (var worker in _workers.Values)
             {
                 worker.LookAgain();
             }
@@ -98,29 +98,29 @@ internal sealed partial class AgentJob : IAsyncDisposable
     /// <summary>Content of the controller.</summary>
     /// <exception cref="ChannelException">It does not hand it over in time.</exception>
     public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) =>
-        content?.FetchAsync(hash, cancellationToken) ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
+        _content?.FetchAsync(hash, cancellationToken) ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
     /// <summary>Tells the controller of a snapshot.</summary>
     /// <exception cref="ChannelException">It is not there.</exception>
     public Task TellAsync(CheckpointNote note, CancellationToken cancellationToken) =>
-        content?.TellAsync(note, cancellationToken) ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
+        _content?.TellAsync(note, cancellationToken) ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
     /// <summary>Stops everything; its folder stays, and it goes on when the task is read again.</summary>
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await running;
-        stopping.Dispose();
+        await _stopping.CancelAsync();
+        await _running;
+        _stopping.Dispose();
     }
 
     /// <summary>Stops everything and removes the folder: the job's generation is gone from the task.</summary>
     public async Task EndAsync()
     {
         await DisposeAsync();
-        core.Setup.Folders.Delete(Key);
-        if (hasTop)
+        _core.Setup.Folders.Delete(Key);
+        if (_hasTop)
         {
-            await core.ClearNoticesOfAsync(Key.Job);
+            await _core.ClearNoticesOfAsync(Key.Job);
         }
     }
 
@@ -129,15 +129,15 @@ internal sealed partial class AgentJob : IAsyncDisposable
         await Task.Yield();
         try
         {
-            await Signal.AnyAsync(Timeout.InfiniteTimeSpan, core.Setup.Time, stopping.Token, before);
-            while (!stopping.IsCancellationRequested)
+            await Signal.AnyAsync(Timeout.InfiniteTimeSpan, _core.Setup.Time, _stopping.Token, before);
+            while (!_stopping.IsCancellationRequested)
             {
-                var changed = pulse.Next;
+                var changed = _pulse.Next;
                 var isComplete = await TryStepAsync();
-                await Signal.AnyAsync(isComplete ? Timeout.InfiniteTimeSpan : Retry, core.Setup.Time, stopping.Token, changed);
+                await Signal.AnyAsync(isComplete ? Timeout.InfiniteTimeSpan : s_retry, _core.Setup.Time, _stopping.Token, changed);
             }
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
             // Stopped.
         }
@@ -163,78 +163,78 @@ internal sealed partial class AgentJob : IAsyncDisposable
     // True if nothing is missing.
     private async Task<bool> StepAsync()
     {
-        var (task, controller) = wish;
+        var (task, controller) = _wish;
         try
         {
-            state ??= core.Setup.Folders.Open(Key);
+            _state ??= _core.Setup.Folders.Open(Key);
             await ReadAsync(task, controller);
         }
         catch (Exception exception) when (exception is ChannelException or StateException or IOException or UnauthorizedAccessException)
         {
             LogWaits(Key.Job.Value, exception.Message);
-            known = known with { Trouble = $"waiting for the job's text: {exception.Message}", IsRefused = false };
+            _known = _known with { Trouble = $"waiting for the job's text: {exception.Message}", IsRefused = false };
         }
         catch (TopologyException exception)
         {
-            read = task.Document;
-known = known with { Plan = null, Data = null, Trouble = exception.Message, IsRefused = true };
+            _read = task.Document;
+_known = _known with { Plan = null, Data = null, Trouble = exception.Message, IsRefused = true };
         }
-        catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
+        catch (OperationCanceledException) when (!_stopping.IsCancellationRequested)
         {
             return false; // The wish changed while its text was on the way.
         }
 
-        if (state is not null)
+        if (_state is not null)
         {
             await AlignAsync(task);
-            if (read is not null && hasTop && isTopElsewhere)
+            if (_read is not null && _hasTop && _isTopElsewhere)
             {
                 // What it reported from here is out of date.
-                await core.ClearNoticesOfAsync(Key.Job);
+                await _core.ClearNoticesOfAsync(Key.Job);
             }
 
-            if (read is not null)
+            if (_read is not null)
 {
-hasTop = !isTopElsewhere;
+_hasTop = !_isTopElsewhere;
 }
         }
 
-        return state is not null && read == task.Document;
+        return _state is not null && _read == task.Document;
     }
 
     private async Task ReadAsync(TaskJob task, AgentId controller)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(stopping.Token, FetchToken());
-        if (content is { } open && open.Controller != controller)
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token, FetchToken());
+        if (_content is { } open && open.Controller != controller)
         {
-            content = null;
+            _content = null;
             await open.DisposeAsync();
         }
 
-        content ??= await JobContent.OpenAsync(core, Key.Job, controller, Find, Difference, TellAgain, either.Token);
-        if (read == task.Document)
+        _content ??= await JobContent.OpenAsync(_core, Key.Job, controller, Find, Difference, TellAgain, either.Token);
+        if (_read == task.Document)
         {
             return;
         }
 
-        if (known.Plan is null)
+        if (_known.Plan is null)
         {
             await AlignAsync(task); // They are shown while the text is on its way.
         }
 
-        var (document, slice, files) = await content.DocumentAsync(Key, task.Document, either.Token);
-        var plan = JobText.Read(document, core.Setup.DataFolder, core.Setup.Roles.Kinds, slice);
-        known = new WorkOrder { Desired = task.Desired, Start = document.Start, Plan = plan, Data = new DataAccess(core.Setup.DataFolder, () => core.Facts, files, document.OnBoard) };
-        read = task.Document;
-        isTopElsewhere = plan.Top?.RunsOn != core.Agent;
+        var (document, slice, files) = await _content.DocumentAsync(Key, task.Document, either.Token);
+        var plan = JobText.Read(document, _core.Setup.DataFolder, _core.Setup.Roles.Kinds, slice);
+        _known = new WorkOrder { Desired = task.Desired, Start = document.Start, Plan = plan, Data = new DataAccess(_core.Setup.DataFolder, () => _core.Facts, files, document.OnBoard) };
+        _read = task.Document;
+        _isTopElsewhere = plan.Top?.RunsOn != _core.Agent;
     }
 
     private async Task AlignAsync(TaskJob task)
     {
         List<AgentWorker> gone;
-        lock (gate)
+        lock (_gate)
         {
-            gone = [.. workers.Values.Where(worker => task.Workers.GetValueOrDefault(worker.Id.Value, -1) != worker.Attempt)];
+            gone = [.. _workers.Values.Where(worker => task.Workers.GetValueOrDefault(worker.Id.Value, -1) != worker.Attempt)];
         }
 
         foreach (var worker in gone)
@@ -243,57 +243,57 @@ hasTop = !isTopElsewhere;
             await worker.DisposeAsync();
         }
 
-        lock (gate)
+        lock (_gate)
         {
             foreach (var worker in gone)
             {
-                workers.Remove(worker.Id.Value);
+                _workers.Remove(worker.Id.Value);
             }
 
             foreach (var (name, attempt) in task.Workers)
             {
-                var order = known with
+                var order = _known with
                 {
                     Desired = task.Desired,
                     Checkpoint = task.Checkpoints?.GetValueOrDefault(name),
                     HasFormerRules = !task.HasCurrentRules,
                 };
-                if (workers.TryGetValue(name, out var worker))
+                if (_workers.TryGetValue(name, out var worker))
                 {
                     worker.Set(order);
                 }
                 else
                 {
-                    workers[name] = new AgentWorker(core, this, state!, new WorkerId(name), attempt, order); // not null: opened by who calls
+                    _workers[name] = new AgentWorker(_core, this, _state!, new WorkerId(name), attempt, order); // not null: opened by who calls
                 }
             }
         }
 
-        core.Changed();
+        _core.Changed();
     }
 
     private CancellationToken FetchToken()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return fetching.Token;
+            return _fetching.Token;
         }
     }
 
     private ReadOnlyMemory<byte>? Find(string hash)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return workers.Values.Select(worker => worker.Handover?.Find(hash)).FirstOrDefault(found => found is not null);
+            return _workers.Values.Select(worker => worker.Handover?.Find(hash)).FirstOrDefault(found => found is not null);
         }
     }
 
     private byte[]? Difference(string hash, string known)
     {
         CheckpointHandover?[] all;
-        lock (gate)
+        lock (_gate)
         {
-            all = [.. workers.Values.Select(worker => worker.Handover)];
+            all = [.. _workers.Values.Select(worker => worker.Handover)];
         }
 
         return all.Select(handover => handover?.Difference(hash, known)).FirstOrDefault(found => found is not null);
@@ -301,9 +301,9 @@ hasTop = !isTopElsewhere;
 
     private void TellAgain()
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var worker in workers.Values)
+            foreach (var worker in _workers.Values)
             {
                 worker.Handover?.Again();
             }
@@ -313,23 +313,23 @@ hasTop = !isTopElsewhere;
     private async Task CloseAsync()
     {
         List<AgentWorker> all;
-        lock (gate)
+        lock (_gate)
         {
-            all = [.. workers.Values];
+            all = [.. _workers.Values];
         }
 
         await Task.WhenAll(all.Select(worker => worker.DisposeAsync().AsTask()));
-        if (content is not null)
+        if (_content is not null)
         {
-            await content.DisposeAsync();
+            await _content.DisposeAsync();
         }
 
-        if (state is not null)
+        if (_state is not null)
         {
-            await state.DisposeAsync();
+            await _state.DisposeAsync();
         }
 
-        fetching.Dispose();
+        _fetching.Dispose();
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Job {Job} waits: {Cause}")]

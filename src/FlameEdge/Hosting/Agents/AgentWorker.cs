@@ -15,43 +15,43 @@ namespace FlameEdge.Hosting.Agents;
 internal sealed partial class AgentWorker : IAsyncDisposable
 {
     private const string Ended = "ended";
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Prompt = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_prompt = TimeSpan.FromSeconds(5);
 
     // Stopped for its memory so often, each time soon after it began: it does not fit, and to begin again only keeps the device busy.
     private const int MostOverruns = 3;
-    private static readonly TimeSpan Soon = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan DiskPause = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan DiskPatience = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LongestBrokerPause = TimeSpan.FromMinutes(5);
-    private readonly AgentCore core;
-    private readonly AgentJob job;
-    private readonly WorkJudge judge;
-    private readonly IStateStore state;
-    private readonly ILogger logger;
-    private (TimeSpan Pause, long EndedAt)? brokerWait;
-    private readonly CancellationTokenSource stopping = new();
-    private readonly Signal pulse = new();
-    private readonly Task running;
-    private volatile WorkOrder order;
-    private volatile WorkReport report;
-    private volatile CheckpointHandover? handover;
-    private DataFaults? faults;
-    private int overruns;
-    private (long First, long Last)? diskFaults;
+    private static readonly TimeSpan s_soon = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_diskPatience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_longestBrokerPause = TimeSpan.FromMinutes(5);
+    private readonly AgentCore _core;
+    private readonly AgentJob _job;
+    private readonly WorkJudge _judge;
+    private readonly IStateStore _state;
+    private readonly ILogger _logger;
+    private (TimeSpan Pause, long EndedAt)? _brokerWait;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Signal _pulse = new();
+    private readonly Task _running;
+    private volatile WorkOrder _order;
+    private volatile WorkReport _report;
+    private volatile CheckpointHandover? _handover;
+    private DataFaults? _faults;
+    private int _overruns;
+    private (long First, long Last)? _diskFaults;
 
     public AgentWorker(AgentCore core, AgentJob job, IStateStore state, WorkerId id, int attempt, WorkOrder order)
     {
-        this.core = core;
-        this.job = job;
-        this.state = state;
-        this.order = order;
+        _core = core;
+        _job = job;
+        _state = state;
+        _order = order;
         Id = id;
         Attempt = attempt;
-        judge = new WorkJudge(core, id, () => job.LeaseOf(id));
-        logger = core.Setup.Loggers.CreateLogger<AgentWorker>();
-        report = new WorkReport { Job = job.Key.Job.Value, Generation = job.Key.Generation, Worker = id.Value, Attempt = attempt, Phase = WorkPhase.Starting };
-        running = RunAsync();
+        _judge = new WorkJudge(core, id, () => job.LeaseOf(id));
+        _logger = core.Setup.Loggers.CreateLogger<AgentWorker>();
+        _report = new WorkReport { Job = job.Key.Job.Value, Generation = job.Key.Generation, Worker = id.Value, Attempt = attempt, Phase = WorkPhase.Starting };
+        _running = RunAsync();
     }
 
     public WorkerId Id { get; }
@@ -60,30 +60,30 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     public int Attempt { get; }
 
     /// <summary>How it is.</summary>
-    public WorkReport Report => report;
+    public WorkReport Report => _report;
 
     /// <summary>What it hands to the controller; null where it has nothing to hand over.</summary>
-    public CheckpointHandover? Handover => handover;
+    public CheckpointHandover? Handover => _handover;
 
     /// <summary>It should do this from now on.</summary>
     public void Set(WorkOrder latest)
     {
-        if (latest != order)
+        if (latest != _order)
         {
-            order = latest;
-            pulse.Send();
+            _order = latest;
+            _pulse.Send();
         }
     }
 
     /// <summary>Something a gate or a limit depends on has changed.</summary>
-    public void LookAgain() => pulse.Send();
+    public void LookAgain() => _pulse.Send();
 
     /// <summary>Stops it; its state is kept.</summary>
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync();
-        await running;
-        stopping.Dispose();
+        await _stopping.CancelAsync();
+        await _running;
+        _stopping.Dispose();
     }
 
     private async Task RunAsync()
@@ -93,18 +93,18 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         {
             if (await EndedBeforeAsync() is { } before)
             {
-                Tell(report with { Phase = before.Phase, Reason = before.Reason, Round = before.Round });
+                Tell(_report with { Phase = before.Phase, Reason = before.Reason, Round = before.Round });
                 return;
             }
 
-            while (!stopping.IsCancellationRequested)
+            while (!_stopping.IsCancellationRequested)
             {
-                var changed = pulse.Next;
-                if (core.Start(job.Key.Job, Id, () => judge.Judge(order)) is { } hold)
+                var changed = _pulse.Next;
+                if (_core.Start(_job.Key.Job, Id, () => _judge.Judge(_order)) is { } hold)
                 {
                     Tell(hold.Phase, hold.Reason);
-                    await (hold.IsOfMemory ? core.Memory.GiveBackAgainAsync() : Task.CompletedTask);
-                    await Signal.AnyAsync(Look, core.Setup.Time, stopping.Token, changed);
+                    await (hold.IsOfMemory ? _core.Memory.GiveBackAgainAsync() : Task.CompletedTask);
+                    await Signal.AnyAsync(s_look, _core.Setup.Time, _stopping.Token, changed);
                 }
                 else if (await RunAndGiveBackAsync())
                 {
@@ -112,7 +112,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 }
             }
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
             // Stopped; it goes on when it is started again.
         }
@@ -127,50 +127,50 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     // It counts as running until its memory is back: who is judged next sees what is really in use. While a run's own method is on its way out, it still refers to the model.
     private async Task<bool> RunAndGiveBackAsync()
     {
-        var before = overruns;
-var start = core.Setup.Time.GetTimestamp();
+        var before = _overruns;
+var start = _core.Setup.Time.GetTimestamp();
         try
         {
             var isOver = await RunOnceAsync();
-            if (overruns == before || core.Setup.Time.GetElapsedTime(start) > Soon)
+            if (_overruns == before || _core.Setup.Time.GetElapsedTime(start) > s_soon)
 {
-overruns = 0;
+_overruns = 0;
 }
 
-            if (isOver || overruns < MostOverruns)
+            if (isOver || _overruns < MostOverruns)
             {
                 return isOver;
             }
 
-            await EndAsync(WorkPhase.Failed, $"{report.Reason}; it was stopped {overruns} times for that. Make its model, batch or data smaller, or raise limits.memoryBytes");
+            await EndAsync(WorkPhase.Failed, $"{_report.Reason}; it was stopped {_overruns} times for that. Make its model, batch or data smaller, or raise limits.memoryBytes");
             return true;
         }
         finally
         {
-            await core.Memory.GiveBackAsync();
-            core.Stopped(job.Key.Job, Id);
+            await _core.Memory.GiveBackAsync();
+            _core.Stopped(_job.Key.Job, Id);
         }
     }
 
     // True where the worker has ended.
     private async Task<bool> RunOnceAsync()
     {
-        var started = order;
+        var started = _order;
         var plan = started.Plan!; // The judge has seen it.
         IReadOnlyList<IChannelBackend> backends = [];
         try
         {
             Tell(WorkPhase.Starting, null);
-            backends = core.Setup.OpenBackends();
+            backends = _core.Setup.OpenBackends();
             await TakeCheckpointAsync(started);
             var start = await StartOfAsync(started, plan);
-            await using var log = new WorkerLog(core, job.Key.Job, Id);
-            await using var watch = new RunWatch(core, job, this, plan, state, log);
-            handover = watch.Handover;
-            using var stop = CancellationTokenSource.CreateLinkedTokenSource(stopping.Token);
+            await using var log = new WorkerLog(_core, _job.Key.Job, Id);
+            await using var watch = new RunWatch(_core, _job, this, plan, _state, log);
+            _handover = watch.Handover;
+            using var stop = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
             var runner = new JobRunner(SetupOf(plan, started, backends, log, watch) with { Start = start });
             Tell(WorkPhase.Running, null);
-            var run = ReadingBudget.Within(core.Facts.Birth.Limits.MemoryBytes, () => runner.RunAsync(stop.Token), stop.Token);
+            var run = ReadingBudget.Within(_core.Facts.Birth.Limits.MemoryBytes, () => runner.RunAsync(stop.Token), stop.Token);
             await GuardAsync(run, runner, plan, stop);
             return await OutcomeAsync(run, watch, stop.Token);
         }
@@ -179,28 +179,28 @@ overruns = 0;
             await WaitForBrokerAsync(exception.Message);
             return false;
         }
-        catch (ChannelException exception) when (handover is null && exception.Fault is ChannelFault.TimedOut or ChannelFault.PeerLeft or ChannelFault.Refused && (started.Checkpoint ?? started.Start) is not null && report.Phase == WorkPhase.Starting)
+        catch (ChannelException exception) when (_handover is null && exception.Fault is ChannelFault.TimedOut or ChannelFault.PeerLeft or ChannelFault.Refused && (started.Checkpoint ?? started.Start) is not null && _report.Phase == WorkPhase.Starting)
         {
             // Without it the worker would begin at the beginning; the controller comes back.
             Tell(WorkPhase.Starting, $"waiting for its {(started.Checkpoint is null ? "model" : "checkpoint")}: {exception.Message}");
-            await Signal.AnyAsync(Look, core.Setup.Time, stopping.Token);
+            await Signal.AnyAsync(s_look, _core.Setup.Time, _stopping.Token);
             return false;
         }
         catch (StateException exception) when (MayWaitForDisk(plan))
         {
             // Its data are here and nowhere else: it goes on by itself when there is room.
-            if (diskFaults?.First == diskFaults?.Last)
+            if (_diskFaults?.First == _diskFaults?.Last)
             {
                 LogWaits(Id.Value, exception.Message);
             }
 
             Tell(WorkPhase.Waiting, exception.Message);
-            await Signal.AnyAsync(DiskPause, core.Setup.Time, stopping.Token);
+            await Signal.AnyAsync(s_diskPause, _core.Setup.Time, _stopping.Token);
             return false;
         }
         finally
         {
-            handover = null;
+            _handover = null;
             foreach (var backend in backends)
             {
                 await backend.DisposeAsync();
@@ -211,30 +211,30 @@ overruns = 0;
     // 1, 2, 4 … 300 s. After a run that lasted, the pauses start anew.
     private async Task WaitForBrokerAsync(string refusal)
     {
-        var time = core.Setup.Time;
-        var pause = brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < Soon ? last * 2 : Look;
-        if (!(pause < LongestBrokerPause))
+        var time = _core.Setup.Time;
+        var pause = _brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < s_soon ? last * 2 : s_look;
+        if (!(pause < s_longestBrokerPause))
 {
-pause = LongestBrokerPause;
+pause = s_longestBrokerPause;
 }
 
-        if (pause == Look)
+        if (pause == s_look)
         {
             LogWaits(Id.Value, refusal);
         }
 
-        var changed = pulse.Next;
+        var changed = _pulse.Next;
         Tell(WorkPhase.Waiting, refusal);
-        await Signal.AnyAsync(pause, time, stopping.Token, changed);
-        brokerWait = (pause, time.GetTimestamp());
+        await Signal.AnyAsync(pause, time, _stopping.Token, changed);
+        _brokerWait = (pause, time.GetTimestamp());
     }
 
     // A worker without data of its own is given to another device when it has failed.
     private bool MayWaitForDisk(JobPlan plan)
     {
-        var now = core.Setup.Time.GetTimestamp();
-        diskFaults = diskFaults is var (first, last) && core.Setup.Time.GetElapsedTime(last, now) < DiskPatience ? (first, now) : (now, now);
-        return !stopping.IsCancellationRequested && (plan.Find(Id)?.Dataset is not null || core.Setup.Time.GetElapsedTime(diskFaults.Value.First, now) < DiskPatience);
+        var now = _core.Setup.Time.GetTimestamp();
+        _diskFaults = _diskFaults is var (first, last) && _core.Setup.Time.GetElapsedTime(last, now) < s_diskPatience ? (first, now) : (now, now);
+        return !_stopping.IsCancellationRequested && (plan.Find(Id)?.Dataset is not null || _core.Setup.Time.GetElapsedTime(_diskFaults.Value.First, now) < s_diskPatience);
     }
 
     // Stops the run when it may not go on, and tells it of new placements.
@@ -242,22 +242,22 @@ pause = LongestBrokerPause;
     {
         while (!run.IsCompleted)
         {
-            var changed = pulse.Next;
+            var changed = _pulse.Next;
             if (await HoldAsync() is { } hold)
             {
-                overruns += hold.IsOfMemory ? 1 : 0;
+                _overruns += hold.IsOfMemory ? 1 : 0;
                 await StopAsync(run, hold, stop);
                 return;
             }
 
-            if (order.Plan is { } latest && latest != plan)
+            if (_order.Plan is { } latest && latest != plan)
             {
                 plan = latest;
                 await runner.PlaceAsync(latest, stop.Token);
             }
 
-            await Signal.AnyAsync(judge.Left < Look ? judge.Left.Value : Look, core.Setup.Time, stopping.Token, run, changed);
-            if (stopping.IsCancellationRequested)
+            await Signal.AnyAsync(_judge.Left < s_look ? _judge.Left.Value : s_look, _core.Setup.Time, _stopping.Token, run, changed);
+            if (_stopping.IsCancellationRequested)
             {
                 await StopAsync(run, null, stop);
                 return;
@@ -268,24 +268,24 @@ pause = LongestBrokerPause;
     // Much of what is in use may be waste that nobody has collected yet: no reason to stop.
     private async Task<WorkHeld?> HoldAsync()
     {
-        var hold = judge.Judge(order);
+        var hold = _judge.Judge(_order);
         if (hold?.IsOfMemory != true)
         {
             return hold;
         }
 
-        await core.Memory.GiveBackAsync();
-        return judge.Judge(order);
+        await _core.Memory.GiveBackAsync();
+        return _judge.Judge(_order);
     }
 
     // An engine ends its present step first, however long that takes: whoever looks is told that it still does.
     private async Task StopAsync(Task run, WorkHeld? hold, CancellationTokenSource stop)
     {
         await stop.CancelAsync();
-        if (await Task.WhenAny(run, Task.Delay(Prompt, core.Setup.Time, CancellationToken.None)) != run)
+        if (await Task.WhenAny(run, Task.Delay(s_prompt, _core.Setup.Time, CancellationToken.None)) != run)
         {
-            LogSlow(Id.Value, Prompt.TotalSeconds);
-            Tell(hold?.Phase ?? report.Phase, $"{hold?.Reason ?? "stops"}; its current step has not ended yet");
+            LogSlow(Id.Value, s_prompt.TotalSeconds);
+            Tell(hold?.Phase ?? _report.Phase, $"{hold?.Reason ?? "stops"}; its current step has not ended yet");
             await Task.WhenAny(run);
         }
 
@@ -300,7 +300,7 @@ pause = LongestBrokerPause;
         try
         {
             await run;
-            await watch.FinishAsync(isDone: true, stopping.Token);
+            await watch.FinishAsync(isDone: true, _stopping.Token);
             await EndAsync(WorkPhase.Done, null);
             return true;
         }
@@ -326,40 +326,40 @@ pause = LongestBrokerPause;
     {
         var data = started.Data!; // It comes with the plan.
         var readable = Readable(plan, data);
-        var shared = faults = new DataFaults(data, readable.Job.Model?.Path, logger);
+        var shared = _faults = new DataFaults(data, readable.Job.Model?.Path, _logger);
         return new JobSetup
         {
             Plan = readable,
             Workers = [Id],
-            Roles = core.Setup.Roles,
-            Engines = core.Setup.Engines,
-            LoadAsync = (spec, token) => shared.GuardAsync(() => core.Setup.LoadAsync(data.Resolve(spec), token)),
-            Datasets = core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) { Lacks = LacksData } : null,
+            Roles = _core.Setup.Roles,
+            Engines = _core.Setup.Engines,
+            LoadAsync = (spec, token) => shared.GuardAsync(() => _core.Setup.LoadAsync(data.Resolve(spec), token)),
+            Datasets = _core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) { Lacks = LacksData } : null,
             Lacks = Lacks,
-            Knows = known => Tell(report with { Known = known }),
-            State = state,
+            Knows = known => Tell(_report with { Known = known }),
+            State = _state,
             Backends = backends.ToDictionary(backend => backend.Name, StringComparer.Ordinal),
             Observer = watch.Observer,
-            Compute = core.Compute,
+            Compute = _core.Compute,
             IncarnationFloor = (long)Attempt << 32,
             HasFormerRules = started.HasFormerRules,
-            Time = core.Setup.Time,
+            Time = _core.Setup.Time,
             Loggers = log,
         };
     }
 
     private void Lacks(string? need)
     {
-        if (report.Phase == WorkPhase.Running)
+        if (_report.Phase == WorkPhase.Running)
         {
             Tell(WorkPhase.Running, need);
         }
     }
 
-    private void LacksData(string? need) => Lacks(need is null ? null : $"{core.Agent} {need}");
+    private void LacksData(string? need) => Lacks(need is null ? null : $"{_core.Agent} {need}");
 
     // Before its data were touched, no message can quote them.
-    private string ReasonOf(Exception exception) => faults?.ReasonOf(exception) ?? exception.Message;
+    private string ReasonOf(Exception exception) => _faults?.ReasonOf(exception) ?? exception.Message;
 
     // The plan with the files that it names as they can be read here.
     private static JobPlan Readable(JobPlan plan, DataAccess data)
@@ -385,8 +385,8 @@ job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData 
             return;
         }
 
-        var content = await job.FetchAsync(hash, stopping.Token);
-        await RunSnapshot.PutAsync(state, Id, content, stopping.Token);
+        var content = await _job.FetchAsync(hash, _stopping.Token);
+        await RunSnapshot.PutAsync(_state, Id, content, _stopping.Token);
     }
 
     // Only who keeps the model starts from the last run's, and only before its own first round.
@@ -398,14 +398,14 @@ job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData 
             return null;
         }
 
-        if (started.Start is not { } hash || plan.Find(Id) is not { } own || !plan.IsTop(own) || await new Checkpoints(state, Id).AnyAsync(stopping.Token))
+        if (started.Start is not { } hash || plan.Find(Id) is not { } own || !plan.IsTop(own) || await new Checkpoints(_state, Id).AnyAsync(_stopping.Token))
         {
             return null;
         }
 
         try
         {
-            return new StartModel(await job.FetchAsync(hash, stopping.Token));
+            return new StartModel(await _job.FetchAsync(hash, _stopping.Token));
         }
         catch (PayloadException exception)
         {
@@ -415,30 +415,30 @@ job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData 
     }
 
     private async Task<EndedWork?> EndedBeforeAsync() =>
-        await state.ReadAsync(Ended, Id.Value, stopping.Token) is { } json && System.Text.Json.JsonSerializer.Deserialize(json, MemoryJson.Default.EndedWork) is { } ended && ended.Attempt == Attempt ? ended : null;
+        await _state.ReadAsync(Ended, Id.Value, _stopping.Token) is { } json && System.Text.Json.JsonSerializer.Deserialize(json, MemoryJson.Default.EndedWork) is { } ended && ended.Attempt == Attempt ? ended : null;
 
     private async Task EndAsync(WorkPhase phase, string? reason)
     {
-        var ended = new EndedWork(Attempt, phase, NoticeSize.Short(reason), report.Round);
-        await state.CommitAsync([new StateChange(Ended, Id.Value, System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(ended, MemoryJson.Default.EndedWork), IsManifest: true)], CancellationToken.None);
+        var ended = new EndedWork(Attempt, phase, NoticeSize.Short(reason), _report.Round);
+        await _state.CommitAsync([new StateChange(Ended, Id.Value, System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(ended, MemoryJson.Default.EndedWork), IsManifest: true)], CancellationToken.None);
         Tell(phase, reason);
     }
 
     /// <summary>The worker has come so far. A fast job ends ten rounds a second, and each notice costs its device traffic: they are told of once a second.</summary>
     internal void Reached(int round)
     {
-        report = report with { Round = round };
-        core.HasNewRounds = true;
+        _report = _report with { Round = round };
+        _core.HasNewRounds = true;
     }
 
-    private void Tell(WorkPhase phase, string? reason) => Tell(report with { Phase = phase, Reason = NoticeSize.Short(reason) });
+    private void Tell(WorkPhase phase, string? reason) => Tell(_report with { Phase = phase, Reason = NoticeSize.Short(reason) });
 
     private void Tell(WorkReport latest)
     {
-        if (latest != report)
+        if (latest != _report)
         {
-            report = latest;
-            core.Changed();
+            _report = latest;
+            _core.Changed();
         }
     }
 

@@ -17,19 +17,19 @@ namespace FlameEdge.Hosting.Agents;
 internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Func<CheckpointNote, CancellationToken, Task> tell, TimeProvider time) : IJobObserver
 {
     // A model may be large, and its link slow: the next is not offered before this one is through, nor sooner than this. An aggregator that moves repeats so many seconds of rounds.
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Retry = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(5);
 
     // An answer may be lost on its way: then the controller still has an earlier one.
     private const int Remembered = 4;
-    private readonly SnapshotSource source = new(state, worker);
-    private readonly Signal pulse = new();
-    private readonly Lock gate = new();
-    private readonly List<(string Hash, SnapshotText Text)> fetched = [];
-    private TakenSnapshot? newest;
-    private TakenSnapshot? former;
-    private long committed;
+    private readonly SnapshotSource _source = new(state, worker);
+    private readonly Signal _pulse = new();
+    private readonly Lock _gate = new();
+    private readonly List<(string Hash, SnapshotText Text)> _fetched = [];
+    private TakenSnapshot? _newest;
+    private TakenSnapshot? _former;
+    private long _committed;
 
     public void Say(WorkerId speaker, string line)
     {
@@ -46,7 +46,7 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
     public void JobEnded(WorkerId speaker, JobEnd end) => Commit();
 
     /// <summary>The controller is there again: it may have missed what was told.</summary>
-    public void Again() => pulse.Send();
+    public void Again() => _pulse.Send();
 
     /// <summary>A snapshot by its hash: the newest, or the one before; null for all others.</summary>
     public ReadOnlyMemory<byte>? Find(string hash)
@@ -60,9 +60,9 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
     public byte[]? Difference(string hash, string known)
     {
         SnapshotText? text;
-        lock (gate)
+        lock (_gate)
         {
-            text = fetched.Find(one => one.Hash == known).Text;
+            text = _fetched.Find(one => one.Hash == known).Text;
         }
 
         var found = Waiting(hash);
@@ -79,15 +79,15 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
         {
             while (true)
             {
-                var next = pulse.Next;
-                if (Interlocked.Read(ref committed) is var now && now != taken && await TakeAsync(cancellationToken))
+                var next = _pulse.Next;
+                if (Interlocked.Read(ref _committed) is var now && now != taken && await TakeAsync(cancellationToken))
                 {
                     taken = now;
                 }
 
                 var isThrough = await OfferAsync(cancellationToken);
-                await Task.Delay(Pause, time, cancellationToken);
-                await Signal.AnyAsync(isThrough ? Timeout.InfiniteTimeSpan : Retry, time, cancellationToken, next);
+                await Task.Delay(s_pause, time, cancellationToken);
+                await Signal.AnyAsync(isThrough ? Timeout.InfiniteTimeSpan : s_retry, time, cancellationToken, next);
                 cancellationToken.ThrowIfCancellationRequested();
             }
         }
@@ -106,10 +106,10 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
             await TakeAsync(deadline.Token);
             while (!await OfferAsync(deadline.Token) || !IsFetched())
             {
-                var next = pulse.Next;
+                var next = _pulse.Next;
                 if (!IsFetched())
                 {
-                    await Signal.AnyAsync(Look, time, deadline.Token, next);
+                    await Signal.AnyAsync(s_look, time, deadline.Token, next);
                     deadline.Token.ThrowIfCancellationRequested();
                 }
             }
@@ -122,23 +122,23 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
 
     private void Commit()
     {
-        Interlocked.Increment(ref committed);
-        pulse.Send();
+        Interlocked.Increment(ref _committed);
+        _pulse.Send();
     }
 
     private bool IsFetched()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return newest is null || fetched is [.., var last] && last.Hash == newest.Hash;
+            return _newest is null || _fetched is [.., var last] && last.Hash == _newest.Hash;
         }
     }
 
     private TakenSnapshot? Waiting(string hash)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return newest?.Hash == hash ? newest : former?.Hash == hash ? former : null;
+            return _newest?.Hash == hash ? _newest : _former?.Hash == hash ? _former : null;
         }
     }
 
@@ -149,14 +149,14 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
             return;
         }
 
-        lock (gate)
+        lock (_gate)
         {
-            fetched.RemoveAll(one => one.Hash == answer.Hash);
-            fetched.Add((answer.Hash, answer.Text));
-            fetched.RemoveRange(0, Math.Max(0, fetched.Count - Remembered));
+            _fetched.RemoveAll(one => one.Hash == answer.Hash);
+            _fetched.Add((answer.Hash, answer.Text));
+            _fetched.RemoveRange(0, Math.Max(0, _fetched.Count - Remembered));
         }
 
-        pulse.Send();
+        _pulse.Send();
     }
 
     private async Task<bool> TakeAsync(CancellationToken cancellationToken)
@@ -164,7 +164,7 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
         TakenSnapshot? taken;
         try
         {
-            taken = await source.TakeAsync(cancellationToken);
+            taken = await _source.TakeAsync(cancellationToken);
         }
         catch (StateException)
         {
@@ -176,12 +176,12 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
             return false;
         }
 
-        lock (gate)
+        lock (_gate)
         {
-            if (newest?.Hash != taken.Hash)
+            if (_newest?.Hash != taken.Hash)
             {
-                former = newest;
-newest = taken;
+                _former = _newest;
+_newest = taken;
             }
         }
 
@@ -191,7 +191,7 @@ newest = taken;
     // True where nothing is left to be told.
     private async Task<bool> OfferAsync(CancellationToken cancellationToken)
     {
-        if (newest is not { } offered || IsFetched())
+        if (_newest is not { } offered || IsFetched())
         {
             return true;
         }

@@ -11,7 +11,7 @@ namespace FlameEdge.Hosting.Agents;
 /// <param name="names">What the device calls datasets that have another name in the job; null for none.</param>
 internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IReadOnlyDictionary<string, string> brought, IReadOnlyDictionary<string, string>? names = null)
 {
-    private readonly string root = Path.Join(Path.GetFullPath(dataFolder), string.Empty) is var full && Path.EndsInDirectorySeparator(full) ? full : full + Path.DirectorySeparatorChar;
+    private readonly string _root = Path.Join(Path.GetFullPath(dataFolder), string.Empty) is var full && Path.EndsInDirectorySeparator(full) ? full : full + Path.DirectorySeparatorChar;
 
     /// <summary>Opens what the job names. A path may be in order and its file lie elsewhere, behind a link.</summary>
     public DataFolder Folder { get; } = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
@@ -50,17 +50,17 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
     public string Resolve(string path)
     {
         var full = Path.GetFullPath(path);
-        if (Path.TrimEndingDirectorySeparator(full) == Path.TrimEndingDirectorySeparator(root))
+        if (Path.TrimEndingDirectorySeparator(full) == Path.TrimEndingDirectorySeparator(_root))
         {
             return full; // Files that a stream names may start there.
         }
 
-        if (full.StartsWith(root, StringComparison.Ordinal))
+        if (full.StartsWith(_root, StringComparison.Ordinal))
         {
-            return brought.GetValueOrDefault(full[root.Length..]) ?? full;
+            return brought.GetValueOrDefault(full[_root.Length..]) ?? full;
         }
 
-        throw new TopologyException($"the job names {path}, which is outside this device's data folder {root}; a job reads that folder, the device's declared datasets and files it brings along");
+        throw new TopologyException($"the job names {path}, which is outside this device's data folder {_root}; a job reads that folder, the device's declared datasets and files it brings along");
     }
 
     /// <summary>True for a path as <see cref="Resolve(string)"/> gives it where the job brought the file.</summary>
@@ -80,7 +80,7 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
             text = text.Replace(path, Path.GetFileName(path), StringComparison.Ordinal);
         }
 
-        return root.Length > 1 ? text.Replace(root, string.Empty, StringComparison.Ordinal) : text;
+        return _root.Length > 1 ? text.Replace(_root, string.Empty, StringComparison.Ordinal) : text;
     }
 
     private bool IsCollected(DatasetId own, DatasetSpec dataset) =>

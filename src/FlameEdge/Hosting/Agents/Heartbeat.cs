@@ -7,11 +7,11 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Speaks regularly, so that silence of the broker means that it is away: figures for people, an answer for the agent.</summary>
 internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan PostBound = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_postBound = TimeSpan.FromSeconds(5);
 
     /// <summary>Time between two figures: a third of the shortest lease, 10 s at most.</summary>
-    public TimeSpan Interval => tasks.Jobs.Select(job => job.Lease / 3).Append(Longest).Min();
+    public TimeSpan Interval => tasks.Jobs.Select(job => job.Lease / 3).Append(s_longest).Min();
 
     /// <summary>Speaks until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -54,6 +54,6 @@ internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
             QueueDrops = Queues.Dropped.Count > 0 ? Queues.Dropped : null,
         };
         var json = FleetJson.Write(metrics, FleetJson.Default.AgentMetrics);
-        await core.Setup.TryPostAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Metrics), json, PostBound, cancellationToken);
+        await core.Setup.TryPostAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Metrics), json, s_postBound, cancellationToken);
     }
 }

@@ -13,16 +13,16 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>An agent's end of a job's <c>spec</c> channel: it fetches the job's document and files, and hands over what its aggregators have committed.</summary>
 internal sealed class JobContent : IAsyncDisposable
 {
-    private static readonly TimeSpan FetchBound = TimeSpan.FromSeconds(60);
-    private readonly IJobFolders folders;
-    private readonly IReadOnlyList<IChannelBackend> backends;
-    private readonly ContentExchange exchange;
+    private static readonly TimeSpan s_fetchBound = TimeSpan.FromSeconds(60);
+    private readonly IJobFolders _folders;
+    private readonly IReadOnlyList<IChannelBackend> _backends;
+    private readonly ContentExchange _exchange;
 
     private JobContent(AgentId controller, IJobFolders folders, IReadOnlyList<IChannelBackend> backends, ContentExchange exchange)
     {
-        this.folders = folders;
-        this.backends = backends;
-        this.exchange = exchange;
+        _folders = folders;
+        _backends = backends;
+        _exchange = exchange;
         Controller = controller;
     }
 
@@ -82,14 +82,14 @@ internal sealed class JobContent : IAsyncDisposable
 
     /// <summary>Content of the controller.</summary>
     /// <exception cref="ChannelException">The controller does not hand it over in time.</exception>
-    public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) => exchange.FetchAsync(ContentEndpoint.Controller, hash, FetchBound, cancellationToken);
+    public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) => _exchange.FetchAsync(ContentEndpoint.Controller, hash, s_fetchBound, cancellationToken);
 
     /// <summary>Tells the controller of a snapshot it can fetch.</summary>
     /// <exception cref="ChannelException">It is not there.</exception>
     public Task TellAsync(CheckpointNote note, CancellationToken cancellationToken) =>
-        exchange.TellAsync(ContentEndpoint.Controller, FleetJson.Write(note, FleetJson.Default.CheckpointNote), cancellationToken);
+        _exchange.TellAsync(ContentEndpoint.Controller, FleetJson.Write(note, FleetJson.Default.CheckpointNote), cancellationToken);
 
-    public ValueTask DisposeAsync() => CloseAsync(exchange, backends);
+    public ValueTask DisposeAsync() => CloseAsync(_exchange, _backends);
 
     // Only letters and digits: the name is somebody else's text.
     private static string Ending(string name)
@@ -113,7 +113,7 @@ internal sealed class JobContent : IAsyncDisposable
 
     private async Task<string> FileAsync(JobKey job, string hash, string ending, CancellationToken cancellationToken)
     {
-        var path = folders.FileOf(job, hash + ending);
+        var path = _folders.FileOf(job, hash + ending);
         if (!File.Exists(path) || ContentExchange.HashOf(await File.ReadAllBytesAsync(path, cancellationToken)) != hash)
         {
             DurableFile.Write(path, new ReadOnlySequence<byte>(await FetchAsync(hash, cancellationToken)));

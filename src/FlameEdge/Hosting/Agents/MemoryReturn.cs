@@ -8,10 +8,10 @@ namespace FlameEdge.Hosting.Agents;
 internal sealed class MemoryReturn(Action collect)
 {
     private const int PauseMilliseconds = 10_000;
-    private readonly Lock gate = new();
-    private Task newest = Task.CompletedTask;
-    private bool hasBegun = true;
-    private long last;
+    private readonly Lock _gate = new();
+    private Task _newest = Task.CompletedTask;
+    private bool _hasBegun = true;
+    private long _last;
 
     /// <summary>The one of this process. A collection stops all its agents, so they share each.</summary>
     public static MemoryReturn Shared { get; } = new(Collect);
@@ -19,34 +19,34 @@ internal sealed class MemoryReturn(Action collect)
     /// <summary>Completes when unused memory is given back. All callers share the next collection, and hold no thread meanwhile.</summary>
     public Task GiveBackAsync()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (hasBegun)
+            if (_hasBegun)
             {
-                hasBegun = false;
-                var former = newest;
-                newest = Task.Run(() => CollectAfterAsync(former));
+                _hasBegun = false;
+                var former = _newest;
+                _newest = Task.Run(() => CollectAfterAsync(former));
             }
 
-            return newest;
+            return _newest;
         }
     }
 
     /// <summary>For a worker that waits for memory and asks every second. It collects rarely, since all workers stop meanwhile.</summary>
     public Task GiveBackAgainAsync() =>
-        Environment.TickCount64 - Interlocked.Read(ref last) < PauseMilliseconds ? Task.CompletedTask : GiveBackAsync();
+        Environment.TickCount64 - Interlocked.Read(ref _last) < PauseMilliseconds ? Task.CompletedTask : GiveBackAsync();
 
     private async Task CollectAfterAsync(Task former)
     {
         // Its failure belongs to its own callers.
         await Task.WhenAny(former);
-        lock (gate)
+        lock (_gate)
         {
-            hasBegun = true;
+            _hasBegun = true;
         }
 
         collect();
-        Interlocked.Exchange(ref last, Environment.TickCount64);
+        Interlocked.Exchange(ref _last, Environment.TickCount64);
     }
 
     private static void Collect()

@@ -9,9 +9,9 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Fetches the models that a device uses on live data and its controller has, also those of jobs without work here.</summary>
 internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, JobModels models)
 {
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Retry = TimeSpan.FromSeconds(30);
-    private readonly ILogger logger = core.Setup.Loggers.CreateLogger<ModelFetch>();
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(30);
+    private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<ModelFetch>();
 
     /// <summary>Fetches until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -25,7 +25,7 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
                 areAllHere &= await TryFetchAsync(new(LearnedModelName.Read(model)!.Job), hash, cancellationToken); // not null: the task was checked
             }
 
-            await Task.Delay(areAllHere ? Look : Retry, core.Setup.Time, cancellationToken);
+            await Task.Delay(areAllHere ? s_look : s_retry, core.Setup.Time, cancellationToken);
         }
     }
 

@@ -7,7 +7,7 @@ namespace FlameEdge.Hosting.Agents;
 internal static class NoticeSize
 {
     private const int LongestReason = 200;
-    private static readonly int Limit = BulletinTopic.MaximumWrittenBytes;
+    private static readonly int s_limit = BulletinTopic.MaximumWrittenBytes;
 
     /// <summary>The birth with as many datasets as fit, and where even that is too much, without labels of them, then without labels.</summary>
     public static byte[] Fit(AgentBirth birth)
@@ -23,10 +23,10 @@ internal static class NoticeSize
         if (whole.Telemetry is not null)
         {
             var json = Write(whole);
-            return json.Length <= Limit ? json : Fit(birth with { Telemetry = null });
+            return json.Length <= s_limit ? json : Fit(birth with { Telemetry = null });
         }
 
-        if (whole.Notify is not null && Write(whole).Length > Limit)
+        if (whole.Notify is not null && Write(whole).Length > s_limit)
         {
             return Fit(birth with { Notify = null });
         }
@@ -49,7 +49,7 @@ internal static class NoticeSize
         var work = state.Work.OrderBy(report => report.Phase == most).Select(report => report with { Reason = Short(report.Reason) }).ToList();
         var all = state with { Work = work, Reason = Short(state.Reason) };
         var json = Write(all);
-        if (json.Length <= Limit)
+        if (json.Length <= s_limit)
         {
             return json;
         }
@@ -84,7 +84,7 @@ var tooMany = items.Count + 1;
         for (var tried = items.Count; tooMany - fits > 1; tried = (fits + tooMany) / 2)
         {
             var json = write([.. items.Take(tried)]);
-            if (json.Length <= Limit)
+            if (json.Length <= s_limit)
             {
                 fits = tried;
 best = json;

@@ -7,20 +7,20 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Keeps an agent's birth and state at the broker as they are: posted when they change, many changes in a row as one.</summary>
 internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirth> birth, Func<AgentState> state)
 {
-    private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan PostBound = TimeSpan.FromSeconds(5);
-    private readonly Signal pulse = new();
-    private readonly Dictionary<BulletinKind, byte[]> posted = [];
-    private volatile bool mustRepeatBirth;
+    private static readonly TimeSpan s_settling = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_postBound = TimeSpan.FromSeconds(5);
+    private readonly Signal _pulse = new();
+    private readonly Dictionary<BulletinKind, byte[]> _posted = [];
+    private volatile bool _mustRepeatBirth;
 
     /// <summary>Something has changed.</summary>
-    public void Changed() => pulse.Send();
+    public void Changed() => _pulse.Send();
 
     /// <summary>Posts the birth again, though it is the same: somebody else has written in its place.</summary>
     public void RepeatBirth()
     {
-        mustRepeatBirth = true;
-        pulse.Send();
+        _mustRepeatBirth = true;
+        _pulse.Send();
     }
 
     /// <summary>Posts until cancelled.</summary>
@@ -28,20 +28,20 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
     {
         while (true)
         {
-            var next = pulse.Next;
+            var next = _pulse.Next;
             await PostAsync(cancellationToken);
             await next.WaitAsync(cancellationToken);
-            await Task.Delay(Settling, setup.Time, cancellationToken);
+            await Task.Delay(s_settling, setup.Time, cancellationToken);
         }
     }
 
     /// <summary>Posts what has changed since it was last posted.</summary>
     public async Task PostAsync(CancellationToken cancellationToken)
     {
-        if (mustRepeatBirth)
+        if (_mustRepeatBirth)
         {
-            mustRepeatBirth = false;
-            posted.Remove(BulletinKind.Birth);
+            _mustRepeatBirth = false;
+            _posted.Remove(BulletinKind.Birth);
         }
 
         await PostAsync(BulletinKind.Birth, NoticeSize.Fit(birth()), cancellationToken);
@@ -50,13 +50,13 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
 
     private async Task PostAsync(BulletinKind kind, byte[] json, CancellationToken cancellationToken)
     {
-        if (posted.TryGetValue(kind, out var last) && last.AsSpan().SequenceEqual(json))
+        if (_posted.TryGetValue(kind, out var last) && last.AsSpan().SequenceEqual(json))
         {
             return;
         }
 
         // The transport keeps it from here on and repeats it after a reconnect, whether this call comes back or not.
-        posted[kind] = json;
-        await setup.TryPostAsync(BulletinTopic.OfFleet(new(setup.Facts.Birth.Agent), kind), json, PostBound, cancellationToken);
+        _posted[kind] = json;
+        await setup.TryPostAsync(BulletinTopic.OfFleet(new(setup.Facts.Birth.Agent), kind), json, s_postBound, cancellationToken);
     }
 }

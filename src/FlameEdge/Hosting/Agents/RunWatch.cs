@@ -10,23 +10,23 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Everything that watches one run of a worker: its log and, for a top aggregator, notices, results and the handing over of checkpoints.</summary>
 internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
 {
-    private static readonly TimeSpan LastWord = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan PartingWord = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(10);
-    private readonly AgentWorker worker;
-    private readonly JobNotices? notices;
-    private readonly JobEvents? events;
-    private readonly TaskGroup handing;
+    private static readonly TimeSpan s_lastWord = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_partingWord = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_restartAfter = TimeSpan.FromSeconds(10);
+    private readonly AgentWorker _worker;
+    private readonly JobNotices? _notices;
+    private readonly JobEvents? _events;
+    private readonly TaskGroup _handing;
 
     public RunWatch(AgentCore core, AgentJob job, AgentWorker worker, JobPlan plan, IStateStore state, WorkerLog log)
     {
-        this.worker = worker;
+        _worker = worker;
         List<IJobObserver> all = [this, log];
         if (plan.Find(worker.Id) is { } own && plan.IsTop(own))
         {
             Handover = new CheckpointHandover(state, worker.Id, job.TellAsync, core.Setup.Time);
-            notices = new JobNotices(core.Setup.Bulletin, plan, core.Agent, announcesSpec: false);
-            all.AddRange([notices, Handover]);
+            _notices = new JobNotices(core.Setup.Bulletin, plan, core.Agent, announcesSpec: false);
+            all.AddRange([_notices, Handover]);
             if (core.Setup.ResultsOf(plan, own) is { } results)
             {
                 all.Add(results);
@@ -35,16 +35,16 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
 
         if (plan.Find(worker.Id) is { } teller && JobEvents.AreToldBy(plan, teller))
         {
-            events = new JobEvents(core.Setup.Bulletin, plan.Job.Name, teller, core.Agent);
-            all.Add(events);
+            _events = new JobEvents(core.Setup.Bulletin, plan.Job.Name, teller, core.Agent);
+            all.Add(_events);
         }
 
         Observer = new ObserverGroup(all);
         var logger = log.CreateLogger(typeof(CheckpointHandover).FullName!);
-        handing = new(error => LogHandoverFailed(logger, error.Message));
+        _handing = new(error => LogHandoverFailed(logger, error.Message));
         if (Handover is not null)
         {
-            handing.StartAndRestart(RestartAfter, core.Setup.Time, Handover.RunAsync);
+            _handing.StartAndRestart(s_restartAfter, core.Setup.Time, Handover.RunAsync);
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
         // The log tells.
     }
 
-    public void RoundEnded(WorkerId speaker, RoundResult round) => worker.Reached(round.Round);
+    public void RoundEnded(WorkerId speaker, RoundResult round) => _worker.Reached(round.Round);
 
     public void RoundProgress(WorkerId speaker, int round, int present, int counted, int expected)
     {
@@ -76,24 +76,24 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
     /// <param name="cancellationToken">Gives up.</param>
     public async Task FinishAsync(bool isDone, CancellationToken cancellationToken)
     {
-        await handing.DisposeAsync();
+        await _handing.DisposeAsync();
         if (Handover is not null)
         {
-            await Handover.FinishAsync(isDone ? LastWord : PartingWord, cancellationToken);
+            await Handover.FinishAsync(isDone ? s_lastWord : s_partingWord, cancellationToken);
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        await handing.DisposeAsync();
-        if (notices is not null)
+        await _handing.DisposeAsync();
+        if (_notices is not null)
         {
-            await notices.DisposeAsync();
+            await _notices.DisposeAsync();
         }
 
-        if (events is not null)
+        if (_events is not null)
         {
-            await events.DisposeAsync();
+            await _events.DisposeAsync();
         }
     }
 

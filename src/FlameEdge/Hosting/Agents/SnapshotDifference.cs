@@ -8,7 +8,7 @@ namespace FlameEdge.Hosting.Agents;
 internal static class SnapshotDifference
 {
     // The records of all rounds grow at their end, and the data's description stays as it is.
-    private static readonly byte[][] Marks = ["\"rounds\":{"u8.ToArray(), "\"description\":"u8.ToArray()];
+    private static readonly byte[][] s_marks = ["\"rounds\":{"u8.ToArray(), "\"description\":"u8.ToArray()];
 
     /// <summary>The difference; null where little is the same.</summary>
     public static byte[]? Make(SnapshotText known, TakenSnapshot snapshot)
@@ -25,6 +25,6 @@ internal static class SnapshotDifference
         text.Records.Read(known.RecordBytes, text.RecordBytes, content.Write);
         content.Write(text.After);
         snapshot.ReadModel(content.Write);
-        return ContentDifference.Make([.. known.Before, .. known.After], content.WrittenSpan, new(known.Before.Length, text.Before.Length, known.RecordBytes), Marks);
+        return ContentDifference.Make([.. known.Before, .. known.After], content.WrittenSpan, new(known.Before.Length, text.Before.Length, known.RecordBytes), s_marks);
     }
 }

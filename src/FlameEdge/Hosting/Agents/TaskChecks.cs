@@ -9,7 +9,7 @@ internal static class TaskChecks
 {
     private const int HashLength = 64;
     private const int GenerationLength = 12;
-    private static readonly System.Buffers.SearchValues<char> Hex = System.Buffers.SearchValues.Create("0123456789abcdef");
+    private static readonly System.Buffers.SearchValues<char> s_hex = System.Buffers.SearchValues.Create("0123456789abcdef");
 
     /// <summary>What is wrong with it; null where nothing is.</summary>
     public static string? Fault(AgentTask task)
@@ -29,11 +29,11 @@ internal static class TaskChecks
     }
 
     /// <summary>True for SHA-256 in lower-case hex.</summary>
-    public static bool IsHash(string text) => text.Length == HashLength && !text.AsSpan().ContainsAnyExcept(Hex);
+    public static bool IsHash(string text) => text.Length == HashLength && !text.AsSpan().ContainsAnyExcept(s_hex);
 
     private static string? Fault(TaskJob job)
     {
-        if (!SafeName.IsSafe(job.Job) || job.Generation.Length != GenerationLength || job.Generation.AsSpan().ContainsAnyExcept(Hex))
+        if (!SafeName.IsSafe(job.Job) || job.Generation.Length != GenerationLength || job.Generation.AsSpan().ContainsAnyExcept(s_hex))
         {
             return "a job's name or generation is not valid";
         }

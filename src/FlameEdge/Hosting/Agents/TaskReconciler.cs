@@ -8,12 +8,12 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Takes an agent's tasks: checks who gives them, and keeps a job running for each that is listed. One caller at a time.</summary>
 internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
 {
-    private static readonly TimeSpan SayBound = TimeSpan.FromSeconds(5);
-    private readonly Dictionary<JobKey, AgentJob> jobs = [];
-    private readonly Dictionary<JobId, (AgentJob Job, Task Over)> ending = [];
-    private readonly Lock gate = new();
-    private readonly ILogger logger = core.Setup.Loggers.CreateLogger<TaskReconciler>();
-    private bool hasSwept;
+    private static readonly TimeSpan s_sayBound = TimeSpan.FromSeconds(5);
+    private readonly Dictionary<JobKey, AgentJob> _jobs = [];
+    private readonly Dictionary<JobId, (AgentJob Job, Task Over)> _ending = [];
+    private readonly Lock _gate = new();
+    private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<TaskReconciler>();
+    private bool _hasSwept;
 
     /// <summary>The revision of the task it last acted on; 0 for none in this session.</summary>
     public long Revision { get; private set; }
@@ -26,9 +26,9 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. jobs.Values];
+                return [.. _jobs.Values];
             }
         }
     }
@@ -38,9 +38,9 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return [.. jobs.Values.Concat(ending.Values.Select(ended => ended.Job)).SelectMany(job => job.Reports)];
+                return [.. _jobs.Values.Concat(_ending.Values.Select(ended => ended.Job)).SelectMany(job => job.Reports)];
             }
         }
     }
@@ -97,9 +97,9 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     /// <summary>Stops all jobs; they go on after the next start.</summary>
     public Task StopAsync()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return Task.WhenAll([.. jobs.Values.Select(job => job.DisposeAsync().AsTask()), .. ending.Values.Select(ended => ended.Over)]);
+            return Task.WhenAll([.. _jobs.Values.Select(job => job.DisposeAsync().AsTask()), .. _ending.Values.Select(ended => ended.Over)]);
         }
     }
 
@@ -128,29 +128,29 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     {
         var controller = new AgentId(task.Controller);
         var listed = task.Jobs.ToDictionary(job => new JobKey(new(job.Job), job.Generation));
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var job in jobs.Values.Where(job => !listed.ContainsKey(job.Key)).ToList())
+            foreach (var job in _jobs.Values.Where(job => !listed.ContainsKey(job.Key)).ToList())
             {
-                jobs.Remove(job.Key);
-                ending[job.Key.Job] = (job, EndAsync(job, OverOf(job.Key.Job)));
+                _jobs.Remove(job.Key);
+                _ending[job.Key.Job] = (job, EndAsync(job, OverOf(job.Key.Job)));
             }
 
             foreach (var (key, wanted) in listed)
             {
-                if (jobs.TryGetValue(key, out var job))
+                if (_jobs.TryGetValue(key, out var job))
                 {
                     job.Set(wanted, controller);
                 }
                 else
                 {
-                    jobs[key] = new AgentJob(core, key, wanted, controller, OverOf(key.Job));
+                    _jobs[key] = new AgentJob(core, key, wanted, controller, OverOf(key.Job));
                 }
             }
         }
     }
 
-    private Task OverOf(JobId job) => ending.TryGetValue(job, out var former) ? former.Over : Task.CompletedTask;
+    private Task OverOf(JobId job) => _ending.TryGetValue(job, out var former) ? former.Over : Task.CompletedTask;
 
     // On its own: a worker whose step takes long holds up nobody but its own job's next submission.
     private async Task EndAsync(AgentJob job, Task before)
@@ -166,11 +166,11 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
 
         await core.Memory.GiveBackAsync(); // What its store and its content held.
-        lock (gate)
+        lock (_gate)
         {
-            if (ending.TryGetValue(job.Key.Job, out var last) && last.Job == job)
+            if (_ending.TryGetValue(job.Key.Job, out var last) && last.Job == job)
             {
-                ending.Remove(job.Key.Job);
+                _ending.Remove(job.Key.Job);
             }
         }
 
@@ -180,12 +180,12 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     // Folders of jobs that ended, or went elsewhere, while the agent was away. The names of those that are gone.
     private List<JobId> Sweep(AgentTask task)
     {
-        if (hasSwept)
+        if (_hasSwept)
         {
             return [];
         }
 
-        hasSwept = true;
+        _hasSwept = true;
         var left = core.Setup.Folders.List().Except(task.Jobs.Select(job => new JobKey(new(job.Job), job.Generation))).ToList();
         left.ForEach(core.Setup.Folders.Delete);
         return [.. left.Select(key => key.Job).Where(job => task.Jobs.All(listed => listed.Job != job.Value)).Distinct()];
@@ -194,7 +194,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     private async Task RefuseAsync(string why, CancellationToken cancellationToken)
     {
         LogRefused(why);
-        await core.SayAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Event), new AgentEvent { Event = "refused", Level = "warning", Text = NoticeSize.Short($"task refused: {why}") }, SayBound, cancellationToken);
+        await core.SayAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Event), new AgentEvent { Event = "refused", Level = "warning", Text = NoticeSize.Short($"task refused: {why}") }, s_sayBound, cancellationToken);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A task is refused: {Why}")]

@@ -14,14 +14,14 @@ namespace FlameEdge.Hosting.Agents;
 internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?> lease)
 {
     // Stopping takes a moment, and clocks differ a little: it begins before the lease is over.
-    private static readonly TimeSpan Margin = TimeSpan.FromSeconds(1);
-    private long readsAtLoss = -1;
+    private static readonly TimeSpan s_margin = TimeSpan.FromSeconds(1);
+    private long _readsAtLoss = -1;
 
     /// <summary>Time until the worker must stop unless the broker speaks; zero where it is over, null for never.</summary>
     public TimeSpan? Left => lease() is { } whole ? StopAfter(whole) - core.Setup.Contact.Silence is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero : null;
 
     /// <summary>Silence of the broker after which a leased worker stops: a second before the lease is over, half of a short one.</summary>
-    public static TimeSpan StopAfter(TimeSpan lease) => lease > 2 * Margin ? lease - Margin : lease / 2;
+    public static TimeSpan StopAfter(TimeSpan lease) => lease > 2 * s_margin ? lease - s_margin : lease / 2;
 
     /// <summary>Null where it may run; else in which phase it waits, and why.</summary>
     /// <param name="order">What it should do.</param>
@@ -95,12 +95,12 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
     {
         if (Left == TimeSpan.Zero)
         {
-            readsAtLoss = core.TaskReads;
+            _readsAtLoss = core.TaskReads;
             core.MustReadTask = true;
             return new(WorkPhase.Waiting, string.Create(CultureInfo.InvariantCulture, $"no message from the broker for its lease of {lease()?.TotalSeconds:0.#} s"));
         }
 
-        return core.TaskReads == readsAtLoss ? new(WorkPhase.Waiting, "reading its task again after a silence of the broker") : null;
+        return core.TaskReads == _readsAtLoss ? new(WorkPhase.Waiting, "reading its task again after a silence of the broker") : null;
     }
 
     private WorkHeld? Obstacle() => core.Setup.Contact.Obstacle is { } obstacle ? new(WorkPhase.Waiting, obstacle) : null;

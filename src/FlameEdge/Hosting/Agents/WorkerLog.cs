@@ -14,22 +14,22 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
 {
     private const int LinesPerSecond = 20;
     private const int LongestLine = 500;
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan PostBound = TimeSpan.FromSeconds(5);
-    private readonly Channel<AgentEvent> lines = Channel.CreateBounded<AgentEvent>(LinesPerSecond);
-    private readonly CancellationTokenSource stopping = new();
-    private readonly AgentCore core;
-    private readonly BulletinTopic topic;
-    private readonly WorkerId worker;
-    private readonly Task pump;
-    private int dropped;
+    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_postBound = TimeSpan.FromSeconds(5);
+    private readonly Channel<AgentEvent> _lines = Channel.CreateBounded<AgentEvent>(LinesPerSecond);
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly AgentCore _core;
+    private readonly BulletinTopic _topic;
+    private readonly WorkerId _worker;
+    private readonly Task _pump;
+    private int _dropped;
 
     public WorkerLog(AgentCore core, JobId job, WorkerId worker)
     {
-        this.core = core;
-        this.worker = worker;
-        topic = BulletinTopic.OfJob(job, core.Agent, BulletinKind.Event);
-        pump = PumpAsync();
+        _core = core;
+        _worker = worker;
+        _topic = BulletinTopic.OfJob(job, core.Agent, BulletinKind.Event);
+        _pump = PumpAsync();
     }
 
     public void Say(WorkerId speaker, string line) => Tell(LogLevel.Information, line);
@@ -49,7 +49,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         // The state says so.
     }
 
-    public ILogger CreateLogger(string categoryName) => new Line(this, core.Setup.Loggers.CreateLogger(categoryName));
+    public ILogger CreateLogger(string categoryName) => new Line(this, _core.Setup.Loggers.CreateLogger(categoryName));
 
     public void AddProvider(ILoggerProvider provider)
     {
@@ -60,10 +60,10 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
     public void Tell(LogLevel level, string line)
     {
         var text = line.ReplaceLineEndings(" ");
-        var said = new AgentEvent { Event = "log", Worker = worker.Value, Level = level.ToString().ToLowerInvariant(), Text = text.Length > LongestLine ? text[..LongestLine] : text };
-        if (!lines.Writer.TryWrite(said))
+        var said = new AgentEvent { Event = "log", Worker = _worker.Value, Level = level.ToString().ToLowerInvariant(), Text = text.Length > LongestLine ? text[..LongestLine] : text };
+        if (!_lines.Writer.TryWrite(said))
         {
-            Interlocked.Increment(ref dropped);
+            Interlocked.Increment(ref _dropped);
             Queues.CountDrop("log lines");
         }
     }
@@ -75,10 +75,10 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        lines.Writer.TryComplete();
-        stopping.CancelAfter(Second);
-        await pump;
-        stopping.Dispose();
+        _lines.Writer.TryComplete();
+        _stopping.CancelAfter(s_second);
+        await _pump;
+        _stopping.Dispose();
     }
 
     // What waits when a second begins is sent within it; what then still comes finds the queue full.
@@ -86,22 +86,22 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
     {
         try
         {
-            while (await lines.Reader.WaitToReadAsync(stopping.Token))
+            while (await _lines.Reader.WaitToReadAsync(_stopping.Token))
             {
-                for (var sent = 0; sent < LinesPerSecond && lines.Reader.TryRead(out var line); sent++)
+                for (var sent = 0; sent < LinesPerSecond && _lines.Reader.TryRead(out var line); sent++)
                 {
-                    await core.SayAsync(topic, line, PostBound, stopping.Token);
+                    await _core.SayAsync(_topic, line, s_postBound, _stopping.Token);
                 }
 
-                if (Interlocked.Exchange(ref dropped, 0) is > 0 and var count)
+                if (Interlocked.Exchange(ref _dropped, 0) is > 0 and var count)
                 {
-                    await core.SayAsync(topic, new AgentEvent { Event = "dropped", Worker = worker.Value, Count = count }, PostBound, stopping.Token);
+                    await _core.SayAsync(_topic, new AgentEvent { Event = "dropped", Worker = _worker.Value, Count = count }, s_postBound, _stopping.Token);
                 }
 
-                await Task.Delay(Second, core.Setup.Time, stopping.Token);
+                await Task.Delay(s_second, _core.Setup.Time, _stopping.Token);
             }
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
             // Said enough.
         }

@@ -17,53 +17,53 @@ internal sealed class JobModelWatch(
     public static readonly TimeSpan Trial = TimeSpan.FromDays(1);
 
     // Made for other windows: with other settings of the dataset they may fit.
-    private readonly HashSet<string> unfit = new(StringComparer.Ordinal);
-    private ModelMemory? memory;
-    private string? opened;
-    private bool isMissingTold;
-    private bool namesOneClass;
+    private readonly HashSet<string> _unfit = new(StringComparer.Ordinal);
+    private ModelMemory? _memory;
+    private string? _opened;
+    private bool _isMissingTold;
+    private bool _namesOneClass;
 
     /// <inheritdoc/>
-    public void Again() => opened = null;
+    public void Again() => _opened = null;
 
     /// <inheritdoc/>
-    public LiveModel Describe(LiveModel told) => memory is null ? told : told with
+    public LiveModel Describe(LiveModel told) => _memory is null ? told : told with
     {
-        Model = memory.Current is { } current ? NameOf(current) : told.Model,
-        Waiting = memory.Current is null && name.Version is null
+        Model = _memory.Current is { } current ? NameOf(current) : told.Model,
+        Waiting = _memory.Current is null && name.Version is null
             ? $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here"
             : null,
-        Previous = memory.Previous is { } previous ? NameOf(previous) : null,
-        Trial = memory.Trial is { } trial ? new(NameOf(trial.Hash), trial.Until) : null,
+        Previous = _memory.Previous is { } previous ? NameOf(previous) : null,
+        Trial = _memory.Trial is { } trial ? new(NameOf(trial.Hash), trial.Until) : null,
     };
 
     /// <inheritdoc/>
     public async Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken)
     {
-        memory ??= await models.RecallAsync(dataset, name.ToString(), cancellationToken);
-        if (memory.Current is { } current && opened != current)
+        _memory ??= await models.RecallAsync(dataset, name.ToString(), cancellationToken);
+        if (_memory.Current is { } current && _opened != current)
         {
-            if (!unfit.Contains(current) && await OpenAsync(current, cancellationToken) is { } model)
+            if (!_unfit.Contains(current) && await OpenAsync(current, cancellationToken) is { } model)
             {
-                namesOneClass = model.Classes.Count == 1;
+                _namesOneClass = model.Classes.Count == 1;
                 return model;
             }
 
-            memory = memory with { Current = null }; // Its file is damaged, or made for other windows.
+            _memory = _memory with { Current = null }; // Its file is damaged, or made for other windows.
         }
 
         var newest = models.NewestOf(name.ToString()) ?? (name.Version is { } version ? await models.FindAsync(version, cancellationToken) : null);
-        if (newest is not null && newest == memory.Current)
+        if (newest is not null && newest == _memory.Current)
         {
             await DropTrialAsync(cancellationToken);
             return null;
         }
 
-        return memory switch
+        return _memory switch
         {
-            { Current: null } when newest is null => isMissingTold || name.Version is null ? null : throw Missing(),
+            { Current: null } when newest is null => _isMissingTold || name.Version is null ? null : throw Missing(),
             { Current: null } => await SwitchAsync(newest, cancellationToken),
-            _ when namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken), // Any model is better.
+            _ when _namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken), // Any model is better.
             { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken), // An operator has brought it back.
             { Trial: { } trial, Current: { } used } => await JudgeAsync(trial, used, cancellationToken),
             _ => newest is null ? null : await TryAsync(newest, cancellationToken),
@@ -74,7 +74,7 @@ internal sealed class JobModelWatch(
 
     private ModelMismatchException Missing()
     {
-        isMissingTold = true;
+        _isMissingTold = true;
         return new($"the controller has no model '{name}': it keeps the last two of a job");
     }
 
@@ -85,15 +85,15 @@ internal sealed class JobModelWatch(
             return null;
         }
 
-        opened = hash;
+        _opened = hash;
         try
         {
             return await Task.Run(() => open(file, NameOf(hash)), cancellationToken);
         }
         catch (ModelMismatchException)
         {
-            unfit.Add(hash);
-            opened = null;
+            _unfit.Add(hash);
+            _opened = null;
             throw;
         }
     }
@@ -101,11 +101,11 @@ internal sealed class JobModelWatch(
     private async Task<IWindowClassifier?> SwitchAsync(string hash, CancellationToken cancellationToken)
     {
         // Null while it is on its way.
-        var model = unfit.Contains(hash) ? null : await OpenAsync(hash, cancellationToken);
+        var model = _unfit.Contains(hash) ? null : await OpenAsync(hash, cancellationToken);
         if (model is not null)
         {
-            namesOneClass = model.Classes.Count == 1;
-            await RememberAsync(memory!.With(hash), cancellationToken); // not null: recalled before
+            _namesOneClass = model.Classes.Count == 1;
+            await RememberAsync(_memory!.With(hash), cancellationToken); // not null: recalled before
         }
 
         return model;
@@ -113,9 +113,9 @@ internal sealed class JobModelWatch(
 
     private async Task<IWindowClassifier?> TryAsync(string newest, CancellationToken cancellationToken)
     {
-        if (!memory!.Left.Contains(newest) && !unfit.Contains(newest) && await models.ReadAsync(newest, cancellationToken) is not null) // not null: recalled before
+        if (!_memory!.Left.Contains(newest) && !_unfit.Contains(newest) && await models.ReadAsync(newest, cancellationToken) is not null) // not null: recalled before
         {
-            await RememberAsync(memory with { Trial = new(newest, time.GetUtcNow() + Trial) }, cancellationToken);
+            await RememberAsync(_memory with { Trial = new(newest, time.GetUtcNow() + Trial) }, cancellationToken);
         }
 
         return null;
@@ -143,22 +143,22 @@ internal sealed class JobModelWatch(
 
         if (fault is null)
         {
-            opened = trial.Hash;
-            await RememberAsync(memory!.With(trial.Hash), cancellationToken); // not null: recalled before
+            _opened = trial.Hash;
+            await RememberAsync(_memory!.With(trial.Hash), cancellationToken); // not null: recalled before
             return tried;
         }
 
         tried?.Dispose();
-        opened = current;
-        await RememberAsync(memory!.WithoutTrial(), cancellationToken); // not null: recalled before
+        _opened = current;
+        await RememberAsync(_memory!.WithoutTrial(), cancellationToken); // not null: recalled before
         throw new ModelMismatchException($"{NameOf(trial.Hash)} was tried and is not used: {fault}");
     }
 
     private async Task DropTrialAsync(CancellationToken cancellationToken)
     {
-        if (memory is { Trial: not null })
+        if (_memory is { Trial: not null })
         {
-            await RememberAsync(memory.WithoutTrial(), cancellationToken);
+            await RememberAsync(_memory.WithoutTrial(), cancellationToken);
         }
     }
 
@@ -166,6 +166,6 @@ internal sealed class JobModelWatch(
     private async Task RememberAsync(ModelMemory changed, CancellationToken cancellationToken)
     {
         await models.RememberAsync(dataset, changed, cancellationToken);
-        memory = changed;
+        _memory = changed;
     }
 }

@@ -11,42 +11,42 @@ namespace FlameEdge.Live.Classifying;
 public sealed class JobModels(IStateStore state)
 {
     private const string Collection = "live_models";
-    private readonly IBlobStore blobs = state.BlobsOf(new WorkerId("live_0"));
-    private volatile IReadOnlyList<string> uses = [];
-    private volatile IReadOnlyDictionary<string, string> offered = new Dictionary<string, string>(StringComparer.Ordinal);
+    private readonly IBlobStore _blobs = state.BlobsOf(new WorkerId("live_0"));
+    private volatile IReadOnlyList<string> _uses = [];
+    private volatile IReadOnlyDictionary<string, string> _offered = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>The models that monitors want, such as <c>machines</c> or <c>machines@3fa1c0de</c>.</summary>
-    public IReadOnlyList<string> Uses => uses;
+    public IReadOnlyList<string> Uses => _uses;
 
     /// <summary>The controller has these for them, by SHA-256.</summary>
-    public void Offer(IReadOnlyDictionary<string, string> models) => offered = models;
+    public void Offer(IReadOnlyDictionary<string, string> models) => _offered = models;
 
     /// <summary>What is offered and not here yet.</summary>
     /// <exception cref="StateException">The disk cannot be read.</exception>
     public async Task<IReadOnlyList<(string Model, string Hash)>> MissingAsync(CancellationToken cancellationToken)
     {
-        var wanted = offered.Where(model => uses.Contains(model.Key)).Select(static model => (model.Key, model.Value)).ToList();
-        return wanted.Count == 0 ? [] : [.. wanted.ExceptBy(await blobs.ListAsync(cancellationToken), static model => model.Value)];
+        var wanted = _offered.Where(model => _uses.Contains(model.Key)).Select(static model => (model.Key, model.Value)).ToList();
+        return wanted.Count == 0 ? [] : [.. wanted.ExceptBy(await _blobs.ListAsync(cancellationToken), static model => model.Value)];
     }
 
     /// <summary>Keeps a model's file.</summary>
     /// <exception cref="StateException">The disk cannot be written.</exception>
-    public async Task KeepAsync(ReadOnlyMemory<byte> file, CancellationToken cancellationToken) => await blobs.PutAsync(new ReadOnlySequence<byte>(file), cancellationToken);
+    public async Task KeepAsync(ReadOnlyMemory<byte> file, CancellationToken cancellationToken) => await _blobs.PutAsync(new ReadOnlySequence<byte>(file), cancellationToken);
 
     /// <summary>The newest version of a model that is offered; null for none.</summary>
-    internal string? NewestOf(string model) => offered.GetValueOrDefault(model);
+    internal string? NewestOf(string model) => _offered.GetValueOrDefault(model);
 
     /// <summary>The file here whose SHA-256 begins so; null for none.</summary>
     internal async Task<string?> FindAsync(string version, CancellationToken cancellationToken) =>
-        (await blobs.ListAsync(cancellationToken)).FirstOrDefault(hash => hash.StartsWith(version, StringComparison.Ordinal));
+        (await _blobs.ListAsync(cancellationToken)).FirstOrDefault(hash => hash.StartsWith(version, StringComparison.Ordinal));
 
     /// <summary>A file; null while it is not here.</summary>
-    internal async Task<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) => await blobs.ReadAsync(hash, cancellationToken);
+    internal async Task<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) => await _blobs.ReadAsync(hash, cancellationToken);
 
     /// <summary>Monitors of these datasets want these models; what others had is given up.</summary>
     internal async Task UseAsync(IReadOnlyDictionary<string, string> models, CancellationToken cancellationToken)
     {
-        uses = [.. models.Values.Distinct().Order(StringComparer.Ordinal)];
+        _uses = [.. models.Values.Distinct().Order(StringComparer.Ordinal)];
         var ended = (await state.ListAsync(Collection, cancellationToken)).Where(entry => !models.ContainsKey(entry.Key)).Select(static entry => new StateChange(Collection, entry.Key, null)).ToList();
         if (ended.Count > 0)
         {
@@ -68,12 +68,12 @@ public sealed class JobModels(IStateStore state)
 
     private async Task SweepAsync(CancellationToken cancellationToken)
     {
-        var needed = (await state.ListAsync(Collection, cancellationToken)).SelectMany(entry => Read(entry.Value)?.Needed ?? []).Concat(offered.Values).ToHashSet(StringComparer.Ordinal);
-        foreach (var hash in await blobs.ListAsync(cancellationToken))
+        var needed = (await state.ListAsync(Collection, cancellationToken)).SelectMany(entry => Read(entry.Value)?.Needed ?? []).Concat(_offered.Values).ToHashSet(StringComparer.Ordinal);
+        foreach (var hash in await _blobs.ListAsync(cancellationToken))
         {
             if (!needed.Contains(hash))
             {
-                await blobs.DeleteAsync(hash, cancellationToken);
+                await _blobs.DeleteAsync(hash, cancellationToken);
             }
         }
     }

@@ -10,28 +10,28 @@ namespace FlameEdge.Live.Classifying;
 /// <param name="time">The clock.</param>
 internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IModelWatch stored, TimeProvider time) : IModelWatch
 {
-    private static readonly TimeSpan News = TimeSpan.FromMinutes(1);
-    private IWindowLearner? current;
-    private int classes;
-    private (LiveLearning? Figures, long At) told;
+    private static readonly TimeSpan s_news = TimeSpan.FromMinutes(1);
+    private IWindowLearner? _current;
+    private int _classes;
+    private (LiveLearning? Figures, long At) _told;
 
     /// <inheritdoc/>
     public async Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken)
     {
         var present = learner() is { } found && found.Job == job ? found : null;
-        if (present == current && (present?.Classes.Count ?? 0) == classes)
+        if (present == _current && (present?.Classes.Count ?? 0) == _classes)
         {
-            return current is null ? await stored.LookAsync(cancellationToken) : null;
+            return _current is null ? await stored.LookAsync(cancellationToken) : null;
         }
 
-        classes = present?.Classes.Count ?? 0;
+        _classes = present?.Classes.Count ?? 0;
         if (present is null)
         {
             stored.Again();
         }
 
-        current = present;
-told = default;
+        _current = present;
+_told = default;
         return present is null ? await stored.LookAsync(cancellationToken) : new LearnerClassifier(present);
     }
 
@@ -41,18 +41,18 @@ told = default;
     /// <inheritdoc/>
     public LiveModel Describe(LiveModel now)
     {
-        if (current is not { } live)
+        if (_current is not { } live)
         {
             return stored.Describe(now);
         }
 
         // They change with each label, and a retained message is no place for that.
-        if (told.Figures is null || time.GetElapsedTime(told.At) >= News)
+        if (_told.Figures is null || time.GetElapsedTime(_told.At) >= s_news)
         {
-            told = (live.Figures is { } figures ? Of(figures) : null, time.GetTimestamp());
+            _told = (live.Figures is { } figures ? Of(figures) : null, time.GetTimestamp());
         }
 
-        return now with { Model = job, Live = told.Figures };
+        return now with { Model = job, Live = _told.Figures };
     }
 
     private static LiveLearning Of(LearnerFigures figures) => new(Share(figures.Right, figures), Share(figures.Alone, figures), figures.Of, figures.From, figures.BytesToday);

@@ -9,10 +9,10 @@ namespace FlameEdge.Live.Classifying;
 /// <param name="open">Opens its bytes.</param>
 internal sealed class ModelFileWatch(string folder, string name, Func<byte[], IWindowClassifier> open) : IModelWatch
 {
-    private (DateTime Time, long Length)? seen;
+    private (DateTime Time, long Length)? _seen;
 
     /// <summary>Lets the same file count as a new one.</summary>
-    public void Again() => seen = null;
+    public void Again() => _seen = null;
 
     /// <summary>The model where there is a new one; null where nothing has changed.</summary>
     /// <exception cref="ModelMismatchException">It cannot be used; it is not tried again before the file changes.</exception>
@@ -20,13 +20,13 @@ internal sealed class ModelFileWatch(string folder, string name, Func<byte[], IW
     {
         var file = new FileInfo(Path.GetFullPath(name, folder));
         var found = file.Exists ? (file.LastWriteTimeUtc, file.Length) : default((DateTime, long)?);
-        if (found is not null && found == seen)
+        if (found is not null && found == _seen)
         {
             return null;
         }
 
-        var isFirst = seen is null;
-        seen = found ?? (DateTime.MinValue, 0);
+        var isFirst = _seen is null;
+        _seen = found ?? (DateTime.MinValue, 0);
         if (found is null)
         {
             // The model that is loaded stays in use.

@@ -5,8 +5,8 @@ internal sealed class CheckAlarms
 {
     // Without clearAfter a check goes off after so many windows, within these times.
     private const int ClearWindows = 12;
-    private static readonly TimeSpan SoonestClear = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan LatestClear = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_soonestClear = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_latestClear = TimeSpan.FromHours(1);
     private readonly DetectorSettings _settings;
     private readonly HeldState[] _states = new HeldState[CheckSet.Names.Length];
 
@@ -81,7 +81,7 @@ earliest = state.ChangingSince;
     public void Update(Check check, bool isSo, TimeSpan step, TimeSpan now)
     {
         var state = this[check];
-        state.ClearAfter = _settings.ClearAfter ?? new(Math.Clamp(ClearWindows * step.Ticks, SoonestClear.Ticks, LatestClear.Ticks));
+        state.ClearAfter = _settings.ClearAfter ?? new(Math.Clamp(ClearWindows * step.Ticks, s_soonestClear.Ticks, s_latestClear.Ticks));
         state.Update(isSo, now);
     }
 
@@ -126,7 +126,7 @@ earliest = state.ChangingSince;
         {
             var name = CheckSet.Names[check];
             var held = _settings.Checks.Has((Check)check) ? memory.FirstOrDefault(known => known.Check == name)?.Held : null;
-            _states[check] = HeldState.Of(_settings.RaiseAfter, SoonestClear, held, now);
+            _states[check] = HeldState.Of(_settings.RaiseAfter, s_soonestClear, held, now);
         }
     }
 }

@@ -9,7 +9,7 @@ internal sealed class WindowPace
     private const double LongestGap = 2;
 
     // Windows of one message, or of one backlog, arrive together.
-    private static readonly TimeSpan Together = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_together = TimeSpan.FromMilliseconds(100);
     private readonly long[] _gaps = new long[MostGaps];
     private long _count;
     private TimeSpan? _arrivedAt;
@@ -30,7 +30,7 @@ internal sealed class WindowPace
     public TimeSpan Note(TimeSpan now)
     {
         var gap = now - _arrivedAt;
-        if (gap < Together)
+        if (gap < s_together)
         {
             return TimeSpan.Zero;
         }

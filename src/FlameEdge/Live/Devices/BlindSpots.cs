@@ -10,7 +10,7 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
     private const int LongestText = 120;
 
     // The slowest sensors send once a day.
-    private static readonly TimeSpan RefusalLasts = TimeSpan.FromHours(25);
+    private static readonly TimeSpan s_refusalLasts = TimeSpan.FromHours(25);
     private readonly string _noPlace = DeviceLimit.Exceeded(terms.MaxDevices);
     private string? _ofIntake;
     private TimeSpan? _refusedAt;
@@ -61,7 +61,7 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
     /// <summary>Ends the report of a full monitor when a place is free, or no further device has sent for long.</summary>
     public void Tick(TimeSpan now)
     {
-        if (_refusedAt is { } at && (!devices.IsFull || now - at > RefusalLasts))
+        if (_refusedAt is { } at && (!devices.IsFull || now - at > s_refusalLasts))
         {
             _refusedAt = null;
             Post();

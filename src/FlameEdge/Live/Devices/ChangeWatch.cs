@@ -9,10 +9,10 @@ namespace FlameEdge.Live.Devices;
 internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
 {
     private const int MostOfDay = 3;
-    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
 
     // Further values that follow within this time, as a temperature follows the load, belong to the same change.
-    private static readonly TimeSpan SameChange = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_sameChange = TimeSpan.FromMinutes(5);
     private readonly HashSet<int> _moved = [];
     private ValueLevel[]? _levels;
     private int _value = stored is null ? -1 : terms.Form.Values.IndexOf(stored.Value);
@@ -71,7 +71,7 @@ internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
         }
 
         _windowsBack = Math.Abs(window[value] - last.After) < Math.Abs(window[value] - last.Before) ? 0 : _windowsBack + 1;
-        Last = _windowsBack >= ValueLevel.FewestWindows || (utc - last.From).Duration() >= Day ? last with { IsOver = true }
+        Last = _windowsBack >= ValueLevel.FewestWindows || (utc - last.From).Duration() >= s_day ? last with { IsOver = true }
             : _windowsBack == 0 ? last with { To = utc }
             : last;
     }
@@ -80,8 +80,8 @@ internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
     {
         var (value, change) = found.MaxBy(static one => one.Change.Size);
         var isSame = Last is { } last && !_moved.Contains(value)
-            && (change.From - last.From).Duration() <= SameChange && (!last.IsOver || change.From <= last.To);
-        DateTimeOffset[] asked = [.. (Last?.AskedAt ?? []).Where(at => (utc - at).Duration() < Day)];
+            && (change.From - last.From).Duration() <= s_sameChange && (!last.IsOver || change.From <= last.To);
+        DateTimeOffset[] asked = [.. (Last?.AskedAt ?? []).Where(at => (utc - at).Duration() < s_day)];
         if (!isSame)
         {
             _moved.Clear();

@@ -13,42 +13,42 @@ internal sealed class DatasetMonitor : IWindowObserver
     // Up to here a turn of all devices costs little more than a turn of one.
     private const int FewDevices = 64;
 
-    private readonly Lock gate = new();
-    private readonly MonitorTerms terms;
-    private readonly TimeProvider time;
-    private readonly long start;
-    private readonly DevicePosts posts;
-    private readonly WatchedDevices devices;
-    private readonly DeviceTurns turns;
-    private readonly BlindSpots blind;
-    private long windows;
-    private bool isTurnWanted = true;
-    private readonly ModelInUse model = new();
-    private readonly Questioner questions;
+    private readonly Lock _gate = new();
+    private readonly MonitorTerms _terms;
+    private readonly TimeProvider _time;
+    private readonly long _start;
+    private readonly DevicePosts _posts;
+    private readonly WatchedDevices _devices;
+    private readonly DeviceTurns _turns;
+    private readonly BlindSpots _blind;
+    private long _windows;
+    private bool _isTurnWanted = true;
+    private readonly ModelInUse _model = new();
+    private readonly Questioner _questions;
 
     /// <param name="terms">What is watched.</param>
     /// <param name="time">The clock.</param>
     /// <param name="announcement">Makes the message that announces a device, of its level, its name and what a model gives; null where none is wanted.</param>
     public DatasetMonitor(MonitorTerms terms, TimeProvider time, Func<string, string, ModelOutputs, byte[]>? announcement = null)
     {
-        this.terms = terms;
-this.time = time;
-start = time.GetTimestamp();
-        posts = new(terms, time.GetUtcNow()) { Announcement = announcement };
+        _terms = terms;
+_time = time;
+_start = time.GetTimestamp();
+        _posts = new(terms, time.GetUtcNow()) { Announcement = announcement };
         Recent = new(terms.Values.Count);
-        devices = new(terms, posts, Recent);
-        questions = new(terms, devices);
-        blind = new(terms, devices, posts);
-        Model = new(gate, model, devices, posts, () => Now);
-        Requests = new(gate, terms, model, devices, posts, questions, () => (Now, time.GetUtcNow()), HurryAll);
-        Overview = new(gate, devices, blind);
-        turns = new(devices, posts, questions, Requests.Answers, blind) { IsReplayed = terms.IsReplayed };
-        Lessons = new(gate, devices, () => Now);
-        Compared = new(gate, model, devices, () => (Now, time.GetUtcNow()));
+        _devices = new(terms, _posts, Recent);
+        _questions = new(terms, _devices);
+        _blind = new(terms, _devices, _posts);
+        Model = new(_gate, _model, _devices, _posts, () => Now);
+        Requests = new(_gate, terms, _model, _devices, _posts, _questions, () => (Now, time.GetUtcNow()), HurryAll);
+        Overview = new(_gate, _devices, _blind);
+        _turns = new(_devices, _posts, _questions, Requests.Answers, _blind) { IsReplayed = terms.IsReplayed };
+        Lessons = new(_gate, _devices, () => Now);
+        Compared = new(_gate, _model, _devices, () => (Now, time.GetUtcNow()));
     }
 
     /// <summary>What is watched.</summary>
-    public MonitorTerms Terms => terms;
+    public MonitorTerms Terms => _terms;
 
     /// <inheritdoc/>
     public long AnsweredAt => Requests.AnsweredAt;
@@ -58,9 +58,9 @@ start = time.GetTimestamp();
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return devices.All.Count > 0;
+                return _devices.All.Count > 0;
             }
         }
     }
@@ -70,9 +70,9 @@ start = time.GetTimestamp();
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return devices.All.Count;
+                return _devices.All.Count;
             }
         }
     }
@@ -82,10 +82,10 @@ start = time.GetTimestamp();
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                var left = turns.TakenAt + Turn - Now;
-                return isTurnWanted || devices.All.Count <= FewDevices || left < TimeSpan.Zero ? TimeSpan.Zero : left;
+                var left = _turns.TakenAt + Turn - Now;
+                return _isTurnWanted || _devices.All.Count <= FewDevices || left < TimeSpan.Zero ? TimeSpan.Zero : left;
             }
         }
     }
@@ -112,19 +112,19 @@ start = time.GetTimestamp();
     public UsualLessons Lessons { get; }
 
     /// <summary>Lines for the log.</summary>
-    public RequestQueue<string> Lines => blind.Lines;
+    public RequestQueue<string> Lines => _blind.Lines;
 
-    private TimeSpan Now => time.GetElapsedTime(start);
+    private TimeSpan Now => _time.GetElapsedTime(_start);
 
     /// <summary>Windows of its devices since it began.</summary>
-    public long Windows => Interlocked.Read(ref windows);
+    public long Windows => Interlocked.Read(ref _windows);
 
     /// <summary>Goes on with what an earlier run knew.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories)
     {
-        lock (gate)
+        lock (_gate)
         {
-            devices.Restore(memories, Now, time.GetUtcNow());
+            _devices.Restore(memories, Now, _time.GetUtcNow());
         }
     }
 
@@ -134,9 +134,9 @@ start = time.GetTimestamp();
     /// <inheritdoc/>
     public void Impair(string? why)
     {
-        lock (gate)
+        lock (_gate)
         {
-            blind.Impair(why);
+            _blind.Impair(why);
         }
 
         HurryAll();
@@ -145,11 +145,11 @@ start = time.GetTimestamp();
     /// <inheritdoc/>
     public void Hear(string device, FieldSigns fields)
     {
-        lock (gate)
+        lock (_gate)
         {
             // What has never sent a value is another kind of device, such as a lamp among thermometers.
             var now = Now;
-            var heard = devices.Named(device) ?? (fields.Valued == 0 ? null : Meet(device, now));
+            var heard = _devices.Named(device) ?? (fields.Valued == 0 ? null : Meet(device, now));
             var wasBlind = heard?.IsBlind == true;
             heard?.Hear(fields, now);
             if (!wasBlind || heard is not { IsBlind: false })
@@ -157,7 +157,7 @@ start = time.GetTimestamp();
                 return;
             }
 
-            turns.Note(heard);
+            _turns.Note(heard);
         }
 
         Hurry();
@@ -166,21 +166,21 @@ start = time.GetTimestamp();
     /// <inheritdoc/>
     public bool Preview(string device, int field, double value)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return devices.Named(device)?.Preview(field, value, Now) ?? true;
+            return _devices.Named(device)?.Preview(field, value, Now) ?? true;
         }
     }
 
     /// <inheritdoc/>
     public void HearOffline(string device)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (devices.Named(device) is { } gone)
+            if (_devices.Named(device) is { } gone)
             {
                 gone.HearOffline();
-                turns.Note(gone);
+                _turns.Note(gone);
             }
         }
 
@@ -190,18 +190,18 @@ start = time.GetTimestamp();
     /// <inheritdoc/>
     public bool Knows(string device)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return devices.Named(device) is not null;
+            return _devices.Named(device) is not null;
         }
     }
 
     /// <inheritdoc/>
     public string LevelOf(string device)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return devices.Named(device)?.Level ?? devices.FreeLevel(device);
+            return _devices.Named(device)?.Level ?? _devices.FreeLevel(device);
         }
     }
 
@@ -211,23 +211,23 @@ start = time.GetTimestamp();
     /// <inheritdoc/>
     public void Take(string device, float[] features, double[] values)
     {
-        Interlocked.Increment(ref windows);
-        LiveMetrics.AddWindows(terms.Dataset, 1);
-        features = terms.Join(features, values);
-        lock (gate)
+        Interlocked.Increment(ref _windows);
+        LiveMetrics.AddWindows(_terms.Dataset, 1);
+        features = _terms.Join(features, values);
+        lock (_gate)
         {
-            var utc = time.GetUtcNow();
+            var utc = _time.GetUtcNow();
             if (Meet(device, Now) is { } sender && sender.Visible(features) is { } window)
             {
-                var named = model.ClassOf(window, sender.Level);
-                sender.Use(model.Numbers, Now);
-                if (sender.Take(window, named, model.SureAbove, Now, utc) is { } row)
+                var named = _model.ClassOf(window, sender.Level);
+                sender.Use(_model.Numbers, Now);
+                if (sender.Take(window, named, _model.SureAbove, Now, utc) is { } row)
                 {
                     Recent.Add(sender.Level, row, Now);
                 }
 
-                questions.Offer(sender, window, named, model.AnswerClasses(terms), utc);
-                turns.Note(sender);
+                _questions.Offer(sender, window, named, _model.AnswerClasses(_terms), utc);
+                _turns.Note(sender);
             }
         }
 
@@ -237,9 +237,9 @@ start = time.GetTimestamp();
     /// <summary>Announces all devices again: who was told may have forgotten.</summary>
     public void AnnounceAgain()
     {
-        lock (gate)
+        lock (_gate)
         {
-            posts.AnnounceAgain(devices.All);
+            _posts.AnnounceAgain(_devices.All);
         }
 
         HurryAll();
@@ -249,10 +249,10 @@ start = time.GetTimestamp();
     /// <param name="quiet">Time since the last byte of a connection that has ended. It does not count either.</param>
     public void Excuse(TimeSpan quiet = default)
     {
-        lock (gate)
+        lock (_gate)
         {
-            turns.ExcuseSince(Now - quiet);
-            turns.Excuse(Now);
+            _turns.ExcuseSince(Now - quiet);
+            _turns.Excuse(Now);
         }
     }
 
@@ -260,10 +260,10 @@ start = time.GetTimestamp();
     /// <param name="quiet">Time since the broker's last byte.</param>
     public bool WaitsForBroker(TimeSpan quiet)
     {
-        lock (gate)
+        lock (_gate)
         {
             var now = Now;
-            return turns.WaitsForBroker(now, now - quiet);
+            return _turns.WaitsForBroker(now, now - quiet);
         }
     }
 
@@ -271,36 +271,36 @@ start = time.GetTimestamp();
     /// <param name="isEnding">Keeps what is known of all devices, and posts nothing more.</param>
     public LiveOutput TakeDue(bool isEnding = false)
     {
-        lock (gate)
+        lock (_gate)
         {
-            isTurnWanted = false;
-            return turns.Take(Now, time.GetUtcNow(), isEnding);
+            _isTurnWanted = false;
+            return _turns.Take(Now, _time.GetUtcNow(), isEnding);
         }
     }
 
     /// <inheritdoc cref="DeviceTurns.TakeFresh"/>
     public LiveOutput TakeFresh()
     {
-        lock (gate)
+        lock (_gate)
         {
-            return turns.TakeFresh(Now, time.GetUtcNow());
+            return _turns.TakeFresh(Now, _time.GetUtcNow());
         }
     }
 
     /// <summary>What a device shows at present; null for an unknown one.</summary>
     public DeviceGlance? Glance(string device)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return devices.Named(device) is { } one ? new(one.State(Now, time.GetUtcNow()).Unusual, one.Alarm, one.UntilDue(Now)) : null;
+            return _devices.Named(device) is { } one ? new(one.State(Now, _time.GetUtcNow()).Unusual, one.Alarm, one.UntilDue(Now)) : null;
         }
     }
 
     private void HurryAll()
     {
-        lock (gate)
+        lock (_gate)
         {
-            isTurnWanted = true;
+            _isTurnWanted = true;
         }
 
         Hurry();
@@ -308,10 +308,10 @@ start = time.GetTimestamp();
 
     private WatchedDevice? Meet(string name, TimeSpan now)
     {
-        var device = devices.Meet(name, now, time.GetUtcNow());
+        var device = _devices.Meet(name, now, _time.GetUtcNow());
         if (device is null)
         {
-            blind.Refuse(name, now);
+            _blind.Refuse(name, now);
         }
 
         return device;

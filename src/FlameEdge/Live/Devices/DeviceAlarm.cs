@@ -11,7 +11,7 @@ namespace FlameEdge.Live.Devices;
 internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch silence, ClassWatch classes, UsualWatch usual)
 {
     // A further check posts the alarm anew if the last post is at least so old.
-    private static readonly TimeSpan PostsApart = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
 
     // The alarm for unusual behaviour that a silence has interrupted.
     private LiveAlarm? _interrupted;
@@ -160,7 +160,7 @@ _interrupted = Present;
     // A further check has gone on, and may show another fault. It stays the same alarm.
     private void PostAnew(TimeSpan seen, DateTimeOffset utc)
     {
-        if (Present is { Kind: "unusual" } last && usual.Begun.Bits != 0 && (utc - (last.Renewed ?? last.Time)).Duration() >= PostsApart)
+        if (Present is { Kind: "unusual" } last && usual.Begun.Bits != 0 && (utc - (last.Renewed ?? last.Time)).Duration() >= s_postsApart)
         {
             var because = usual.Reasons();
             var (text, _) = AlarmWords.Unusual(usual.Lasted(seen), because, classes.Named?.Hint);

@@ -8,18 +8,18 @@ namespace FlameEdge.Live.Devices;
 /// <param name="begun">When watching began.</param>
 internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
 {
-    private readonly Dictionary<string, LiveAlarm?> alarms = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, OpenQuestion?> questions = new(StringComparer.Ordinal);
-    private readonly List<LivePost> due = [];
-    private readonly PostedStates posted = new(terms.IsMetered);
-    private readonly SharedAlarm shared = new(terms.Dataset);
-    private readonly ImpairmentAlarm impaired = new(terms.Dataset);
-    private ModelOutputs outputs = new(terms.AllClasses) { IsAssumed = true };
-    private int addedClasses = terms.Added?.Count ?? 0;
-    private DateTimeOffset sharedSince = begun;
-    private bool hasNewClasses;
-    private bool isSharedAnnounced;
-    private bool isSharedPosted;
+    private readonly Dictionary<string, LiveAlarm?> _alarms = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, OpenQuestion?> _questions = new(StringComparer.Ordinal);
+    private readonly List<LivePost> _due = [];
+    private readonly PostedStates _posted = new(terms.IsMetered);
+    private readonly SharedAlarm _shared = new(terms.Dataset);
+    private readonly ImpairmentAlarm _impaired = new(terms.Dataset);
+    private ModelOutputs _outputs = new(terms.AllClasses) { IsAssumed = true };
+    private int _addedClasses = terms.Added?.Count ?? 0;
+    private DateTimeOffset _sharedSince = begun;
+    private bool _hasNewClasses;
+    private bool _isSharedAnnounced;
+    private bool _isSharedPosted;
 
     /// <summary>The retained messages of a device, in the order in which the agent deletes them.</summary>
     /// <remarks>The announcement goes first, because Home Assistant's templates fail on an empty state.</remarks>
@@ -41,69 +41,69 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         Announce(device);
         if (wasAnnounced && !terms.IsAnnounced)
         {
-            due.Add(new(device.Level, LiveKind.Discovery, null));
+            _due.Add(new(device.Level, LiveKind.Discovery, null));
         }
 
         if (device.Alarm is null)
         {
             // A kill may have come between the end of an alarm and its message.
-            due.Add(new(device.Level, LiveKind.Alarm, null));
+            _due.Add(new(device.Level, LiveKind.Alarm, null));
         }
 
         if (ShownQuestion(device) is null)
         {
-            due.Add(new(device.Level, LiveKind.Question, null));
+            _due.Add(new(device.Level, LiveKind.Question, null));
         }
     }
 
     /// <summary>Takes the alarm of all devices down, which an earlier run may have posted.</summary>
-    public void ClearShared() => due.Add(new(LiveTopic.All, LiveKind.Alarm, null));
+    public void ClearShared() => _due.Add(new(LiveTopic.All, LiveKind.Alarm, null));
 
     /// <summary>Announces a device.</summary>
     public void Announce(WatchedDevice device)
     {
         if (Announcement is not null)
         {
-            due.Add(new(device.Level, LiveKind.Discovery, Announcement(device.Level, device.Shown, outputs)));
+            _due.Add(new(device.Level, LiveKind.Discovery, Announcement(device.Level, device.Shown, _outputs)));
         }
     }
 
     /// <summary>Takes what the model in use gives; true where that is something else than before.</summary>
     public bool Learn(ModelOutputs known)
     {
-        var areOthers = !known.IsSame(outputs);
-        outputs = known;
+        var areOthers = !known.IsSame(_outputs);
+        _outputs = known;
         return areOthers;
     }
 
     /// <summary>Announces all devices again.</summary>
     public void AnnounceAgain(IEnumerable<WatchedDevice> devices)
     {
-        due.RemoveAll(static post => post is { Kind: LiveKind.Discovery, Payload: not null });
+        _due.RemoveAll(static post => post is { Kind: LiveKind.Discovery, Payload: not null });
         foreach (var device in devices)
         {
             Announce(device);
         }
 
-        isSharedAnnounced = false;
+        _isSharedAnnounced = false;
     }
 
     /// <summary>Takes down everything of a device.</summary>
     public void Forget(string level)
     {
-        alarms.Remove(level);
-        questions.Remove(level);
-        posted.Forget(level);
-        due.AddRange(RetainedKinds(terms.IsAnnounced).Select(kind => new LivePost(level, kind, null)));
+        _alarms.Remove(level);
+        _questions.Remove(level);
+        _posted.Forget(level);
+        _due.AddRange(RetainedKinds(terms.IsAnnounced).Select(kind => new LivePost(level, kind, null)));
     }
 
     /// <summary>Takes down what stands of all devices together where too few are left.</summary>
     public void ForgetShared(int devicesLeft)
     {
-        if (devicesLeft < SharedAlarm.Fewest && isSharedPosted && !impaired.IsOn)
+        if (devicesLeft < SharedAlarm.Fewest && _isSharedPosted && !_impaired.IsOn)
         {
-            isSharedPosted = false;
-            isSharedAnnounced = false;
+            _isSharedPosted = false;
+            _isSharedAnnounced = false;
             Forget(LiveTopic.All);
         }
     }
@@ -113,7 +113,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     {
         NoteClasses(devices);
         var isPaused = devices.Count > 0 && devices.All(static device => device.IsPaused);
-        impaired.Update(isPaused ? null : Impairment, utc);
+        _impaired.Update(isPaused ? null : Impairment, utc);
         if (terms.HasDevices || devices.Count == 0)
         {
             Share(devices, now, utc);
@@ -121,8 +121,8 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         else
         {
             // The only device of a dataset has the topics of all.
-            isSharedPosted = false;
-            isSharedAnnounced = false;
+            _isSharedPosted = false;
+            _isSharedAnnounced = false;
         }
 
         foreach (var device in devices)
@@ -134,7 +134,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     /// <summary>The same for some devices. What concerns all of them waits for the next <see cref="Update"/>.</summary>
     public void UpdateOnly(IEnumerable<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
-        hasNewClasses = false;
+        _hasNewClasses = false;
         foreach (var device in devices)
         {
             Post(device, now, utc);
@@ -144,8 +144,8 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     /// <summary>The messages in order; then they count as posted.</summary>
     public IReadOnlyList<LivePost> TakeDue()
     {
-        LivePost[] taken = [.. due];
-        due.Clear();
+        LivePost[] taken = [.. _due];
+        _due.Clear();
         return taken;
     }
 
@@ -153,13 +153,13 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
     private void NoteClasses(IReadOnlyCollection<WatchedDevice> devices)
     {
         var count = terms.Added?.Count ?? 0;
-        hasNewClasses = count != addedClasses;
-        addedClasses = count;
-        if (hasNewClasses)
+        _hasNewClasses = count != _addedClasses;
+        _addedClasses = count;
+        if (_hasNewClasses)
         {
-            if (outputs.IsAssumed)
+            if (_outputs.IsAssumed)
 {
-outputs = outputs with { Classes = terms.AllClasses };
+_outputs = _outputs with { Classes = terms.AllClasses };
 }
 
             AnnounceAgain(devices);
@@ -168,43 +168,43 @@ outputs = outputs with { Classes = terms.AllClasses };
 
     private void Share(IReadOnlyCollection<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
-        shared.Update(devices);
-        if (devices.Count < SharedAlarm.Fewest && !impaired.IsOn)
+        _shared.Update(devices);
+        if (devices.Count < SharedAlarm.Fewest && !_impaired.IsOn)
         {
             ForgetShared(devices.Count);
             return;
         }
 
-        isSharedPosted = true;
-        if (Announcement is not null && !isSharedAnnounced)
+        _isSharedPosted = true;
+        if (Announcement is not null && !_isSharedAnnounced)
         {
-            isSharedAnnounced = true;
-            due.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, outputs)));
+            _isSharedAnnounced = true;
+            _due.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, _outputs)));
         }
 
-        var alarm = impaired.AddTo(shared.Present);
+        var alarm = _impaired.AddTo(_shared.Present);
         if (PostAlarm(LiveTopic.All, alarm))
         {
-            sharedSince = alarm?.Time ?? utc;
+            _sharedSince = alarm?.Time ?? utc;
         }
 
-        PostState(LiveTopic.All, impaired.AddTo(shared.State(sharedSince)), now, utc);
+        PostState(LiveTopic.All, _impaired.AddTo(_shared.State(_sharedSince)), now, utc);
     }
 
     private void Post(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
     {
-        var isCovered = shared.Covers(device);
-        var alarm = terms.HasDevices ? device.Alarm : impaired.AddTo(device.Alarm);
+        var isCovered = _shared.Covers(device);
+        var alarm = terms.HasDevices ? device.Alarm : _impaired.AddTo(device.Alarm);
         var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
         PostAlarm(device.Level, isCovered ? null : alarm, state);
         PostQuestion(device);
-        PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, device, alarm?.Kind);
+        PostState(device.Level, terms.HasDevices ? state : _impaired.AddTo(state), now, utc, device, alarm?.Kind);
     }
 
     // True if it is posted.
     private bool PostAlarm(string level, LiveAlarm? alarm, LiveState? state = null)
     {
-        if (alarms.GetValueOrDefault(level) == alarm && !(hasNewClasses && alarm is not null && AlarmPeriod.IdOf(alarm) is not null))
+        if (_alarms.GetValueOrDefault(level) == alarm && !(_hasNewClasses && alarm is not null && AlarmPeriod.IdOf(alarm) is not null))
         {
             return false;
         }
@@ -212,17 +212,17 @@ outputs = outputs with { Classes = terms.AllClasses };
         if (level == LiveTopic.All)
         {
             // An alarm that goes on after a restart must not end for a moment.
-            due.RemoveAll(static post => post is { Level: LiveTopic.All, Kind: LiveKind.Alarm, Payload: null });
+            _due.RemoveAll(static post => post is { Level: LiveTopic.All, Kind: LiveKind.Alarm, Payload: null });
         }
 
-        alarms[level] = alarm;
-        due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))) { State = state });
+        _alarms[level] = alarm;
+        _due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))) { State = state });
         return true;
     }
 
     private LiveAlarm WithAnswers(LiveAlarm alarm)
     {
-        var classes = terms.Classes.Count > 0 ? terms.AllClasses : outputs.Classes;
+        var classes = terms.Classes.Count > 0 ? terms.AllClasses : _outputs.Classes;
         return AlarmPeriod.IdOf(alarm) is { } id ? alarm with { Id = id, Classes = classes.Count > 0 ? classes : null } : alarm;
     }
 
@@ -236,10 +236,10 @@ outputs = outputs with { Classes = terms.AllClasses };
     private void PostQuestion(WatchedDevice device)
     {
         var shown = ShownQuestion(device);
-        if (questions.GetValueOrDefault(device.Level) != shown || (hasNewClasses && shown is not null))
+        if (_questions.GetValueOrDefault(device.Level) != shown || (_hasNewClasses && shown is not null))
         {
-            questions[device.Level] = shown;
-            due.Add(new(device.Level, LiveKind.Question, shown is null ? null : LivePost.Of(WithAnswers(shown.Text))));
+            _questions[device.Level] = shown;
+            _due.Add(new(device.Level, LiveKind.Question, shown is null ? null : LivePost.Of(WithAnswers(shown.Text))));
         }
     }
 
@@ -247,10 +247,10 @@ outputs = outputs with { Classes = terms.AllClasses };
     private void PostState(
         string level, LiveState state, TimeSpan now, DateTimeOffset utc, WatchedDevice? device = null, string? kind = null)
     {
-        if (posted.IsDue(level, state, device?.ShowsValues == true, now))
+        if (_posted.IsDue(level, state, device?.ShowsValues == true, now))
         {
             var json = LivePost.Of(state with { Time = utc, Values = device?.Values, Cluster = terms.IsCluster ? true : null });
-            due.Add(new(level, LiveKind.State, json) { Shown = device is null ? null : EarlierOf(state, kind ?? string.Empty, utc) });
+            _due.Add(new(level, LiveKind.State, json) { Shown = device is null ? null : EarlierOf(state, kind ?? string.Empty, utc) });
         }
     }
 

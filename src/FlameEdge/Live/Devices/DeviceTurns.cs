@@ -9,10 +9,10 @@ internal sealed class DeviceTurns(
     /// <summary>A device that is silent for longer is forgotten.</summary>
     public static readonly TimeSpan ForgottenAfter = TimeSpan.FromDays(30);
 
-    private static readonly TimeSpan SavedEvery = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_savedEvery = TimeSpan.FromMinutes(10);
 
     // The first window of a cause comes before the turn that sees it.
-    private static readonly TimeSpan LongestDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_longestDelay = TimeSpan.FromSeconds(2);
     private readonly HashSet<WatchedDevice> _fresh = [];
     private TimeSpan _savedAt;
     private TimeSpan _turnedAt;
@@ -99,7 +99,7 @@ _counted = (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
             posts.Update(devices.All, now, utc);
         }
 
-        var isAll = isLast || (!IsReplayed && now - _savedAt >= SavedEvery);
+        var isAll = isLast || (!IsReplayed && now - _savedAt >= s_savedEvery);
         if (isAll)
 {
 _savedAt = now;
@@ -170,6 +170,6 @@ _savedAt = now;
             blind.Report(device);
         }
 
-        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before?.Time ? utc - device.CauseLasted(now) - LongestDelay : null;
+        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before?.Time ? utc - device.CauseLasted(now) - s_longestDelay : null;
     }
 }

@@ -10,9 +10,9 @@ internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
 
     // A fit changes little before this part of the history is new: a mode needs a twentieth of the rows. Of a week it is 8 hours.
     private const int PartsOfHistory = 21;
-    private static readonly TimeSpan Fits = TimeSpan.FromHours(1);
-    private static readonly TimeSpan FirstFits = TimeSpan.FromMinutes(5);
-    private TimeSpan _dueAt = now + (secondsLeft is { } seconds ? TimeSpan.FromSeconds(seconds) : FirstFits);
+    private static readonly TimeSpan s_fits = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_firstFits = TimeSpan.FromMinutes(5);
+    private TimeSpan _dueAt = now + (secondsLeft is { } seconds ? TimeSpan.FromSeconds(seconds) : s_firstFits);
     private bool _hasNews;
     private bool _isUrgent;
 
@@ -34,7 +34,7 @@ internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
     /// <param name="latest">The next fit comes after this time at the latest; null for no such bound.</param>
     public void NoteFit(TimeSpan at, int rows, TimeSpan span, TimeSpan? latest)
     {
-        var wait = rows < EnoughRows ? FirstFits : span / PartsOfHistory > Fits ? span / PartsOfHistory : Fits;
+        var wait = rows < EnoughRows ? s_firstFits : span / PartsOfHistory > s_fits ? span / PartsOfHistory : s_fits;
         _dueAt = at + (latest < wait ? latest.Value : wait);
         _hasNews = false;
         _isUrgent = false;

@@ -10,10 +10,10 @@ namespace FlameEdge.Live.Devices;
 /// <summary>The model that names classes, and how sure it must be of one, or that gives measured values. Not thread-safe.</summary>
 internal sealed class ModelInUse
 {
-    private IWindowClassifier? classifier;
+    private IWindowClassifier? _classifier;
 
     /// <summary>The classes that it knows; none without a model.</summary>
-    public IReadOnlyList<string> Classes => classifier?.Classes ?? [];
+    public IReadOnlyList<string> Classes => _classifier?.Classes ?? [];
 
     /// <summary>What it expects of measured values; null while there is no model.</summary>
     public NumbersInUse? Numbers { get; private set; }
@@ -30,8 +30,8 @@ internal sealed class ModelInUse
     /// <summary>Uses this one; null for none. The one before is closed.</summary>
     public void Use(IWindowClassifier? model)
     {
-        classifier?.Dispose();
-        classifier = model;
+        _classifier?.Dispose();
+        _classifier = model;
 SureAbove = Certainty.Unjudged;
 IsUnjudged = model is not null;
         Numbers = model is null ? null : new(model as INumberModel);
@@ -43,7 +43,7 @@ IsUnjudged = model is not null;
         var answers = new List<(bool IsRight, double Confidence)>();
 
         // A live site learns these rows too, so they cannot judge it.
-        foreach (var row in classifier is LearnerClassifier ? [] : heldAside)
+        foreach (var row in _classifier is LearnerClassifier ? [] : heldAside)
         {
             if (ClassOf(row.Values) is { } named)
             {
@@ -60,7 +60,7 @@ IsUnjudged = false;
     {
         try
         {
-            NamedClass? named = classifier is LearnerClassifier learner ? learner.Name(level, features) : classifier?.Classify(features);
+            NamedClass? named = _classifier is LearnerClassifier learner ? learner.Name(level, features) : _classifier?.Classify(features);
             return named is { } found && double.IsFinite(found.Confidence) ? found : null;
         }
         catch (ModelMismatchException)

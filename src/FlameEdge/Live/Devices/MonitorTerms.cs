@@ -10,7 +10,7 @@ namespace FlameEdge.Live.Devices;
 /// <summary>A monitor's settings as they are worked with.</summary>
 internal sealed record MonitorTerms
 {
-    private static readonly RowForm Nothing = new([], string.Empty);
+    private static readonly RowForm s_nothing = new([], string.Empty);
 
     /// <summary>The telemetry dataset.</summary>
     public required string Dataset { get; init; }
@@ -163,7 +163,7 @@ internal sealed record MonitorTerms
         && (ChosenClasses is { } chosen ? other.ChosenClasses?.SequenceEqual(chosen) == true : other.ChosenClasses is null);
 
     private MonitorTerms WithoutLists() =>
-        this with { Form = Nothing, Fields = [], Features = [], Labels = [], Classes = [], ChosenClasses = null };
+        this with { Form = s_nothing, Fields = [], Features = [], Labels = [], Classes = [], ChosenClasses = null };
 
     private static TimeSpan TimeOf(string text) => Durations.TryParse(text, out var time) ? time : TimeSpan.MaxValue;
 }

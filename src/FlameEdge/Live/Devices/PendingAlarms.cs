@@ -7,8 +7,8 @@ namespace FlameEdge.Live.Devices;
 internal sealed class PendingAlarms(UsualWatch usual, ClassWatch classes, TimeSpan now)
 {
     // Single windows of a fast sensor pass the limit often. They are not worth a write.
-    private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan SavedEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_shortest = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_savedEvery = TimeSpan.FromMinutes(1);
     private TimeSpan? _storedUsual = usual.ChangingSince;
     private TimeSpan? _storedClass = classes.ChangingSince;
     private TimeSpan _storedAt = now;
@@ -25,5 +25,5 @@ internal sealed class PendingAlarms(UsualWatch usual, ClassWatch classes, TimeSp
     }
 
     private bool IsDue(TimeSpan? since, TimeSpan? stored, TimeSpan at) =>
-        (stored is not null && stored != since) || (at - since >= Shortest && at - _storedAt >= SavedEvery);
+        (stored is not null && stored != since) || (at - since >= s_shortest && at - _storedAt >= s_savedEvery);
 }

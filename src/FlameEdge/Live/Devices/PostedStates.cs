@@ -3,32 +3,32 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Decides when a device's state is worth a message: when it has changed, at most once a second, and else once a minute.</summary>
 internal sealed class PostedStates(bool isMetered)
 {
-    private static readonly TimeSpan Soonest = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Latest = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_latest = TimeSpan.FromMinutes(1);
 
     // The expected end of learning wavers with the pace of a slow device.
-    private static readonly TimeSpan SameEnd = TimeSpan.FromHours(1);
-    private readonly Dictionary<string, (LiveState State, bool HasValues, TimeSpan At)> posted = new(StringComparer.Ordinal);
+    private static readonly TimeSpan s_sameEnd = TimeSpan.FromHours(1);
+    private readonly Dictionary<string, (LiveState State, bool HasValues, TimeSpan At)> _posted = new(StringComparer.Ordinal);
 
     /// <summary>Whether to post a state; then it counts as posted.</summary>
     public bool IsDue(string level, LiveState state, bool hasValues, TimeSpan now)
     {
-        if (posted.TryGetValue(level, out var last))
+        if (_posted.TryGetValue(level, out var last))
         {
             var isChanged = Essence(last.State) != Essence(state) || hasValues != last.HasValues
-                || (last.State.LearningUntil - state.LearningUntil)?.Duration() > SameEnd;
-            if (now - last.At < Soonest || (!isChanged && (isMetered || now - last.At < Latest)))
+                || (last.State.LearningUntil - state.LearningUntil)?.Duration() > s_sameEnd;
+            if (now - last.At < s_soonest || (!isChanged && (isMetered || now - last.At < s_latest)))
             {
                 return false;
             }
         }
 
-        posted[level] = (state, hasValues, now);
+        _posted[level] = (state, hasValues, now);
         return true;
     }
 
     /// <summary>Forgets a device.</summary>
-    public void Forget(string level) => posted.Remove(level);
+    public void Forget(string level) => _posted.Remove(level);
 
     // What wavers with every window is no news.
     private static LiveState Essence(LiveState state) => state with

@@ -12,25 +12,25 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
     private const int IgnoredAfter = 10;
 
     // A burst of uncertain windows makes one question, about the least certain of them.
-    private static readonly TimeSpan Burst = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Apart = TimeSpan.FromHours(1);
-    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
-    private static readonly TimeSpan Week = TimeSpan.FromDays(7);
-    private readonly UncertainHours hours = new(terms.QuestionsPerDay);
-    private QuestionMemory? memory;
-    private (string Level, OpenQuestion Question, DateTimeOffset Since, double Sure)? chosen;
-    private bool isChanged;
+    private static readonly TimeSpan s_burst = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_apart = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_week = TimeSpan.FromDays(7);
+    private readonly UncertainHours _hours = new(terms.QuestionsPerDay);
+    private QuestionMemory? _memory;
+    private (string Level, OpenQuestion Question, DateTimeOffset Since, double Sure)? _chosen;
+    private bool _isChanged;
 
     /// <summary>Goes on where an earlier run stopped; before that nothing is asked.</summary>
-    public void Begin(QuestionMemory known) => memory = known;
+    public void Begin(QuestionMemory known) => _memory = known;
 
     /// <summary>People answer: they are asked as often as they want to be.</summary>
     public void NoteAnswer()
     {
-        if (memory is { Unanswered: > 0 })
+        if (_memory is { Unanswered: > 0 })
         {
-            memory = memory with { Unanswered = 0 };
-isChanged = true;
+            _memory = _memory with { Unanswered = 0 };
+_isChanged = true;
         }
     }
 
@@ -54,38 +54,38 @@ isChanged = true;
             return;
         }
 
-        var level = Math.Min(hours.Level, chosen?.Sure ?? 1);
-        hours.Note(guess.Confidence, utc);
+        var level = Math.Min(_hours.Level, _chosen?.Sure ?? 1);
+        _hours.Note(guess.Confidence, utc);
         if (guess.Confidence <= level && IsTime(utc) && device.CanBeAsked(utc) && IsNew(device, window))
         {
             var text = new LiveQuestion(string.Empty, utc, name, Math.Round(sure, 2), classes, device.Reasons);
-            chosen = (device.Level, new(text, window), chosen?.Since ?? utc, guess.Confidence);
+            _chosen = (device.Level, new(text, window), _chosen?.Since ?? utc, guess.Confidence);
         }
     }
 
     /// <summary>Asks where a question is due; the window that it is about, for the history.</summary>
     public (string Level, HistoryRow Row)? Ask(DateTimeOffset utc)
     {
-        if (chosen is not { } found || memory is null || (utc - found.Since).Duration() < Burst)
+        if (_chosen is not { } found || _memory is null || (utc - found.Since).Duration() < s_burst)
         {
             return null;
         }
 
-        chosen = null;
+        _chosen = null;
         if (devices.At(found.Level) is not { IsPaused: false } device || !device.CanBeAsked(utc))
         {
             return null;
         }
 
-        memory = new()
+        _memory = new()
         {
-            Number = memory.Number + 1,
-            Unanswered = memory.Unanswered + 1,
-            AskedAt = [.. memory.AskedAt.TakeLast(MostWindows - 1), utc],
-            Windows = [.. memory.Windows.TakeLast(MostWindows - 1), found.Question.Window],
+            Number = _memory.Number + 1,
+            Unanswered = _memory.Unanswered + 1,
+            AskedAt = [.. _memory.AskedAt.TakeLast(MostWindows - 1), utc],
+            Windows = [.. _memory.Windows.TakeLast(MostWindows - 1), found.Question.Window],
         };
-        isChanged = true;
-        device.Ask(found.Question with { Text = found.Question.Text with { Id = $"w{memory.Number}" } });
+        _isChanged = true;
+        device.Ask(found.Question with { Text = found.Question.Text with { Id = $"w{_memory.Number}" } });
         devices.Note(device);
         return (found.Level, new(found.Question.Text.Time, found.Question.Window, false));
     }
@@ -93,19 +93,19 @@ isChanged = true;
     /// <summary>What must be on disk before a question is posted; null where nothing has changed.</summary>
     public QuestionMemory? TakeMemory()
     {
-        var changed = isChanged ? memory : null;
-        isChanged = false;
+        var changed = _isChanged ? _memory : null;
+        _isChanged = false;
         return changed;
     }
 
     // A clock that was set back must not silence this for long.
     private bool IsTime(DateTimeOffset utc) =>
-        memory is { } known
-        && (known.AskedAt.Length == 0 || (utc - known.AskedAt[^1]).Duration() >= (known.Unanswered >= IgnoredAfter ? Week : Apart))
-        && known.AskedAt.Count(at => (utc - at).Duration() < Day) < terms.QuestionsPerDay;
+        _memory is { } known
+        && (known.AskedAt.Length == 0 || (utc - known.AskedAt[^1]).Duration() >= (known.Unanswered >= IgnoredAfter ? s_week : s_apart))
+        && known.AskedAt.Count(at => (utc - at).Duration() < s_day) < terms.QuestionsPerDay;
 
     // Two windows are alike where no value differs by more than it usually does. Without knowing that, nothing is asked.
     private bool IsNew(WatchedDevice device, float[] window) =>
         device.Usual is { Count: > 0 } usual
-        && !memory!.Windows.Any(asked => asked.Length == window.Length && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))); // not null: it is time
+        && !_memory!.Windows.Any(asked => asked.Length == window.Length && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))); // not null: it is time
 }

@@ -7,17 +7,17 @@ namespace FlameEdge.Live.Devices;
 /// <param name="most">More are refused.</param>
 internal sealed class RequestQueue<T>(int most)
 {
-    private readonly Lock gate = new();
-    private readonly Queue<T> waiting = new();
+    private readonly Lock _gate = new();
+    private readonly Queue<T> _waiting = new();
 
     /// <summary>True where something waits.</summary>
     public bool HasMore
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return waiting.Count > 0;
+                return _waiting.Count > 0;
             }
         }
     }
@@ -25,16 +25,16 @@ internal sealed class RequestQueue<T>(int most)
     /// <summary>Adds some, all or none; false where there is no room.</summary>
     public bool TryAdd(params IReadOnlyCollection<T> requests)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (waiting.Count + requests.Count > most)
+            if (_waiting.Count + requests.Count > most)
             {
                 return false;
             }
 
             foreach (var request in requests)
             {
-                waiting.Enqueue(request);
+                _waiting.Enqueue(request);
             }
 
             return true;
@@ -44,9 +44,9 @@ internal sealed class RequestQueue<T>(int most)
     /// <summary>Takes the oldest.</summary>
     public bool TryTake([MaybeNullWhen(false)] out T request)
     {
-        lock (gate)
+        lock (_gate)
         {
-            return waiting.TryDequeue(out request);
+            return _waiting.TryDequeue(out request);
         }
     }
 }

@@ -8,7 +8,7 @@ internal sealed class SharedAlarm(string dataset)
     /// <summary>Devices below which each alarms for itself.</summary>
     public const int Fewest = 3;
 
-    private static readonly TimeSpan Together = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_together = TimeSpan.FromMinutes(1);
 
     /// <summary>The alarm of all; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
@@ -31,7 +31,7 @@ internal sealed class SharedAlarm(string dataset)
             var times = devices.Select(static device => device.Alarm).OfType<LiveAlarm>().Where(alarm => alarm.Kind == kind)
                 .Select(static alarm => alarm.Time).Order().ToList();
             var needed = Math.Max(Fewest, (devices.Count / 2) + 1);
-            var ends = times.Skip(needed - 1).Where((end, first) => end - times[first] <= Together);
+            var ends = times.Skip(needed - 1).Where((end, first) => end - times[first] <= s_together);
             if (ends.Take(1).ToList() is [var since])
             {
                 var isMajor = devices.Any(device => device.Alarm is { Severity: AlarmWords.Major } alarm && alarm.Kind == kind);

@@ -13,8 +13,8 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     private const double AboutAsLong = 1.5;
     private const int OutageDays = 28;
     private const int MostOutages = 12;
-    private static readonly TimeSpan Least = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan FirstDay = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_least = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_firstDay = TimeSpan.FromHours(1);
     private readonly List<double> _longest = [.. memory?.LongestSeconds is { Length: > 0 } known ? known : [0]];
     private readonly List<Outage> _outages = [.. memory?.Outages ?? []];
     private int _day = memory?.Day ?? 0;
@@ -25,8 +25,8 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     /// <summary>How long a device may send no value.</summary>
     public TimeSpan Limit => fixedLimit ?? Longest switch
     {
-        var longest when longest == TimeSpan.Zero || (_day == 0 && longest <= FirstDay) => FirstDay,
-        var longest => 2 * longest > Least ? 2 * longest : Least,
+        var longest when longest == TimeSpan.Zero || (_day == 0 && longest <= s_firstDay) => s_firstDay,
+        var longest => 2 * longest > s_least ? 2 * longest : s_least,
     };
 
     /// <summary>What must be known after a restart.</summary>

@@ -8,8 +8,8 @@ internal sealed class SilenceWatch
 {
     // While a value is overdue, a kill loses at most this part of the limit, within these bounds.
     private const int SavesOfLimit = 10;
-    private static readonly TimeSpan ShortestStep = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LongestStep = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_shortestStep = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_longestStep = TimeSpan.FromMinutes(1);
     private readonly SilenceRule _rule;
     private readonly HeldState _held;
     private readonly Absence _quiet;
@@ -160,7 +160,7 @@ _pause = pause;
         }
 
         // Devices with the same limit are written in the same turn.
-        var step = TimeSpan.FromTicks(Math.Clamp(_rule.Limit.Ticks / SavesOfLimit, ShortestStep.Ticks, LongestStep.Ticks));
+        var step = TimeSpan.FromTicks(Math.Clamp(_rule.Limit.Ticks / SavesOfLimit, s_shortestStep.Ticks, s_longestStep.Ticks));
         var usual = _isHeard ? _rule.Longest : TimeSpan.Zero;
         return now.Ticks / step.Ticks != _stored.At.Ticks / step.Ticks
             && (HasGrown(Lasted(now), _stored.Quiet) || HasGrown(_fields.Longest(~BlindFields, now), _stored.Gap));

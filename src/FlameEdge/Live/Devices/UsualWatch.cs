@@ -8,97 +8,97 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Whether a device behaves as it usually does: its detector, with people's answers and what outlasts a restart.</summary>
 internal sealed class UsualWatch
 {
-    private readonly MonitorTerms terms;
-    private readonly DetectorSettings settings;
-    private readonly UsualBehaviour usual;
-    private readonly CheckAlarms alarms;
-    private readonly WindowPace pace;
-    private readonly Detector detector;
-    private float[] window;
-    private bool isJudged;
-    private bool isConfirmed;
-    private bool isChanged;
+    private readonly MonitorTerms _terms;
+    private readonly DetectorSettings _settings;
+    private readonly UsualBehaviour _usual;
+    private readonly CheckAlarms _alarms;
+    private readonly WindowPace _pace;
+    private readonly Detector _detector;
+    private float[] _window;
+    private bool _isJudged;
+    private bool _isConfirmed;
+    private bool _isChanged;
 
     // False from a start until a window, silence or an answer: so long the device counts as it did before the start.
-    private bool hasNews;
-    private double? restoredOfLimit;
+    private bool _hasNews;
+    private double? _restoredOfLimit;
 
     // Until a model is open they are those of an earlier run.
-    private string[] differences;
+    private string[] _differences;
 
     /// <param name="terms">What the device is watched for.</param>
     /// <param name="memory">What an earlier run knew; null for a new device.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>.</param>
     public UsualWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
     {
-        this.terms = terms;
-        settings = terms.Detector;
-        differences = memory?.Usual?.Differences ?? [];
-        usual = new(settings, Names.Length, memory?.Usual?.For(terms.Values, TimeSpan.FromSeconds(memory.WatchedSeconds)));
+        _terms = terms;
+        _settings = terms.Detector;
+        _differences = memory?.Usual?.Differences ?? [];
+        _usual = new(_settings, Names.Length, memory?.Usual?.For(terms.Values, TimeSpan.FromSeconds(memory.WatchedSeconds)));
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
-        alarms = new(settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
-        pace = new(TimeSpan.FromSeconds(last.StepSeconds));
-        detector = new(settings, usual, alarms, pace) { Daily = DailyOf(memory?.Checks) };
-        window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : last.Window ?? [];
-        isJudged = window.Length > 0;
-        isConfirmed = last.IsConfirmed;
-        restoredOfLimit = isJudged ? last.OfLimit : null;
-        detector.Review(window);
+        _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
+        _pace = new(TimeSpan.FromSeconds(last.StepSeconds));
+        _detector = new(_settings, _usual, _alarms, _pace) { Daily = DailyOf(memory?.Checks) };
+        _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : last.Window ?? [];
+        _isJudged = _window.Length > 0;
+        _isConfirmed = last.IsConfirmed;
+        _restoredOfLimit = _isJudged ? last.OfLimit : null;
+        _detector.Review(_window);
         if (last.IsSuspended)
         {
-            alarms.Suspend(now);
+            _alarms.Suspend(now);
         }
     }
 
     /// <summary>True if unusual behaviour has lasted.</summary>
-    public bool IsOn => alarms.IsOn;
+    public bool IsOn => _alarms.IsOn;
 
     /// <inheritdoc cref="CheckAlarms.IsSuspended"/>
-    public bool IsSuspended => alarms.IsSuspended;
+    public bool IsSuspended => _alarms.IsSuspended;
 
     /// <summary>The checks that have gone on at the last <see cref="Tick"/>.</summary>
     public CheckSet Begun { get; private set; }
 
     /// <summary>How unusual the last window was: 1 is the limit; null while that is not known.</summary>
-    public double? OfLimit => restoredOfLimit ?? detector.OfLimit;
+    public double? OfLimit => _restoredOfLimit ?? _detector.OfLimit;
 
     /// <inheritdoc cref="CheckAlarms.ChangingSince"/>
-    public TimeSpan? ChangingSince => alarms.ChangingSince;
+    public TimeSpan? ChangingSince => _alarms.ChangingSince;
 
     /// <inheritdoc cref="CheckAlarms.ChangesAt"/>
-    public TimeSpan? ChangesAt => alarms.ChangesAt;
+    public TimeSpan? ChangesAt => _alarms.ChangesAt;
 
     /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
-    public bool IsInDoubt => usual.IsSettled && detector.IsInDoubt;
+    public bool IsInDoubt => _usual.IsSettled && _detector.IsInDoubt;
 
     /// <summary>True if the daily checks should be stored: after a day, an answer, and a check that has gone on or off.</summary>
-    public bool IsSaveDue => detector.Daily is { } daily && (isChanged || daily.IsSaveDue);
+    public bool IsSaveDue => _detector.Daily is { } daily && (_isChanged || daily.IsSaveDue);
 
     /// <inheritdoc cref="WindowPace.Step"/>
-    public TimeSpan Step => pace.Step;
+    public TimeSpan Step => _pace.Step;
 
     /// <summary>True until the check <c>range</c> has its limit.</summary>
-    public bool IsLearning => usual.Limit is null;
+    public bool IsLearning => _usual.Limit is null;
 
     /// <summary>The age at which that is expected. Zero for a device so slow that its history never holds enough windows.</summary>
-    public TimeSpan LearnedAt => Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : usual.ExpectedAt(Step);
+    public TimeSpan LearnedAt => Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : _usual.ExpectedAt(Step);
 
     /// <summary>The names of the checks that can raise an alarm.</summary>
-    public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(detector.IsReady).Select(CheckSet.NameOf)];
+    public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(_detector.IsReady).Select(CheckSet.NameOf)];
 
-    private string[] Names => [.. terms.Values, .. differences];
+    private string[] Names => [.. _terms.Values, .. _differences];
 
     /// <summary>Judges these values too from now on, which follow those of a window.</summary>
     /// <param name="names">What they are called.</param>
     /// <param name="age">How long the device has been watched. If a value is new, <c>range</c> learns its limit anew from then on.</param>
     public void Compare(IReadOnlyList<string> names, TimeSpan age)
     {
-        if (!names.SequenceEqual(differences))
+        if (!names.SequenceEqual(_differences))
         {
-            usual.Change(terms.Values.Count, terms.Values.Count + names.Count, names.Except(differences).Any() ? age : null);
-            differences = [.. names];
-            detector.Daily = DailyOf(detector.Daily?.Save());
-            isChanged = true;
+            _usual.Change(_terms.Values.Count, _terms.Values.Count + names.Count, names.Except(_differences).Any() ? age : null);
+            _differences = [.. names];
+            _detector.Daily = DailyOf(_detector.Daily?.Save());
+            _isChanged = true;
         }
     }
 
@@ -110,11 +110,11 @@ internal sealed class UsualWatch
     /// <param name="isKnownFault">True for a class that raises an alarm: no check learns such a window.</param>
     public void Take(float[] features, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, bool isKnownFault)
     {
-        window = features;
-        hasNews = true;
-        isJudged = true;
-        restoredOfLimit = null;
-        detector.Take(features, peers, age, utc, isLearned: !isKnownFault && !isConfirmed);
+        _window = features;
+        _hasNews = true;
+        _isJudged = true;
+        _restoredOfLimit = null;
+        _detector.Take(features, peers, age, utc, isLearned: !isKnownFault && !_isConfirmed);
     }
 
     /// <summary>The last window no longer shows how the device is.</summary>
@@ -122,51 +122,51 @@ internal sealed class UsualWatch
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>.</param>
     public void Drop(bool isPause, TimeSpan now)
     {
-        alarms.Suspend(now);
+        _alarms.Suspend(now);
         if (isPause)
         {
-            alarms.Clear();
+            _alarms.Clear();
         }
 
-        isJudged = false;
+        _isJudged = false;
         Review();
     }
 
     /// <summary>Looks at the clock of <see cref="DeviceClock.Seen"/>.</summary>
     public void Tick(TimeSpan now)
     {
-        if (alarms.IsSuspended && isJudged)
+        if (_alarms.IsSuspended && _isJudged)
         {
-            alarms.Resume(detector.Keeps, now);
+            _alarms.Resume(_detector.Keeps, now);
         }
 
-        var before = alarms.On;
-        if (hasNews)
+        var before = _alarms.On;
+        if (_hasNews)
         {
-            detector.Tick(now);
+            _detector.Tick(now);
         }
         else
         {
             for (var check = Check.Stuck; check <= Check.Range; check++)
             {
-                alarms.Update(check, alarms[check].IsSo, pace.Step, now);
+                _alarms.Update(check, _alarms[check].IsSo, _pace.Step, now);
             }
         }
 
-        Begun = new(alarms.On.Bits & ~before.Bits);
-        isChanged |= alarms.On != before;
-        isConfirmed &= alarms.IsOn || alarms.IsSuspended;
+        Begun = new(_alarms.On.Bits & ~before.Bits);
+        _isChanged |= _alarms.On != before;
+        _isConfirmed &= _alarms.IsOn || _alarms.IsSuspended;
     }
 
     /// <summary>How long it has been unusual.</summary>
-    public TimeSpan Lasted(TimeSpan now) => now - (alarms.Since ?? now);
+    public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? now);
 
     /// <inheritdoc cref="UsualBehaviour.Learn"/>
     public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age) =>
-        usual.Learn(differences.Length == 0 ? rows : [.. rows.Select(row => row with { Values = Whole(row.Values) })], age);
+        _usual.Learn(_differences.Length == 0 ? rows : [.. rows.Select(row => row with { Values = Whole(row.Values) })], age);
 
     /// <inheritdoc cref="UsualBehaviour.UntilSettling"/>
-    public TimeSpan? UntilSettling(TimeSpan age) => usual.UntilSettling(age);
+    public TimeSpan? UntilSettling(TimeSpan age) => _usual.UntilSettling(age);
 
     /// <summary>People, or the time that was set, call some windows usual.</summary>
     /// <param name="answer">Has their time.</param>
@@ -176,23 +176,23 @@ internal sealed class UsualWatch
     public void Accept(GivenAnswer answer, IReadOnlyList<float[]> windows, bool wasAlarm, bool isPresent)
     {
         // What is usual already needs no mode of its own.
-        if (windows.Any(shown => usual.Judge(Whole(shown)) is not { Score: <= 1 }))
+        if (windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
         {
-            usual.Accept([.. windows.Select(Whole)]);
+            _usual.Accept([.. windows.Select(Whole)]);
         }
 
         if (wasAlarm)
         {
-            detector.Daily?.Accept(answer.From, answer.To, isRelationOn: isPresent && alarms[Check.Relation].IsOn);
-            isChanged = true;
+            _detector.Daily?.Accept(answer.From, answer.To, isRelationOn: isPresent && _alarms[Check.Relation].IsOn);
+            _isChanged = true;
         }
 
         if (isPresent)
         {
-            alarms.Clear();
+            _alarms.Clear();
         }
 
-        if (isPresent || !alarms.IsOn)
+        if (isPresent || !_alarms.IsOn)
         {
             Review();
         }
@@ -204,11 +204,11 @@ internal sealed class UsualWatch
     /// <param name="isPresent">True for those of the present alarm. No check learns until it ends.</param>
     public void Reject(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isPresent)
     {
-        usual.Reject([.. windows.Select(Whole)]);
-        detector.Daily?.Reject(answer.From, answer.To, windows);
-        isChanged = true;
-        isConfirmed |= isPresent;
-        if (hasNews && !alarms.IsInDoubt)
+        _usual.Reject([.. windows.Select(Whole)]);
+        _detector.Daily?.Reject(answer.From, answer.To, windows);
+        _isChanged = true;
+        _isConfirmed |= isPresent;
+        if (_hasNews && !_alarms.IsInDoubt)
         {
             Review();
         }
@@ -217,10 +217,10 @@ internal sealed class UsualWatch
     /// <summary>What is usual for each value, in the mode that the last window was in.</summary>
     /// <remarks>None on the first day, before <see cref="UsualBehaviour.FewestForRange"/> windows are learned.</remarks>
     public IReadOnlyList<UsualRange> Ranges() =>
-        usual.Limit is null && usual.Windows < UsualBehaviour.FewestForRange ? [] : usual.Ranges(window);
+        _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
 
     /// <summary>The values that the checks which are on find unusual. Without any, those furthest from their usual range.</summary>
-    public IReadOnlyList<LiveReason> Reasons() => new AlarmReasons(Names, Ranges(), detector.Daily).Of(alarms.On, Begun);
+    public IReadOnlyList<LiveReason> Reasons() => new AlarmReasons(Names, Ranges(), _detector.Daily).Of(_alarms.On, Begun);
 
     /// <summary>What is usual for each value, and what would raise an alarm of <c>range</c> now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(Names, Ranges(), null).Limits();
@@ -228,40 +228,40 @@ internal sealed class UsualWatch
     /// <summary>What must be known after a restart.</summary>
     public (UsualMemory Learned, UnusualMemory Last) Save(TimeSpan now)
     {
-        var checks = alarms.Save(now);
-        var longest = alarms.IsSuspended ? null : checks.MaxBy(static check => check.Held.OnSeconds)?.Held;
-        var last = new UnusualMemory(longest, isJudged ? window : null)
+        var checks = _alarms.Save(now);
+        var longest = _alarms.IsSuspended ? null : checks.MaxBy(static check => check.Held.OnSeconds)?.Held;
+        var last = new UnusualMemory(longest, _isJudged ? _window : null)
         {
             Checks = checks.Length == 0 ? null : checks,
-            IsSuspended = alarms.IsSuspended,
-            IsConfirmed = isConfirmed,
+            IsSuspended = _alarms.IsSuspended,
+            IsConfirmed = _isConfirmed,
             OfLimit = OfLimit,
-            StepSeconds = pace.Step.TotalSeconds,
+            StepSeconds = _pace.Step.TotalSeconds,
         };
-        return (usual.Save() with { Values = [.. terms.Values], Differences = differences.Length == 0 ? null : differences }, last);
+        return (_usual.Save() with { Values = [.. _terms.Values], Differences = _differences.Length == 0 ? null : _differences }, last);
     }
 
     /// <summary>The state of the daily checks; null without them. From this call on it counts as stored.</summary>
     public byte[]? SaveChecks()
     {
-        isChanged = false;
-        return detector.Daily?.Save();
+        _isChanged = false;
+        return _detector.Daily?.Save();
     }
 
     private DailyChecks? DailyOf(byte[]? state) =>
-        settings.Checks.HasDaily ? DailyChecks.Of(settings, Names, terms.Form.Sampling, state) : null;
+        _settings.Checks.HasDaily ? DailyChecks.Of(_settings, Names, _terms.Form.Sampling, state) : null;
 
     private void Review()
     {
-        hasNews = true;
-        restoredOfLimit = null;
-        detector.Review(isJudged ? window : []);
+        _hasNews = true;
+        _restoredOfLimit = null;
+        _detector.Review(_isJudged ? _window : []);
     }
 
     // Without a model the last values are missing.
     private float[] Whole(float[] shown)
     {
-        var missing = terms.Values.Count + differences.Length - shown.Length;
+        var missing = _terms.Values.Count + _differences.Length - shown.Length;
         return missing <= 0 ? shown : [.. shown, .. Enumerable.Repeat(float.NaN, missing)];
     }
 }

@@ -11,29 +11,29 @@ internal sealed class WatchedDevice
 {
     private const double MostShown = 999;
     private const int LongestShown = 100;
-    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
-    private readonly MonitorTerms terms;
-    private readonly SilenceWatch silence;
-    private readonly DeviceAlarm alarm;
-    private readonly AnswerTargets targets;
-    private readonly UsualWatch usual;
-    private readonly ClassWatch classes;
-    private readonly ChangeWatch changes;
-    private readonly FirstReadings first;
-    private readonly NumberWatch numbers = new();
-    private readonly DeviceClock clock;
-    private readonly FitSchedule fits;
-    private readonly PendingAlarms pending;
-    private readonly MinuteChoice minute;
-    private readonly DateTimeOffset? heardBefore;
-    private TimeSpan? heardAt;
-    private OpenQuestion? savedQuestion;
-    private TimeSpan? pausedUntil;
-    private DateTimeOffset since;
-    private string? shownClass;
-    private int lessons;
-    private bool isFitForAnswer;
-    private (bool IsSilent, ulong BlindFields, LiveAlarm? Alarm, bool IsPaused, string? Corrected) ticked;
+    private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
+    private readonly MonitorTerms _terms;
+    private readonly SilenceWatch _silence;
+    private readonly DeviceAlarm _alarm;
+    private readonly AnswerTargets _targets;
+    private readonly UsualWatch _usual;
+    private readonly ClassWatch _classes;
+    private readonly ChangeWatch _changes;
+    private readonly FirstReadings _first;
+    private readonly NumberWatch _numbers = new();
+    private readonly DeviceClock _clock;
+    private readonly FitSchedule _fits;
+    private readonly PendingAlarms _pending;
+    private readonly MinuteChoice _minute;
+    private readonly DateTimeOffset? _heardBefore;
+    private TimeSpan? _heardAt;
+    private OpenQuestion? _savedQuestion;
+    private TimeSpan? _pausedUntil;
+    private DateTimeOffset _since;
+    private string? _shownClass;
+    private int _lessons;
+    private bool _isFitForAnswer;
+    private (bool IsSilent, ulong BlindFields, LiveAlarm? Alarm, bool IsPaused, string? Corrected) _ticked;
 
     /// <param name="name">Its own name; empty for the only one of a dataset.</param>
     /// <param name="level">The same as a topic's level.</param>
@@ -45,35 +45,35 @@ internal sealed class WatchedDevice
     {
         Name = name;
 Level = level;
-this.terms = terms;
-        clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
-        silence = new(terms, memory, now);
-        usual = new(terms, memory, now);
-        classes = new(terms, memory, now);
-        alarm = new(terms, Shown, silence, classes, usual);
+_terms = terms;
+        _clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
+        _silence = new(terms, memory, now);
+        _usual = new(terms, memory, now);
+        _classes = new(terms, memory, now);
+        _alarm = new(terms, Shown, _silence, _classes, _usual);
         if (memory is not null)
         {
-            alarm.Restore(memory, utc);
+            _alarm.Restore(memory, utc);
         }
 
-        changes = new(terms, memory?.Change);
-        first = new(terms.Fields);
-        targets = new(level, alarm, changes) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
-        savedQuestion = Question;
-        heardBefore = memory?.Heard ?? memory?.Unusual?.Time;
+        _changes = new(terms, memory?.Change);
+        _first = new(terms.Fields);
+        _targets = new(level, _alarm, _changes) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        _savedQuestion = Question;
+        _heardBefore = memory?.Heard ?? memory?.Unusual?.Time;
         if (memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
         {
-            targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
+            _targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
         }
 
-        pending = new(usual, classes, now);
-        fits = new(memory?.FitSeconds, now);
-        lessons = memory?.Lessons ?? 0;
-        minute = new(level);
-        since = memory?.Since ?? utc;
-        pausedUntil = now + memory?.PauseLeft(utc);
-        shownClass = classes.Class;
-        ticked = Essence;
+        _pending = new(_usual, _classes, now);
+        _fits = new(memory?.FitSeconds, now);
+        _lessons = memory?.Lessons ?? 0;
+        _minute = new(level);
+        _since = memory?.Since ?? utc;
+        _pausedUntil = now + memory?.PauseLeft(utc);
+        _shownClass = _classes.Class;
+        _ticked = Essence;
     }
 
     /// <summary>The device's own name.</summary>
@@ -83,19 +83,19 @@ this.terms = terms;
     public string Level { get; }
 
     /// <summary>Why it needs attention; null where it does not.</summary>
-    public LiveAlarm? Alarm => alarm.Present;
+    public LiveAlarm? Alarm => _alarm.Present;
 
     /// <inheritdoc cref="DeviceAlarm.Text"/>
-    public string AlarmText => alarm.Text;
+    public string AlarmText => _alarm.Text;
 
     /// <summary>True if it has an alarm for values that are still missing.</summary>
-    public bool IsBlind => Alarm?.Kind == "silent" && silence.Cause is not null;
+    public bool IsBlind => Alarm?.Kind == "silent" && _silence.Cause is not null;
 
     /// <summary>True if it sends no values.</summary>
-    public bool IsSilent => silence.IsSilent;
+    public bool IsSilent => _silence.IsSilent;
 
     /// <summary>True while people have paused it.</summary>
-    public bool IsPaused => pausedUntil is not null;
+    public bool IsPaused => _pausedUntil is not null;
 
     /// <summary>The other devices of its dataset; null if it is not compared with them.</summary>
     public PeerMeans? Peers { get; init; }
@@ -104,7 +104,7 @@ this.terms = terms;
     public string Condition => IsPaused ? "paused" : IsSilent ? "silent" : Alarm is not null ? "alarm" : "normal";
 
     /// <summary>What people are asked about it; null for nothing.</summary>
-    public OpenQuestion? Question => targets.Question;
+    public OpenQuestion? Question => _targets.Question;
 
     /// <summary>Its windows since the agent's start that had no alarm.</summary>
     public long QuietWindows { get; private set; }
@@ -113,46 +113,46 @@ this.terms = terms;
     public LiveAnswer? Answer { get; set; }
 
     /// <summary>How long the agent has listened since its last value, earlier runs included.</summary>
-    public TimeSpan SilentFor(TimeSpan now) => silence.Lasted(now);
+    public TimeSpan SilentFor(TimeSpan now) => _silence.Lasted(now);
 
     /// <inheritdoc cref="SilenceWatch.Left"/>
-    public TimeSpan UntilSilent(TimeSpan now) => silence.Left(now);
+    public TimeSpan UntilSilent(TimeSpan now) => _silence.Left(now);
 
     /// <inheritdoc cref="DeviceGlance.UntilDue"/>
     public TimeSpan UntilDue(TimeSpan now)
     {
-        var due = silence.Left(now);
-        if (fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
+        var due = _silence.Left(now);
+        if (_fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
 {
 due = TimeSpan.FromSeconds(fit);
 }
 
-        return usual.ChangesAt - clock.Seen(now) is { } change && change < due ? change : due;
+        return _usual.ChangesAt - _clock.Seen(now) is { } change && change < due ? change : due;
     }
 
     /// <summary>The name in messages. A topic's level may be longer than a retained message.</summary>
-    public string Shown => Name.Length == 0 ? terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];
+    public string Shown => Name.Length == 0 ? _terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];
 
     /// <summary>What is usual for each value, in the mode that it was last in.</summary>
-    public IReadOnlyList<UsualRange> Usual => usual.Ranges();
+    public IReadOnlyList<UsualRange> Usual => _usual.Ranges();
 
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
-    public IReadOnlyList<LiveReason> Reasons => usual.Reasons();
+    public IReadOnlyList<LiveReason> Reasons => _usual.Reasons();
 
     /// <summary>True if its state shows the values of its last window, or its readings before the first window.</summary>
     public bool ShowsValues =>
-        terms is { IsMetered: false, SendsHistory: true } && !IsSilent && (targets.Newest is not null || first.AreShown);
+        _terms is { IsMetered: false, SendsHistory: true } && !IsSilent && (_targets.Newest is not null || _first.AreShown);
 
     /// <summary>These values; null if it shows none.</summary>
     public IReadOnlyDictionary<string, double>? Values => !ShowsValues ? null
-        : targets.Newest is { } last ? ShownValues.Of(terms, last.Values, Usual, changes.Changed)
-        : first.Shown;
+        : _targets.Newest is { } last ? ShownValues.Of(_terms, last.Values, Usual, _changes.Changed)
+        : _first.Shown;
 
     /// <summary>Takes a single reading. Returns false once it has a window.</summary>
     public bool Preview(int field, double value, TimeSpan now)
     {
-        first.Take(field, value, now);
-        return targets.Newest is null;
+        _first.Take(field, value, now);
+        return _targets.Newest is null;
     }
 
     /// <inheritdoc cref="SilenceWatch.Hear"/>
@@ -160,36 +160,36 @@ due = TimeSpan.FromSeconds(fit);
     {
         if (fields.Valued != 0)
 {
-heardAt = now;
+_heardAt = now;
 }
 
-        silence.Hear(fields, now);
+        _silence.Hear(fields, now);
     }
 
     /// <inheritdoc cref="SilenceWatch.HearOffline"/>
-    public void HearOffline() => silence.HearOffline();
+    public void HearOffline() => _silence.HearOffline();
 
     /// <summary>A window without the last values of fields that no longer have any; null if the device sends no values at all.</summary>
-    public float[]? Visible(float[] window) => IsSilent ? null : terms.Without(window, silence.BlindFields);
+    public float[]? Visible(float[] window) => IsSilent ? null : _terms.Without(window, _silence.BlindFields);
 
     /// <summary>Classifies the last window if it came before the model was open.</summary>
     public void NameLast(ModelInUse model)
     {
-        if (terms.Model is not null && classes.Named is null && targets.Last is { } last && !IsBlind)
+        if (_terms.Model is not null && _classes.Named is null && _targets.Last is { } last && !IsBlind)
         {
-            classes.Take(model.ClassOf(last.Values, Level), model.SureAbove);
+            _classes.Take(model.ClassOf(last.Values, Level), model.SureAbove);
         }
     }
 
     /// <summary>Compares its windows with what this model expects from now on, and soon learns what differences are usual. Null while there is no model: what is usual stays.</summary>
     public void Use(NumbersInUse? model, TimeSpan now)
     {
-        if (numbers.Use(model) && model is not null)
+        if (_numbers.Use(model) && model is not null)
         {
-            usual.Compare(model.Differences, clock.Age(now));
+            _usual.Compare(model.Differences, _clock.Age(now));
             if (model.Model is not null)
             {
-                fits.Hurry();
+                _fits.Hurry();
             }
         }
     }
@@ -203,81 +203,81 @@ heardAt = now;
     /// <returns>The window as it is remembered; null during a pause.</returns>
     public HistoryRow? Take(float[] features, NamedClass? named, double sureAbove, TimeSpan now, DateTimeOffset utc)
     {
-        clock.NoteWindow(now);
-        classes.Take(named, sureAbove);
-        var compared = numbers.Take(features, now);
-        if (!IsPaused && changes.Take(features, usual.IsLearning, now, utc) is { } question && !classes.ShowsFault)
+        _clock.NoteWindow(now);
+        _classes.Take(named, sureAbove);
+        var compared = _numbers.Take(features, now);
+        if (!IsPaused && _changes.Take(features, _usual.IsLearning, now, utc) is { } question && !_classes.ShowsFault)
         {
             // A change that a model names as a fault has its alarm.
             Ask(new(question, features));
         }
 
-        var last = new HistoryRow(utc, features, HasBehaviourAlarm || changes.ShowsFault);
-        targets.Add(last);
-        if (pausedUntil is not null)
+        var last = new HistoryRow(utc, features, HasBehaviourAlarm || _changes.ShowsFault);
+        _targets.Add(last);
+        if (_pausedUntil is not null)
         {
             return null;
         }
 
-        var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, usual.Step);
-        usual.Take(compared, peers, clock.Age(now), utc, isKnownFault: Alarm?.Kind == "class" || classes.ShowsFault || changes.ShowsFault);
-        minute.Offer(last);
+        var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
+        _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault: Alarm?.Kind == "class" || _classes.ShowsFault || _changes.ShowsFault);
+        _minute.Offer(last);
         if (!last.IsUnusual)
         {
             QuietWindows++;
-            fits.NoteWindow();
+            _fits.NoteWindow();
         }
 
-        alarm.NoteWindow(utc);
+        _alarm.NoteWindow(utc);
         return last;
     }
 
     /// <summary>Lets the window that waits for the history count as unusual, or as usual, if it is of this time.</summary>
-    public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => minute.Mark(from, to, isUnusual);
+    public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => _minute.Mark(from, to, isUnusual);
 
     /// <summary>The window to store for the last minute; null if none is due. At a stop, the open minute is due too.</summary>
-    public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
+    public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => _minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
     /// <summary>Whether what is usual should be learned anew.</summary>
-    public bool IsFitDue(TimeSpan now) => fits.IsDue(now, usual.IsInDoubt);
+    public bool IsFitDue(TimeSpan now) => _fits.IsDue(now, _usual.IsInDoubt);
 
     /// <summary>Looks back at what it has shown; the same windows with what <see cref="Use"/> compares.</summary>
-    public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) => numbers.Recall(rows, now, utc);
+    public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) => _numbers.Recall(rows, now, utc);
 
     /// <summary>Learns what is usual from windows without an alarm, the oldest first. True if an answer has asked for it.</summary>
     public bool Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
     {
-        usual.Learn(rows, clock.Age(now));
-        fits.NoteFit(now, rows.Count, rows.Count == 0 ? default : rows[^1].Time - rows[0].Time, usual.UntilSettling(clock.Age(now)));
-        var wasForAnswer = isFitForAnswer;
-        isFitForAnswer = false;
-        lessons += wasForAnswer ? 1 : 0;
+        _usual.Learn(rows, _clock.Age(now));
+        _fits.NoteFit(now, rows.Count, rows.Count == 0 ? default : rows[^1].Time - rows[0].Time, _usual.UntilSettling(_clock.Age(now)));
+        var wasForAnswer = _isFitForAnswer;
+        _isFitForAnswer = false;
+        _lessons += wasForAnswer ? 1 : 0;
         return wasForAnswer;
     }
 
     /// <summary>How long the cause of its alarm for a class or for unusual behaviour has lasted.</summary>
-    public TimeSpan CauseLasted(TimeSpan now) => Alarm?.Kind == "class" ? classes.Lasted(clock.Seen(now)) : usual.Lasted(clock.Seen(now));
+    public TimeSpan CauseLasted(TimeSpan now) => Alarm?.Kind == "class" ? _classes.Lasted(_clock.Seen(now)) : _usual.Lasted(_clock.Seen(now));
 
     /// <summary>True where it has an alarm for what it does, which people can judge.</summary>
-    public bool HasBehaviourAlarm => alarm.IsForBehaviour;
+    public bool HasBehaviourAlarm => _alarm.IsForBehaviour;
 
     /// <summary>True where unusual behaviour that nobody has judged has lasted so long that it becomes usual by itself.</summary>
-    public bool IsAcceptDue(TimeSpan now) => Alarm?.Kind == "unusual" && !alarm.IsJudged && CauseLasted(now) >= terms.AcceptAfter;
+    public bool IsAcceptDue(TimeSpan now) => Alarm?.Kind == "unusual" && !_alarm.IsJudged && CauseLasted(now) >= _terms.AcceptAfter;
 
     /// <summary>Whether it has no question that people may still answer. After a day nobody remembers.</summary>
-    public bool CanBeAsked(DateTimeOffset utc) => Question is null || (utc - Question.Text.Time).Duration() >= Day;
+    public bool CanBeAsked(DateTimeOffset utc) => Question is null || (utc - Question.Text.Time).Duration() >= s_day;
 
     /// <summary>Asks people about it.</summary>
-    public void Ask(OpenQuestion question) => targets.Question = question;
+    public void Ask(OpenQuestion question) => _targets.Question = question;
 
     /// <inheritdoc cref="AnswerTargets.Asked"/>
-    public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc) => targets.Asked(id, isUsual, utc);
+    public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc) => _targets.Asked(id, isUsual, utc);
 
     /// <inheritdoc cref="AnswerTargets.Present"/>
-    public GivenAnswer Present(bool isUsual, DateTimeOffset utc) => targets.Present(isUsual, utc);
+    public GivenAnswer Present(bool isUsual, DateTimeOffset utc) => _targets.Present(isUsual, utc);
 
     /// <inheritdoc cref="DeviceAlarm.Contradict"/>
-    public string? Contradict(GivenAnswer answer) => alarm.Contradict(answer);
+    public string? Contradict(GivenAnswer answer) => _alarm.Contradict(answer);
 
     /// <summary>People, or the time that was set, have judged what it showed.</summary>
     /// <param name="answer">What they say.</param>
@@ -285,70 +285,70 @@ heardAt = now;
     /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
     {
-        var isPresent = alarm.Judge(answer);
-        targets.Close(answer);
-        changes.Judge(answer);
+        var isPresent = _alarm.Judge(answer);
+        _targets.Close(answer);
+        _changes.Judge(answer);
         if (answer.IsUsual == true)
         {
-            usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || alarm.Period?.Overlaps(answer) == true, isPresent);
+            _usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || _alarm.Period?.Overlaps(answer) == true, isPresent);
         }
         else if (answer.IsUsual == false)
         {
-            usual.Reject(answer, windows, isPresent);
+            _usual.Reject(answer, windows, isPresent);
         }
 
-        lessons++;
+        _lessons++;
         if (isFitDue)
         {
-            isFitForAnswer = true;
-            fits.Hurry();
+            _isFitForAnswer = true;
+            _fits.Hurry();
         }
     }
 
     /// <summary>The agent could not listen from one time until now. That time does not count as silence; the time before it does.</summary>
     public void Excuse(TimeSpan from, TimeSpan now)
     {
-        silence.Excuse(from, now);
-        clock.Excuse(from, now);
+        _silence.Excuse(from, now);
+        _clock.Excuse(from, now);
     }
 
     /// <summary>A time that has already counted was no silence.</summary>
-    public void ExcuseSilence(TimeSpan from, TimeSpan to) => silence.Excuse(from, to);
+    public void ExcuseSilence(TimeSpan from, TimeSpan to) => _silence.Excuse(from, to);
 
     /// <summary>Holds alarms and learning until then.</summary>
-    public void Pause(TimeSpan until) => pausedUntil = until;
+    public void Pause(TimeSpan until) => _pausedUntil = until;
 
     /// <summary>Ends a pause.</summary>
     public void Resume(TimeSpan now)
     {
-        pausedUntil = null;
-        silence.Resume(now);
+        _pausedUntil = null;
+        _silence.Resume(now);
     }
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
-    public void Test(TimeSpan now) => alarm.Test(now);
+    public void Test(TimeSpan now) => _alarm.Test(now);
 
     /// <summary>Looks at the clock; true if it is to be stored. Another class is no reason: that may change every second.</summary>
     public bool Tick(TimeSpan now, DateTimeOffset utc)
     {
-        if (pausedUntil <= now)
+        if (_pausedUntil <= now)
         {
             Resume(now);
         }
 
-        silence.Tick(now, (int)(clock.Age(now) / Day), IsPaused);
-        var seen = clock.Seen(now);
-        if (IsPaused || IsSilent || (silence.BlindFields & ~ticked.BlindFields) != 0)
+        _silence.Tick(now, (int)(_clock.Age(now) / s_day), IsPaused);
+        var seen = _clock.Seen(now);
+        if (IsPaused || IsSilent || (_silence.BlindFields & ~_ticked.BlindFields) != 0)
         {
-            usual.Drop(IsPaused, seen);
-            classes.Drop();
+            _usual.Drop(IsPaused, seen);
+            _classes.Drop();
         }
 
-        usual.Tick(seen);
-        classes.Tick(seen);
+        _usual.Tick(seen);
+        _classes.Tick(seen);
         if (IsPaused)
         {
-            alarm.Hold();
+            _alarm.Hold();
         }
         else
         {
@@ -358,91 +358,91 @@ heardAt = now;
         if (Question is { Text.Text: not null } && CanBeAsked(utc))
         {
             // Without a model no other question would replace it.
-            targets.Question = null;
+            _targets.Question = null;
         }
 
-        first.Tick(now);
-        var isOther = ticked != Essence;
-        if (isOther || shownClass != classes.Class)
+        _first.Tick(now);
+        var isOther = _ticked != Essence;
+        if (isOther || _shownClass != _classes.Class)
 {
-since = utc;
+_since = utc;
 }
 
-        shownClass = classes.Class;
-        ticked = Essence;
-        return isOther || silence.IsSaveDue(now) || pending.IsSaveDue(seen) || usual.IsSaveDue || Question != savedQuestion;
+        _shownClass = _classes.Class;
+        _ticked = Essence;
+        return isOther || _silence.IsSaveDue(now) || _pending.IsSaveDue(seen) || _usual.IsSaveDue || Question != _savedQuestion;
     }
 
     /// <summary>What it shows, but for the time.</summary>
     public LiveState State(TimeSpan now, DateTimeOffset utc) => new()
     {
         Device = Name.Length == 0 ? Channels.LiveTopic.All : Shown,
-        Class = classes.Class,
-        Confidence = classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
-        From = classes.From,
-        Unusual = usual.OfLimit is { } share && pausedUntil is null ? Math.Round(Math.Min(share, MostShown), 2) : null,
-        Numbers = IsSilent ? null : numbers.Shown,
-        LearningUntil = usual.IsLearning ? utc + (usual.LearnedAt - clock.Age(now)) : null,
+        Class = _classes.Class,
+        Confidence = _classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
+        From = _classes.From,
+        Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MostShown), 2) : null,
+        Numbers = IsSilent ? null : _numbers.Shown,
+        LearningUntil = _usual.IsLearning ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
         Heard = HeardAt(now, utc),
         Silent = IsSilent,
         Alarm = Alarm is not null,
-        Text = alarm.Text,
+        Text = _alarm.Text,
         Answer = Answer,
-        Since = since,
-        Paused = pausedUntil is { } until ? utc + (until - now) : null,
+        Since = _since,
+        Paused = _pausedUntil is { } until ? utc + (until - now) : null,
     };
 
     /// <summary>What must be known after a restart. From this call on it counts as stored.</summary>
     public DeviceMemory Save(TimeSpan now, DateTimeOffset utc, bool isLast)
     {
-        var seen = clock.Seen(now);
-        var (sight, habit) = silence.Save(now);
-        var (learned, last) = usual.Save(seen);
-        pending.NoteSave(seen);
-        savedQuestion = Question;
+        var seen = _clock.Seen(now);
+        var (sight, habit) = _silence.Save(now);
+        var (learned, last) = _usual.Save(seen);
+        _pending.NoteSave(seen);
+        _savedQuestion = Question;
         return new()
         {
             Name = Name,
             OwnLevel = Level == DeviceName.LevelOf(Name) ? null : Level,
-            Dataset = terms.Dataset,
-            IsAnnounced = terms.IsAnnounced,
-            WatchedSeconds = clock.Age(now).TotalSeconds,
+            Dataset = _terms.Dataset,
+            IsAnnounced = _terms.IsAnnounced,
+            WatchedSeconds = _clock.Age(now).TotalSeconds,
             SilentSeconds = IsSilent ? sight.QuietSeconds : 0,
             Sight = sight,
             Silence = habit,
             Usual = learned,
-            Checks = isLast || usual.IsSaveDue ? usual.SaveChecks() : null,
-            Lessons = lessons,
-            FitSeconds = fits.SecondsLeft(now),
-            Unusual = last with { Time = targets.Newest?.Time },
-            Classes = classes.Save(seen),
+            Checks = isLast || _usual.IsSaveDue ? _usual.SaveChecks() : null,
+            Lessons = _lessons,
+            FitSeconds = _fits.SecondsLeft(now),
+            Unusual = last with { Time = _targets.Newest?.Time },
+            Classes = _classes.Save(seen),
             Alarm = Alarm,
-            AlarmFrom = HasBehaviourAlarm ? alarm.Period?.From : null,
-            AlarmClass = alarm.Class,
-            CorrectedClass = classes.Corrected,
+            AlarmFrom = HasBehaviourAlarm ? _alarm.Period?.From : null,
+            AlarmClass = _alarm.Class,
+            CorrectedClass = _classes.Corrected,
             Question = Question,
-            Change = changes.Last,
+            Change = _changes.Last,
             Heard = HeardAt(now, utc),
-            IsJudged = alarm.IsJudged,
-            Since = since,
-            Paused = utc + (pausedUntil - now),
-            PausedSeconds = (pausedUntil - now)?.TotalSeconds,
+            IsJudged = _alarm.IsJudged,
+            Since = _since,
+            Paused = utc + (_pausedUntil - now),
+            PausedSeconds = (_pausedUntil - now)?.TotalSeconds,
         };
     }
 
-    private DateTimeOffset? HeardAt(TimeSpan now, DateTimeOffset utc) => utc - (now - heardAt) ?? heardBefore;
+    private DateTimeOffset? HeardAt(TimeSpan now, DateTimeOffset utc) => utc - (now - _heardAt) ?? _heardBefore;
 
     // The window that showed the cause raiseAfter ago came before that time. On a slow sensor it is the only one.
     private void UpdateAlarm(TimeSpan now, TimeSpan seen, DateTimeOffset utc)
     {
-        var before = alarm.Period;
-        alarm.Update(now, seen, utc);
-        if (alarm.Period is { } period && period != before)
+        var before = _alarm.Period;
+        _alarm.Update(now, seen, utc);
+        if (_alarm.Period is { } period && period != before)
         {
-            alarm.BeginPeriod(targets.WindowTimeAt(period.From));
+            _alarm.BeginPeriod(_targets.WindowTimeAt(period.From));
         }
     }
 
     // A change of these is stored at once.
-    private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, silence.BlindFields, Alarm, IsPaused, classes.Corrected);
+    private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, _silence.BlindFields, Alarm, IsPaused, _classes.Corrected);
 }

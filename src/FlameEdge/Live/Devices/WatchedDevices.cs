@@ -12,35 +12,35 @@ namespace FlameEdge.Live.Devices;
 /// <param name="recent">Their last windows.</param>
 internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, RecentWindows recent)
 {
-    private readonly Dictionary<string, WatchedDevice> byName = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, WatchedDevice> byLevel = new(StringComparer.Ordinal);
-    private readonly HashSet<string> unsaved = new(StringComparer.Ordinal);
-    private readonly HashSet<string> forgotten = new(StringComparer.Ordinal);
-    private readonly PeerMeans? peers = terms.Detector.HasPeers ? new(terms.Values) : null;
+    private readonly Dictionary<string, WatchedDevice> _byName = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, WatchedDevice> _byLevel = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _unsaved = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _forgotten = new(StringComparer.Ordinal);
+    private readonly PeerMeans? _peers = terms.Detector.HasPeers ? new(terms.Values) : null;
 
     /// <summary>All of them.</summary>
-    public IReadOnlyCollection<WatchedDevice> All => byName.Values;
+    public IReadOnlyCollection<WatchedDevice> All => _byName.Values;
 
     /// <summary>True if a further device gets no place.</summary>
-    public bool IsFull => byName.Count >= terms.MaxDevices;
+    public bool IsFull => _byName.Count >= terms.MaxDevices;
 
     /// <summary>The device of this level; null for none.</summary>
-    public WatchedDevice? At(string level) => byLevel.GetValueOrDefault(level);
+    public WatchedDevice? At(string level) => _byLevel.GetValueOrDefault(level);
 
     /// <summary>The device of this name, in whichever Unicode form; null for none.</summary>
     public WatchedDevice? Named(string name) =>
-        byName.GetValueOrDefault(name) ?? (Ascii.IsValid(name) ? null : byName.GetValueOrDefault(ComposedText.Of(name)));
+        _byName.GetValueOrDefault(name) ?? (Ascii.IsValid(name) ? null : _byName.GetValueOrDefault(ComposedText.Of(name)));
 
     /// <summary>The level that a new device of this name gets: the usual one, or a longer one if another device has that.</summary>
-    public string FreeLevel(string name) => DeviceName.LevelsOf(name).First(level => !byLevel.ContainsKey(level));
+    public string FreeLevel(string name) => DeviceName.LevelsOf(name).First(level => !_byLevel.ContainsKey(level));
 
     /// <summary>The devices that a message on a topic means: all of them under <c>all</c>.</summary>
     public List<WatchedDevice> MeantBy(string level) =>
-        level == LiveTopic.All && terms.HasDevices ? [.. byName.Values] : At(level) is { } device ? [device] : [];
+        level == LiveTopic.All && terms.HasDevices ? [.. _byName.Values] : At(level) is { } device ? [device] : [];
 
     /// <summary>Says that there is no such device.</summary>
     public string Unknown(string level) =>
-        $"'{terms.Dataset}' has no device '{level}'{(NearestName.Of(level, byName.Values.Select(static device => device.Level)) is { } near ? $"; did you mean '{near}'?" : string.Empty)}";
+        $"'{terms.Dataset}' has no device '{level}'{(NearestName.Of(level, _byName.Values.Select(static device => device.Level)) is { } near ? $"; did you mean '{near}'?" : string.Empty)}";
 
     /// <summary>Goes on with those of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories, TimeSpan now, DateTimeOffset utc)
@@ -50,14 +50,14 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         foreach (var memory in ordered)
         {
             var name = ComposedText.Of(memory.Name);
-            if (byName.ContainsKey(name))
+            if (_byName.ContainsKey(name))
             {
                 TakeDown(memory.Level);
             }
             else if (!IsFull)
             {
-                var level = byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
-                var device = Add(new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()) { Peers = peers });
+                var level = _byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
+                var device = Add(new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()) { Peers = _peers });
                 posts.Restore(device, memory.IsAnnounced);
                 if (level != memory.Level)
                 {
@@ -66,7 +66,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
             }
         }
 
-        if (terms.HasDevices && byName.Count > 0)
+        if (terms.HasDevices && _byName.Count > 0)
         {
             posts.ClearShared();
         }
@@ -79,7 +79,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         if (device is null && !IsFull)
         {
             var composed = ComposedText.Of(name);
-            device = Add(new(composed, FreeLevel(composed), terms, now, utc) { Peers = peers });
+            device = Add(new(composed, FreeLevel(composed), terms, now, utc) { Peers = _peers });
             Note(device);
             posts.Announce(device);
         }
@@ -90,8 +90,8 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     /// <summary>Removes a device, with what stands of it.</summary>
     public void Forget(WatchedDevice device)
     {
-        byName.Remove(device.Name);
-        byLevel.Remove(device.Level);
+        _byName.Remove(device.Name);
+        _byLevel.Remove(device.Level);
         TakeDown(device.Level);
     }
 
@@ -103,34 +103,34 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     }
 
     /// <summary>A device has changed.</summary>
-    public void Note(WatchedDevice device) => unsaved.Add(device.Name);
+    public void Note(WatchedDevice device) => _unsaved.Add(device.Name);
 
     /// <summary>What is to be kept of changed devices, or of all; null for forgotten ones.</summary>
     public IReadOnlyList<(string Level, DeviceMemory? Memory)> TakeMemories(bool isAll, bool isLast, TimeSpan now, DateTimeOffset utc)
     {
         (string, DeviceMemory?)[] memories =
         [
-            .. forgotten.Select(static level => (level, (DeviceMemory?)null)),
-            .. (isAll ? byName.Values : unsaved.Select(Named).OfType<WatchedDevice>())
+            .. _forgotten.Select(static level => (level, (DeviceMemory?)null)),
+            .. (isAll ? _byName.Values : _unsaved.Select(Named).OfType<WatchedDevice>())
                 .Select(device => (device.Level, (DeviceMemory?)device.Save(now, utc, isLast))),
         ];
-        unsaved.Clear();
-        forgotten.Clear();
+        _unsaved.Clear();
+        _forgotten.Clear();
         return memories;
     }
 
     private WatchedDevice Add(WatchedDevice device)
     {
-        byName[device.Name] = device;
-        byLevel[device.Level] = device;
+        _byName[device.Name] = device;
+        _byLevel[device.Level] = device;
         return device;
     }
 
     private void TakeDown(string level)
     {
-        forgotten.Add(level);
+        _forgotten.Add(level);
         posts.Forget(level);
         recent.Forget(level);
-        peers?.Forget(level);
+        _peers?.Forget(level);
     }
 }

@@ -31,11 +31,11 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
 
     // Of a row on disk beside its values.
     private const int RowHead = 5;
-    private readonly string form = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(string.Join('\n', values))));
-    private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> open = new(StringComparer.Ordinal);
+    private readonly string _form = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(string.Join('\n', values))));
+    private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> _open = new(StringComparer.Ordinal);
 
     // For each device, how many parts before its kept ones may still be on disk.
-    private readonly Dictionary<string, long> outdated = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _outdated = new(StringComparer.Ordinal);
 
     /// <summary>How far back a device's history reaches. The part of its newest row has replaced the one seven days before.</summary>
     public static DateTimeOffset OldestKept(DateTimeOffset now, DateTimeOffset newest, int devices, int valueCount) =>
@@ -48,12 +48,12 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         foreach (var (level, row) in rows)
         {
             var number = NumberOf(row.Time);
-            if (!open.TryGetValue(level, out var part) || part.Number != number)
+            if (!_open.TryGetValue(level, out var part) || part.Number != number)
             {
                 // All that has become too old since the last part. After a start that may be any.
                 var passed = Math.Max(0, number - part.Number);
-                open[level] = part = (number, [.. await ReadAsync(level, number, cancellationToken)]);
-                outdated[level] = outdated.GetValueOrDefault(level) + passed;
+                _open[level] = part = (number, [.. await ReadAsync(level, number, cancellationToken)]);
+                _outdated[level] = _outdated.GetValueOrDefault(level) + passed;
             }
 
             part.Rows.Add(row);
@@ -94,9 +94,9 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
 
             var marked = rows.Select(row => IsOther(row) ? row with { IsUnusual = isUnusual } : row).ToList();
             changes.Add(new(Collection, KeyOf(level, number), Write(marked, number)));
-            if (open.TryGetValue(level, out var part) && part.Number == number)
+            if (_open.TryGetValue(level, out var part) && part.Number == number)
             {
-                open[level] = (number, marked);
+                _open[level] = (number, marked);
             }
         }
 
@@ -113,8 +113,8 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     /// <summary>Forgets a device.</summary>
     public async Task DropAsync(string level, CancellationToken cancellationToken)
     {
-        open.Remove(level);
-        outdated.Remove(level);
+        _open.Remove(level);
+        _outdated.Remove(level);
         await state.CommitAsync([.. Enumerable.Range(0, Parts).Select(number => new StateChange(Collection, KeyOf(level, number), null))], cancellationToken);
     }
 
@@ -125,7 +125,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     // A part takes the place of the one seven days before it: so none is left over from a time after which the device or the agent stood still.
     private string KeyOf(string level, long number) => $"{dataset}.{level}.{number % Parts}";
 
-    private long PartsKept() => PartsKept(open.Count, values.Count);
+    private long PartsKept() => PartsKept(_open.Count, values.Count);
 
     private static long PartsKept(int devices, int valueCount)
     {
@@ -138,14 +138,14 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     {
         var deletions = new List<StateChange>();
         var kept = PartsKept();
-        foreach (var (level, count) in outdated.TakeWhile(_ => deletions.Count < MostDeletedAtOnce))
+        foreach (var (level, count) in _outdated.TakeWhile(_ => deletions.Count < MostDeletedAtOnce))
         {
             for (var back = kept; back < Math.Min(Parts, kept + count); back++)
             {
-                deletions.Add(new(Collection, KeyOf(level, open[level].Number - back), null));
+                deletions.Add(new(Collection, KeyOf(level, _open[level].Number - back), null));
             }
 
-            outdated.Remove(level);
+            _outdated.Remove(level);
         }
 
         return deletions;
@@ -155,13 +155,13 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     {
         for (var number = Math.Max(NumberOf(from), NumberOf(to) - PartsKept()); number <= NumberOf(to); number++)
         {
-            yield return (number, open.TryGetValue(level, out var part) && part.Number == number ? part.Rows : await ReadAsync(level, number, cancellationToken));
+            yield return (number, _open.TryGetValue(level, out var part) && part.Number == number ? part.Rows : await ReadAsync(level, number, cancellationToken));
         }
     }
 
     private async Task<IReadOnlyList<HistoryRow>> ReadAsync(string level, long number, CancellationToken cancellationToken)
     {
-        if (await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is not { } json || JsonSerializer.Deserialize(json, HistoryJson.Default.HistoryPart) is not { } part || part.Form != form || part.Number != number)
+        if (await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is not { } json || JsonSerializer.Deserialize(json, HistoryJson.Default.HistoryPart) is not { } part || part.Form != _form || part.Number != number)
         {
             return [];
         }
@@ -189,7 +189,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
             MemoryMarshal.AsBytes(row.Values.AsSpan()).CopyTo(place[RowHead..]);
         }
 
-        return JsonSerializer.SerializeToUtf8Bytes(new HistoryPart(form, number, bytes), HistoryJson.Default.HistoryPart);
+        return JsonSerializer.SerializeToUtf8Bytes(new HistoryPart(_form, number, bytes), HistoryJson.Default.HistoryPart);
     }
 }
 

@@ -9,45 +9,45 @@ namespace FlameEdge.Live.History;
 /// <param name="device">The choices of two devices differ.</param>
 internal sealed class MinuteChoice(string device)
 {
-    private readonly ulong key = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(device));
-    private HistoryRow? chosen;
-    private long minute;
-    private ulong count;
+    private readonly ulong _key = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(device));
+    private HistoryRow? _chosen;
+    private long _minute;
+    private ulong _count;
 
     /// <summary>Takes a window into the draw.</summary>
     public void Offer(HistoryRow row)
     {
-        if (chosen is null)
+        if (_chosen is null)
         {
-            minute = MinuteOf(row.Time);
-count = 0;
+            _minute = MinuteOf(row.Time);
+_count = 0;
         }
 
-        count++;
-        if (new PortableRandom(key, (ulong)minute, count).NextDouble() * count < 1)
+        _count++;
+        if (new PortableRandom(_key, (ulong)_minute, _count).NextDouble() * _count < 1)
         {
-            chosen = row;
+            _chosen = row;
         }
     }
 
     /// <summary>Lets the window that is not stored yet count as unusual, or as usual, if it is of this time.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
-        if (chosen is { } row && row.Time >= from && row.Time <= to)
+        if (_chosen is { } row && row.Time >= from && row.Time <= to)
         {
-            chosen = row with { IsUnusual = isUnusual };
+            _chosen = row with { IsUnusual = isUnusual };
         }
     }
 
     /// <summary>The window of a minute that is over; null where there is none.</summary>
     public HistoryRow? TakeDue(DateTimeOffset now)
     {
-        if (chosen is not { } row || MinuteOf(now) == minute)
+        if (_chosen is not { } row || MinuteOf(now) == _minute)
         {
             return null;
         }
 
-        chosen = null;
+        _chosen = null;
         return row;
     }
 

@@ -10,7 +10,7 @@ internal sealed class RecentWindows(int valueCount)
 
     // The entry, the head of its array, and its place in a queue that may be half empty.
     private const int BytesBesideValues = 104;
-    private static readonly TimeSpan Kept = TimeSpan.FromHours(6);
+    private static readonly TimeSpan s_kept = TimeSpan.FromHours(6);
     private readonly Lock _gate = new();
     private readonly int _most = Math.Max(1, MostBytes / (BytesBesideValues + (valueCount * sizeof(float))));
     private Queue<Entry> _entries = [];
@@ -23,7 +23,7 @@ internal sealed class RecentWindows(int valueCount)
     {
         lock (_gate)
         {
-            while (_entries.TryPeek(out var oldest) && (_entries.Count >= _most || now - oldest.At > Kept))
+            while (_entries.TryPeek(out var oldest) && (_entries.Count >= _most || now - oldest.At > s_kept))
             {
                 _entries.Dequeue();
             }

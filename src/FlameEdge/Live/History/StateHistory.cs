@@ -21,8 +21,8 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     private const int Days = 8;
 
     // Of classes that take turns, one a minute is kept; the more there are on a day, the fewer.
-    private static readonly TimeSpan Shortest = TimeSpan.FromMinutes(1);
-    private readonly Dictionary<string, StatesOfDay> open = new(StringComparer.Ordinal);
+    private static readonly TimeSpan s_shortest = TimeSpan.FromMinutes(1);
+    private readonly Dictionary<string, StatesOfDay> _open = new(StringComparer.Ordinal);
 
     /// <summary>Adds what devices show, where that is something else than before; durable on completion.</summary>
     public async Task AddAsync(IEnumerable<(string Level, LiveEarlierState Shown)> states, CancellationToken cancellationToken)
@@ -31,19 +31,19 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         foreach (var (level, shown) in states)
         {
             var number = NumberOf(shown.Time);
-            if (!open.TryGetValue(level, out var day) || day.Number != number)
+            if (!_open.TryGetValue(level, out var day) || day.Number != number)
             {
                 day = await ReadAsync(level, number, cancellationToken) ?? new(number, []);
             }
 
             if (With(day.States, shown with { Text = RetainedForm.Cut(shown.Text, LongestText) }) is { } changed)
             {
-                open[level] = day with { States = changed };
-                changes.Add(new(Collection, KeyOf(level, number), JsonSerializer.SerializeToUtf8Bytes(open[level], StateHistoryJson.Default.StatesOfDay)));
+                _open[level] = day with { States = changed };
+                changes.Add(new(Collection, KeyOf(level, number), JsonSerializer.SerializeToUtf8Bytes(_open[level], StateHistoryJson.Default.StatesOfDay)));
             }
             else
             {
-                open[level] = day;
+                _open[level] = day;
             }
         }
 
@@ -59,7 +59,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         var found = new List<LiveEarlierState>();
         for (var number = NumberOf(to) - Days + 1; number <= NumberOf(to); number++)
         {
-            found.AddRange((open.TryGetValue(level, out var day) && day.Number == number ? day : await ReadAsync(level, number, cancellationToken))?.States ?? []);
+            found.AddRange((_open.TryGetValue(level, out var day) && day.Number == number ? day : await ReadAsync(level, number, cancellationToken))?.States ?? []);
         }
 
         var first = Math.Max(0, found.FindLastIndex(shown => shown.Time <= from));
@@ -69,7 +69,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     /// <summary>Forgets a device.</summary>
     public async Task DropAsync(string level, CancellationToken cancellationToken)
     {
-        open.Remove(level);
+        _open.Remove(level);
         await state.CommitAsync([.. Enumerable.Range(0, Days).Select(number => new StateChange(Collection, KeyOf(level, number), null))], cancellationToken);
     }
 
@@ -87,7 +87,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
             return null;
         }
 
-        var isBrief = IsPlain(last) && IsPlain(shown) && shown.Time - last.Time < Shortest * (1 + (states.Count / 2));
+        var isBrief = IsPlain(last) && IsPlain(shown) && shown.Time - last.Time < s_shortest * (1 + (states.Count / 2));
         return isBrief ? [.. states[..^1], shown with { Time = last.Time }] : [.. states.Count < MostOfDay ? states : states[..^1], shown];
     }
 

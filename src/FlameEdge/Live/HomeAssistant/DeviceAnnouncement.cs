@@ -16,7 +16,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
     // Home Assistant shows this as unknown. As a select's state it lets the same answer be given twice.
     private const string Unknown = "None";
 
-    private static readonly string Version = typeof(DeviceAnnouncement).Assembly.GetName().Version?.ToString(3) ?? "0";
+    private static readonly string s_version = typeof(DeviceAnnouncement).Assembly.GetName().Version?.ToString(3) ?? "0";
 
     /// <summary>Takes the place of the agent's name in the ids of devices and entities; null for that name.</summary>
     public string? Id { get; init; }
@@ -70,7 +70,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
             ["mf"] = "FlameEdge",
             ["mdl"] = terms.Dataset,
         },
-        ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = Version },
+        ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = s_version },
         ["avty_t"] = board.AliveTextOf(agent),
         ["avty_tpl"] = "{{ value_json.state }}",
         ["pl_avail"] = "online",

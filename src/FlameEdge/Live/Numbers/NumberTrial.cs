@@ -10,10 +10,10 @@ namespace FlameEdge.Live.Numbers;
 internal sealed class NumberTrial(INumberModel current, INumberModel tried)
 {
     // By label of the model in use: where the new one has it.
-    private readonly int[] places = ColumnPlaces.Of(
+    private readonly int[] _places = ColumnPlaces.Of(
         [.. current.Labels.Select(static label => label.Column)], [.. tried.Labels.Select(static label => label.Column)]);
-    private readonly (double Current, double Tried, int Count)[] errors = new (double, double, int)[current.Labels.Count];
-    private int silent;
+    private readonly (double Current, double Tried, int Count)[] _errors = new (double, double, int)[current.Labels.Count];
+    private int _silent;
 
     /// <summary>How far back windows matter to one of the models.</summary>
     public TimeSpan Reach { get; } = new[] { WindowComparison.ReachOf(current), WindowComparison.ReachOf(tried) }.Max();
@@ -23,7 +23,7 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
     /// <param name="since">Since when it counts. Unusual behaviour does not: no model should expect it.</param>
     public void Take(IReadOnlyList<HistoryRow> rows, DateTimeOffset since)
     {
-        if (places.Contains(-1))
+        if (_places.Contains(-1))
         {
             return;
         }
@@ -32,17 +32,17 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
 var other = Compared(tried, rows);
         foreach (var (row, shown) in rows.Index().Where(row => row.Item.Time >= since && !row.Item.IsUnusual))
         {
-            for (var label = 0; label < places.Length; label++)
+            for (var label = 0; label < _places.Length; label++)
             {
                 var former = Math.Abs(old[row].Differences[label]);
-var error = Math.Abs(other[row].Differences[places[label]]);
+var error = Math.Abs(other[row].Differences[_places[label]]);
                 if (float.IsFinite(former) && float.IsFinite(error))
                 {
-                    errors[label] = (errors[label].Current + former, errors[label].Tried + error, errors[label].Count + 1);
+                    _errors[label] = (_errors[label].Current + former, _errors[label].Tried + error, _errors[label].Count + 1);
                 }
                 else if (float.IsFinite(former))
                 {
-                    silent++;
+                    _silent++;
                 }
             }
         }
@@ -51,20 +51,20 @@ var error = Math.Abs(other[row].Differences[places[label]]);
     /// <summary>Why it may not; null where it may.</summary>
     public string? Fault()
     {
-        if (places.IndexOf(-1) is >= 0 and var gone)
+        if (_places.IndexOf(-1) is >= 0 and var gone)
         {
             return $"it does not predict '{current.Labels[gone].Column}'";
         }
 
         // Older values that one of both needs may be missing now and then.
-        var count = errors.Sum(static error => error.Count);
-        if (silent > count)
+        var count = _errors.Sum(static error => error.Count);
+        if (_silent > count)
         {
-            return $"it has no answer for {silent} of the last {silent + count} windows";
+            return $"it has no answer for {_silent} of the last {_silent + count} windows";
         }
 
         // Several labels count alike, each in its own deviations.
-        var worse = errors.Select((error, label) => error.Count == 0 ? 0 : (error.Tried - error.Current) / error.Count / current.Labels[label].Deviation).ToList();
+        var worse = _errors.Select((error, label) => error.Count == 0 ? 0 : (error.Tried - error.Current) / error.Count / current.Labels[label].Deviation).ToList();
         if (!(worse.Sum() > 0))
         {
             return null;
@@ -72,7 +72,7 @@ var error = Math.Abs(other[row].Differences[places[label]]);
 
         var most = worse.IndexOf(worse.Max());
         var label = current.Labels[most];
-var found = errors[most];
+var found = _errors[most];
         return string.Create(CultureInfo.InvariantCulture, $"its mean error in '{label.Column}' over {found.Count} windows is {found.Tried / found.Count:G4}{Unit(label.Unit)}, that of the one in use {found.Current / found.Count:G4}{Unit(label.Unit)}");
     }
 

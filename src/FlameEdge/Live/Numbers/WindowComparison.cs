@@ -7,8 +7,8 @@ namespace FlameEdge.Live.Numbers;
 /// <param name="model">The model.</param>
 internal sealed class WindowComparison(INumberModel model)
 {
-    private readonly PastValues values = new(OldestOf(model));
-    private readonly PastValues forecasts = new(model.Ahead ?? TimeSpan.Zero);
+    private readonly PastValues _values = new(OldestOf(model));
+    private readonly PastValues _forecasts = new(model.Ahead ?? TimeSpan.Zero);
 
     /// <summary>How far back windows matter to what is expected now.</summary>
     public static TimeSpan ReachOf(INumberModel model) => OldestOf(model) + (model.Ahead ?? TimeSpan.Zero);
@@ -16,8 +16,8 @@ internal sealed class WindowComparison(INumberModel model)
     /// <summary>Adds what another comparison with the same model remembers of the time before.</summary>
     public void Complete(WindowComparison earlier)
     {
-        values.Complete(earlier.values);
-        forecasts.Complete(earlier.forecasts);
+        _values.Complete(earlier._values);
+        _forecasts.Complete(earlier._forecasts);
     }
 
     /// <summary>Takes windows of the history.</summary>
@@ -43,8 +43,8 @@ var next = 0;
                 continue;
             }
 
-            compared.Add(new(measured, forecasts.Before(at, ahead) ?? Missing(), given));
-            forecasts.Add(at, given);
+            compared.Add(new(measured, _forecasts.Before(at, ahead) ?? Missing(), given));
+            _forecasts.Add(at, given);
         }
 
         return compared;
@@ -55,8 +55,8 @@ var next = 0;
     // Null where an older value is missing: the mean in its place would make a difference that the device has not.
     private float[]? InputsOf(TimeSpan at, float[] window)
     {
-        float[] older = [.. model.Older.Select((value, index) => values.Before(at, value.Age)?[index] ?? float.NaN)];
-        values.Add(at, [.. model.Older.Select(value => window[value.Place])]);
+        float[] older = [.. model.Older.Select((value, index) => _values.Before(at, value.Age)?[index] ?? float.NaN)];
+        _values.Add(at, [.. model.Older.Select(value => window[value.Place])]);
         return Array.Exists(older, float.IsNaN) ? null : [.. window, .. older];
     }
 

@@ -14,9 +14,9 @@ internal sealed class UncertainHours(int perDay)
 
     // Above this nobody learns much from an answer.
     private const double Plain = 0.95;
-    private readonly Queue<double> lowest = new();
-    private long hour;
-    private double? lowestNow;
+    private readonly Queue<double> _lowest = new();
+    private long _hour;
+    private double? _lowestNow;
 
     /// <summary>The highest confidence that is worth a question.</summary>
     public double Level { get; private set; } = Unsure;
@@ -25,19 +25,19 @@ internal sealed class UncertainHours(int perDay)
     public void Note(double confidence, DateTimeOffset utc)
     {
         var present = utc.ToUnixTimeSeconds() / 3600;
-        if (present != hour && lowestNow is { } last)
+        if (present != _hour && _lowestNow is { } last)
         {
-            lowest.Enqueue(last);
-            lowestNow = null;
-            if (lowest.Count > Hours)
+            _lowest.Enqueue(last);
+            _lowestNow = null;
+            if (_lowest.Count > Hours)
             {
-                lowest.Dequeue();
+                _lowest.Dequeue();
             }
 
-            Level = Math.Min(Plain, lowest.Order().ElementAt(Math.Clamp((Spare * perDay * lowest.Count / Hours) - 1, 0, lowest.Count - 1)));
+            Level = Math.Min(Plain, _lowest.Order().ElementAt(Math.Clamp((Spare * perDay * _lowest.Count / Hours) - 1, 0, _lowest.Count - 1)));
         }
 
-        hour = present;
-lowestNow = Math.Min(lowestNow ?? 1, confidence);
+        _hour = present;
+_lowestNow = Math.Min(_lowestNow ?? 1, confidence);
     }
 }

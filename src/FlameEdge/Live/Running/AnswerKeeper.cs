@@ -16,16 +16,16 @@ namespace FlameEdge.Live.Running;
 internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, PeoplesRows rows, UsualFeed usual, MonitorHost host)
 {
     // A week of all devices takes long to read, and alarms must not wait for it.
-    private static readonly TimeSpan LongestTurn = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_longestTurn = TimeSpan.FromSeconds(1);
 
     // Older windows are no longer "before" an answered time.
-    private static readonly TimeSpan LongestBreak = TimeSpan.FromHours(6);
+    private static readonly TimeSpan s_longestBreak = TimeSpan.FromHours(6);
 
     /// <summary>Keeps what has come since the last turn; what takes too long is left for the next one.</summary>
     public async Task KeepAsync(CancellationToken cancellationToken)
     {
         var began = host.Time.GetTimestamp();
-        while (host.Time.GetElapsedTime(began) < LongestTurn && monitor.Requests.Answers.TryTake(out var answer))
+        while (host.Time.GetElapsedTime(began) < s_longestTurn && monitor.Requests.Answers.TryTake(out var answer))
         {
             string? why;
             try
@@ -100,7 +100,7 @@ name = classes[label];
         }
 
         var to = (answer.CauseFrom ?? answer.From) - TimeSpan.FromMilliseconds(1);
-        var from = to - length - LongestBreak;
+        var from = to - length - s_longestBreak;
         var known = monitor.Recent.With(await history.ReadAsync(answer.Level, from, to, cancellationToken), answer.Level, from, to);
         var free = await rows.FreeForAsync(name, answer.Level, known.Where(static row => !row.IsUnusual), cancellationToken);
         if (free.Count == 0)

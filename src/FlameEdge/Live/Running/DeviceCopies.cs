@@ -7,7 +7,7 @@ namespace FlameEdge.Live.Running;
 internal static class DeviceCopies
 {
     // The end of a pause is calculated anew for each memory.
-    private static readonly TimeSpan SamePause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_samePause = TimeSpan.FromMinutes(1);
 
     /// <summary>A memory without what is wrong some hours later. A silence that has raised an alarm goes on.</summary>
     public static DeviceMemory Of(DeviceMemory memory) => (memory.Alarm?.Kind == "silent" ? memory : memory.WithoutPresent()) with
@@ -18,7 +18,7 @@ internal static class DeviceCopies
 
     /// <summary>True after an answer, a change of the alarm or the pause, and each day of watching.</summary>
     public static bool IsOutdated(DeviceMemory copy, DeviceMemory memory) =>
-        EssenceOf(copy) != EssenceOf(memory) || (copy.Paused - memory.Paused)?.Duration() > SamePause;
+        EssenceOf(copy) != EssenceOf(memory) || (copy.Paused - memory.Paused)?.Duration() > s_samePause;
 
     private static (string, bool, bool, int, string?, DateTimeOffset?, string?, bool, int, bool?) EssenceOf(DeviceMemory memory) => (
         memory.Name,

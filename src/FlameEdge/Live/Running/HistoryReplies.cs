@@ -16,22 +16,22 @@ internal sealed class HistoryReplies(
     DatasetMonitor monitor, IWindowHistory history, StateHistory shown, PeoplesRows labelled, MonitorHost host)
 {
     private const int MostAtOnce = 8;
-    private readonly Queue<(LiveTopic Topic, byte[] Payload)> waiting = new();
+    private readonly Queue<(LiveTopic Topic, byte[] Payload)> _waiting = new();
 
     /// <summary>Sends what is due.</summary>
     public async Task SendAsync(CancellationToken cancellationToken)
     {
-        if (waiting.Count == 0 && monitor.Requests.HistoryRequests.TryTake(out var request))
+        if (_waiting.Count == 0 && monitor.Requests.HistoryRequests.TryTake(out var request))
         {
             await ReadAsync(request, cancellationToken);
         }
 
-        for (var sent = 0; sent < MostAtOnce && waiting.TryDequeue(out var message); sent++)
+        for (var sent = 0; sent < MostAtOnce && _waiting.TryDequeue(out var message); sent++)
         {
             await host.TryPostAsync(message.Topic, message.Payload, cancellationToken);
         }
 
-        if (waiting.Count > 0 || monitor.Requests.HistoryRequests.HasMore)
+        if (_waiting.Count > 0 || monitor.Requests.HistoryRequests.HasMore)
         {
             monitor.Hurry();
         }
@@ -44,7 +44,7 @@ internal sealed class HistoryReplies(
         {
             foreach (var part in await PartsAsync(request, cancellationToken))
             {
-                waiting.Enqueue((topic, part));
+                _waiting.Enqueue((topic, part));
             }
         }
         catch (StateException exception)

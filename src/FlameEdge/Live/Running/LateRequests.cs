@@ -13,7 +13,7 @@ namespace FlameEdge.Live.Running;
 internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset started)
 {
     // A monitor writes its state at least so often, so a killed agent may have run for so much longer.
-    private static readonly TimeSpan Doubt = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_doubt = TimeSpan.FromMinutes(10);
 
     /// <summary>An answer about what the device showed before this start.</summary>
     public string Answer(string text) => AnswerText.Read(text) is { At: null } answer
@@ -27,13 +27,13 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
         return text.Trim().Trim('"').Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) switch
         {
             ["history", ..] => (null, null),
-            ["pause", var length] when away > Doubt && Durations.TryParse(length, out var pause) => Shorten(pause, away),
+            ["pause", var length] when away > s_doubt && Durations.TryParse(length, out var pause) => Shorten(pause, away),
             _ => (text, null),
         };
     }
 
     // A pause that lasts longer than it was meant to hides alarms.
-    private static (string? Text, string? Why) Shorten(TimeSpan pause, TimeSpan away) => (pause - away + Doubt).TotalSeconds switch
+    private static (string? Text, string? Why) Shorten(TimeSpan pause, TimeSpan away) => (pause - away + s_doubt).TotalSeconds switch
     {
         >= 1 and var seconds => (string.Create(CultureInfo.InvariantCulture, $"pause {seconds:0}s"), null),
         _ => (null, $"the agent was away for {TimeWords.Of(away)}, so this pause may be over; send it again if you still need it"),

@@ -17,16 +17,16 @@ internal sealed class MonitorModel
     // Windows that tell mean and deviation well enough.
     private const int LeastForScale = 60;
     private const int MostWindows = 20_000;
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(10);
-    private readonly DatasetMonitor monitor;
-    private readonly IWindowHistory history;
-    private readonly PeoplesRows labelled;
-    private readonly MonitorHost host;
-    private readonly IModelWatch? watch;
-    private long? lookedAt;
-    private int addedClasses;
-    private LiveModel told;
-    private byte[] posted = [];
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(10);
+    private readonly DatasetMonitor _monitor;
+    private readonly IWindowHistory _history;
+    private readonly PeoplesRows _labelled;
+    private readonly MonitorHost _host;
+    private readonly IModelWatch? _watch;
+    private long? _lookedAt;
+    private int _addedClasses;
+    private LiveModel _told;
+    private byte[] _posted = [];
 
     /// <summary>Makes one.</summary>
     /// <param name="monitor">Who uses it.</param>
@@ -35,13 +35,13 @@ internal sealed class MonitorModel
     /// <param name="host">Where it runs.</param>
     public MonitorModel(DatasetMonitor monitor, IWindowHistory history, PeoplesRows labelled, MonitorHost host)
     {
-        this.monitor = monitor;
-this.history = history;
-this.labelled = labelled;
-this.host = host;
+        _monitor = monitor;
+_history = history;
+_labelled = labelled;
+_host = host;
         var terms = monitor.Terms;
-        told = new() { Model = terms.Model ?? string.Empty, Fields = terms.Fields, Window = terms.Window, Features = terms.Features };
-        watch = terms.Model switch
+        _told = new() { Model = terms.Model ?? string.Empty, Fields = terms.Fields, Window = terms.Window, Features = terms.Features };
+        _watch = terms.Model switch
         {
             null => null,
             var name when LearnedModelName.Read(name) is { } job && host.Models is { } models =>
@@ -58,48 +58,48 @@ this.host = host;
     }
 
     /// <summary>Where the model in use is named.</summary>
-    public LiveTopic Topic => new(host.Agent, monitor.Terms.Dataset, string.Empty, LiveKind.Model);
+    public LiveTopic Topic => new(_host.Agent, _monitor.Terms.Dataset, string.Empty, LiveKind.Model);
 
     /// <summary>Looks for a new model at times: people copy a new file over the old one while the agent runs, and jobs leave new ones.</summary>
     public async Task LookAsync(CancellationToken cancellationToken)
     {
-        var terms = monitor.Terms;
+        var terms = _monitor.Terms;
         var addedCount = terms.Added?.Count ?? 0;
-        if (lookedAt is { } last && (watch is null || (host.Time.GetElapsedTime(last) < Look && addedCount == addedClasses)))
+        if (_lookedAt is { } last && (_watch is null || (_host.Time.GetElapsedTime(last) < s_look && addedCount == _addedClasses)))
         {
             return;
         }
 
-        lookedAt = host.Time.GetTimestamp();
-        addedClasses = addedCount;
-        if (watch is null)
+        _lookedAt = _host.Time.GetTimestamp();
+        _addedClasses = addedCount;
+        if (_watch is null)
         {
             // One of other settings may stand there.
-            await host.TryPostAsync(Topic, null, cancellationToken);
+            await _host.TryPostAsync(Topic, null, cancellationToken);
             return;
         }
 
         try
         {
-            await TakeAsync(watch, cancellationToken);
+            await TakeAsync(_watch, cancellationToken);
         }
         catch (ModelMismatchException exception)
         {
-            host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot use its model: {exception.Message}");
-            told = told with { Refused = exception.Message };
+            _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot use its model: {exception.Message}");
+            _told = _told with { Refused = exception.Message };
         }
         catch (StateException exception)
         {
-            host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot keep its model: {exception.Message}");
+            _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot keep its model: {exception.Message}");
         }
 
-        var alarms = told.Classes?.Intersect(terms.AlarmClasses).ToList();
-        var now = watch.Describe(told with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
+        var alarms = _told.Classes?.Intersect(terms.AlarmClasses).ToList();
+        var now = _watch.Describe(_told with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
         var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);
-        if (!text.AsSpan().SequenceEqual(posted))
+        if (!text.AsSpan().SequenceEqual(_posted))
         {
-            posted = text;
-            await host.TryPostAsync(Topic, LivePost.Of(now with { Time = host.Time.GetUtcNow() }), cancellationToken);
+            _posted = text;
+            await _host.TryPostAsync(Topic, LivePost.Of(now with { Time = _host.Time.GetUtcNow() }), cancellationToken);
         }
     }
 
@@ -123,15 +123,15 @@ this.host = host;
             opened.ScaleBy(windows);
         }
 
-        monitor.Model.Use(opened);
-        told = told with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
+        _monitor.Model.Use(opened);
+        _told = _told with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
         await AddClassesAsync(opened.Classes, cancellationToken);
     }
 
     // Settings with one class leave the faults open, so those that other agents have taught the model are faults here too.
     private async Task AddClassesAsync(IReadOnlyList<string> known, CancellationToken cancellationToken)
     {
-        if (monitor.Terms is not { Classes: [var healthy] named, Added: { } added } || known is not [var first, ..] || first != healthy)
+        if (_monitor.Terms is not { Classes: [var healthy] named, Added: { } added } || known is not [var first, ..] || first != healthy)
         {
             return;
         }
@@ -140,7 +140,7 @@ this.host = host;
         {
             if (await added.AddAsync(name, named, cancellationToken) is { } why)
             {
-                host.Tell($"the monitor of '{monitor.Terms.Dataset}' raises no alarm for the class {ReceivedText.Quote(name)}: {why}");
+                _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' raises no alarm for the class {ReceivedText.Quote(name)}: {why}");
             }
         }
     }
@@ -163,17 +163,17 @@ this.host = host;
             return tried is INumberModel next ? await JudgeAsync(new NumberTrial(used, next), cancellationToken) : "it names classes, and the one in use gives measured values";
         }
 
-        var judged = await labelled.HeldAsideAsync(cancellationToken);
+        var judged = await _labelled.HeldAsideAsync(cancellationToken);
         return await Task.Run(() => new TrialJudge(current, tried).Fault(judged, windows), cancellationToken);
     }
 
     private async Task<string?> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)
     {
-        var now = host.Time.GetUtcNow();
+        var now = _host.Time.GetUtcNow();
 var count = 0;
-        foreach (var level in monitor.Overview.Levels())
+        foreach (var level in _monitor.Overview.Levels())
         {
-            var rows = await history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
+            var rows = await _history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
             await Task.Run(() => trial.Take(rows, now - JobModelWatch.Trial), cancellationToken);
             count += rows.Count;
             if (count >= MostWindows)
@@ -188,11 +188,11 @@ var count = 0;
     // Of all devices, as many as tell enough.
     private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
     {
-        var now = host.Time.GetUtcNow();
+        var now = _host.Time.GetUtcNow();
 var windows = new List<float[]>();
-        foreach (var level in monitor.Overview.Levels())
+        foreach (var level in _monitor.Overview.Levels())
         {
-            windows.AddRange((await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values));
+            windows.AddRange((await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values));
             if (windows.Count >= MostWindows)
             {
                 break;

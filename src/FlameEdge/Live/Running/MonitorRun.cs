@@ -21,22 +21,22 @@ internal sealed class MonitorRun
     // States that are on their way together. One after the other, a distant broker would take longer than their minute.
     private const int StatesAtOnce = 32;
 
-    private readonly DatasetMonitor monitor;
-    private readonly MonitorHost host;
-    private readonly MonitorStore store;
-    private readonly IWindowHistory history;
-    private readonly StateHistory shown;
-    private readonly MonitorModel model;
-    private readonly HistoryReplies replies;
-    private readonly AnswerKeeper answers;
-    private readonly UsualFeed usual;
-    private readonly PeoplesRows labelled;
-    private readonly QuestionStore questions;
+    private readonly DatasetMonitor _monitor;
+    private readonly MonitorHost _host;
+    private readonly MonitorStore _store;
+    private readonly IWindowHistory _history;
+    private readonly StateHistory _shown;
+    private readonly MonitorModel _model;
+    private readonly HistoryReplies _replies;
+    private readonly AnswerKeeper _answers;
+    private readonly UsualFeed _usual;
+    private readonly PeoplesRows _labelled;
+    private readonly QuestionStore _questions;
 
     // Devices whose memory is on disk.
-    private readonly HashSet<string> known = new(StringComparer.Ordinal);
-    private bool hasBegunToAsk;
-    private bool hasTurned;
+    private readonly HashSet<string> _known = new(StringComparer.Ordinal);
+    private bool _hasBegunToAsk;
+    private bool _hasTurned;
 
     /// <summary>Makes one.</summary>
     /// <param name="monitor">What watches.</param>
@@ -44,50 +44,50 @@ internal sealed class MonitorRun
     /// <param name="played">The history of a replay; null for that in the agent's state.</param>
     public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
     {
-        this.monitor = monitor;
-this.host = host;
-store = new(host.State);
-        history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
-        shown = new(host.State, monitor.Terms.Dataset);
-        labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
-        model = new(monitor, history, labelled, host);
-        replies = new(monitor, history, shown, labelled, host);
-        usual = new(monitor, history, host);
-        answers = new(monitor, history, labelled, usual, host);
-        questions = new(host.State, monitor.Terms.Dataset);
+        _monitor = monitor;
+_host = host;
+_store = new(host.State);
+        _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
+        _shown = new(host.State, monitor.Terms.Dataset);
+        _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
+        _model = new(monitor, _history, _labelled, host);
+        _replies = new(monitor, _history, _shown, _labelled, host);
+        _usual = new(monitor, _history, host);
+        _answers = new(monitor, _history, _labelled, _usual, host);
+        _questions = new(host.State, monitor.Terms.Dataset);
     }
 
     /// <summary>What watches.</summary>
-    public DatasetMonitor Monitor => monitor;
+    public DatasetMonitor Monitor => _monitor;
 
     /// <summary>Where the model in use is named.</summary>
-    public LiveTopic ModelTopic => model.Topic;
+    public LiveTopic ModelTopic => _model.Topic;
 
     /// <summary>Keeps and tells what is due, and lets a device learn.</summary>
     public async Task TurnAsync(CancellationToken cancellationToken)
     {
-        await model.LookAsync(cancellationToken);
-        await answers.KeepAsync(cancellationToken);
-        if (!hasTurned)
+        await _model.LookAsync(cancellationToken);
+        await _answers.KeepAsync(cancellationToken);
+        if (!_hasTurned)
         {
             // The agent was still starting.
-            monitor.Excuse();
-            hasTurned = true;
+            _monitor.Excuse();
+            _hasTurned = true;
         }
 
-        await PublishAsync(monitor.TakeDue(), isOfAll: true, cancellationToken);
+        await PublishAsync(_monitor.TakeDue(), isOfAll: true, cancellationToken);
         await CopyAsync(MostCopiesOfTurn, cancellationToken);
-        await replies.SendAsync(cancellationToken);
+        await _replies.SendAsync(cancellationToken);
     }
 
     /// <summary>Stores and posts only what the devices with news show.</summary>
-    public Task TurnFreshAsync(CancellationToken cancellationToken) => PublishAsync(monitor.TakeFresh(), isOfAll: false, cancellationToken);
+    public Task TurnFreshAsync(CancellationToken cancellationToken) => PublishAsync(_monitor.TakeFresh(), isOfAll: false, cancellationToken);
 
     /// <summary>A turn of a replay: the same decisions, but it posts nothing and stores only the history.</summary>
     public async Task ReplayTurnAsync(CancellationToken cancellationToken)
     {
-        await answers.KeepAsync(cancellationToken);
-        await history.AddAsync(monitor.TakeDue().Rows, cancellationToken);
+        await _answers.KeepAsync(cancellationToken);
+        await _history.AddAsync(_monitor.TakeDue().Rows, cancellationToken);
         await LearnAsync(cancellationToken);
     }
 
@@ -95,22 +95,22 @@ store = new(host.State);
     /// <exception cref="StateException">The state cannot be written.</exception>
     public async Task EndAsync(CancellationToken cancellationToken)
     {
-        monitor.Model.Use(null);
-        await KeepAsync(monitor.TakeDue(isEnding: true), cancellationToken);
+        _monitor.Model.Use(null);
+        await KeepAsync(_monitor.TakeDue(isEnding: true), cancellationToken);
         await CopyAsync(int.MaxValue, cancellationToken);
     }
 
     private async Task PublishAsync(LiveOutput output, bool isOfAll, CancellationToken cancellationToken)
     {
         // Before any post, because a post waits for a broker that is away.
-        host.Notifier?.Take(output.Posts, host.Agent.Value, monitor.Terms);
-        while (monitor.Lines.TryTake(out var line))
+        _host.Notifier?.Take(output.Posts, _host.Agent.Value, _monitor.Terms);
+        while (_monitor.Lines.TryTake(out var line))
         {
-            host.Tell(line);
+            _host.Tell(line);
         }
 
         var posts = output.Posts.ToLookup(IsFree(output.Posts));
-        foreach (var states in posts[true].Chunk(monitor.Count > DeviceLimit.Few ? StatesAtOnce : 1))
+        foreach (var states in posts[true].Chunk(_monitor.Count > DeviceLimit.Few ? StatesAtOnce : 1))
         {
             await Task.WhenAll(states.Select(state => PostAsync([state], cancellationToken)));
         }
@@ -131,23 +131,23 @@ store = new(host.State);
 
     private async Task StudyAsync(CancellationToken cancellationToken)
     {
-        for (var left = monitor.Count / DevicesOfLesson; left >= 0; left--)
+        for (var left = _monitor.Count / DevicesOfLesson; left >= 0; left--)
         {
             await LearnAsync(cancellationToken);
-            await usual.TurnAsync(cancellationToken);
+            await _usual.TurnAsync(cancellationToken);
         }
 
         await AskAsync(cancellationToken);
     }
 
     private void Report(StateException error) =>
-        host.Tell($"the monitor of '{monitor.Terms.Dataset}' cannot store its state: {error.Message}");
+        _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot store its state: {error.Message}");
 
     private async Task CopyAsync(int most, CancellationToken cancellationToken)
     {
         try
         {
-            await store.CopyAsync(most, cancellationToken);
+            await _store.CopyAsync(most, cancellationToken);
         }
         catch (StateException exception)
         {
@@ -159,43 +159,43 @@ store = new(host.State);
     private Func<LivePost, bool> IsFree(IReadOnlyList<LivePost> posts)
     {
         var withOthers = posts.Where(static post => post.Kind != LiveKind.State).Select(static post => post.Level).ToHashSet(StringComparer.Ordinal);
-        return post => post is { Kind: LiveKind.State, Payload: not null } && known.Contains(post.Level) && !withOthers.Contains(post.Level);
+        return post => post is { Kind: LiveKind.State, Payload: not null } && _known.Contains(post.Level) && !withOthers.Contains(post.Level);
     }
 
     private async Task PostAsync(IEnumerable<LivePost> posts, CancellationToken cancellationToken)
     {
         foreach (var post in posts)
         {
-            await host.TryPostAsync(new(host.Agent, monitor.Terms.Dataset, post.Level, post.Kind), post.Payload, cancellationToken);
+            await _host.TryPostAsync(new(_host.Agent, _monitor.Terms.Dataset, post.Level, post.Kind), post.Payload, cancellationToken);
         }
     }
 
     private async Task LearnAsync(CancellationToken cancellationToken)
     {
-        var now = host.Time.GetUtcNow();
-        if (monitor.Lessons.Due() is { } level)
+        var now = _host.Time.GetUtcNow();
+        if (_monitor.Lessons.Due() is { } level)
         {
-            var stored = await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
+            var stored = await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
             var isYoung = stored.Count(static row => !row.IsUnusual) < UsualBehaviour.FewestForRange;
 
             // In its first half hour a device has too few minutes for a range.
-            var known = isYoung ? monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
-            HistoryRow[] usual = [.. monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
-            monitor.Lessons.Learn(level, isYoung ? TimeSpread.Of(usual, UsualBehaviour.FewestForRange) : usual);
+            var known = isYoung ? _monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
+            HistoryRow[] usual = [.. _monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
+            _monitor.Lessons.Learn(level, isYoung ? TimeSpread.Of(usual, UsualBehaviour.FewestForRange) : usual);
         }
     }
 
     private async Task AskAsync(CancellationToken cancellationToken)
     {
-        if (!hasBegunToAsk)
+        if (!_hasBegunToAsk)
         {
-            monitor.Requests.BeginToAsk(await questions.LoadAsync(cancellationToken));
-            hasBegunToAsk = true;
+            _monitor.Requests.BeginToAsk(await _questions.LoadAsync(cancellationToken));
+            _hasBegunToAsk = true;
         }
 
-        if (monitor.Model.IsUnjudged)
+        if (_monitor.Model.IsUnjudged)
         {
-            monitor.Model.Judge(await labelled.HeldAsideAsync(cancellationToken));
+            _monitor.Model.Judge(await _labelled.HeldAsideAsync(cancellationToken));
         }
     }
 
@@ -203,23 +203,23 @@ store = new(host.State);
     {
         if (output.Questions is { } asked)
         {
-            await questions.SaveAsync(asked, cancellationToken);
+            await _questions.SaveAsync(asked, cancellationToken);
         }
 
-        await store.SaveAsync(monitor.Terms.Dataset, output.Memories, cancellationToken);
-        known.UnionWith(output.Memories.Where(static entry => entry.Memory is not null).Select(static entry => entry.Level));
-        await history.AddAsync(output.Rows, cancellationToken);
+        await _store.SaveAsync(_monitor.Terms.Dataset, output.Memories, cancellationToken);
+        _known.UnionWith(output.Memories.Where(static entry => entry.Memory is not null).Select(static entry => entry.Level));
+        await _history.AddAsync(output.Rows, cancellationToken);
         foreach (var (level, from, to) in output.Causes)
         {
-            await history.MarkAsync(level, from, to, isUnusual: true, cancellationToken);
+            await _history.MarkAsync(level, from, to, isUnusual: true, cancellationToken);
         }
 
-        await shown.AddAsync(output.Posts.Where(static post => post.Shown is not null).Select(static post => (post.Level, post.Shown!)), cancellationToken);
+        await _shown.AddAsync(output.Posts.Where(static post => post.Shown is not null).Select(static post => (post.Level, post.Shown!)), cancellationToken);
         foreach (var (level, _) in output.Memories.Where(static entry => entry.Memory is null))
         {
-            known.Remove(level);
-            await history.DropAsync(level, cancellationToken);
-            await shown.DropAsync(level, cancellationToken);
+            _known.Remove(level);
+            await _history.DropAsync(level, cancellationToken);
+            await _shown.DropAsync(level, cancellationToken);
         }
     }
 }

@@ -15,8 +15,8 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
     public const string Ping = "ping ";
 
     private const int LongestRequest = 1024;
-    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMinutes(1);
-    private static readonly LiveKind[] Kinds = [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant];
+    private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromMinutes(1);
+    private static readonly LiveKind[] s_kinds = [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant];
     private readonly LateRequests _late = new(host.LastActive, host.Time.GetUtcNow());
     private readonly TaskCompletionSource _listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Action? _confirm;
@@ -34,7 +34,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
         {
             try
             {
-                await using var messages = host.Board.WatchAsync(host.Agent, Kinds, cancellationToken)
+                await using var messages = host.Board.WatchAsync(host.Agent, s_kinds, cancellationToken)
                     .GetAsyncEnumerator(cancellationToken);
                 var next = messages.MoveNextAsync();
                 _listening.TrySetResult();
@@ -50,7 +50,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
                 host.Tell($"monitors receive no commands: {exception.Message}");
             }
 
-            await Task.Delay(AskAgainAfter, host.Time, cancellationToken);
+            await Task.Delay(s_askAgainAfter, host.Time, cancellationToken);
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
     private const int MostNamed = 10;
 
     // Hundreds of devices that appear one after the other must not cost hundreds of lists.
-    private static readonly TimeSpan Soonest = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, AnnouncedEntities> _entities = new(StringComparer.Ordinal);
     private byte[] _stored = "{}"u8.ToArray();
@@ -69,7 +69,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
     /// <param name="cancellationToken">Gives up.</param>
     public async Task TidyAsync(bool isUrgent, CancellationToken cancellationToken)
     {
-        var isDue = board.HasNews && (isUrgent || _listedAt is not { } last || host.Time.GetElapsedTime(last) >= Soonest);
+        var isDue = board.HasNews && (isUrgent || _listedAt is not { } last || host.Time.GetElapsedTime(last) >= s_soonest);
         if (isDue)
         {
             _listedAt = host.Time.GetTimestamp();

@@ -12,7 +12,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
 {
     // For all devices of a dataset together. It matters only for hundreds of devices with wide windows.
     private const int MostBytes = 16 << 20;
-    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
     private readonly Dictionary<string, Feeding> _fed = new(StringComparer.Ordinal);
     private IWindowLearner? _learner;
 
@@ -74,7 +74,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
     }
 
     private bool IsDue(string level, long windows) =>
-        !_fed.TryGetValue(level, out var fed) || windows >= fed.DueWindows || host.Time.GetElapsedTime(fed.At) >= Hour;
+        !_fed.TryGetValue(level, out var fed) || windows >= fed.DueWindows || host.Time.GetElapsedTime(fed.At) >= s_hour;
 
     private async Task<IReadOnlyList<UsualWindow>> ChooseAsync(string level, int most, CancellationToken cancellationToken)
     {
@@ -82,7 +82,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         var from = now - LiveHistory.Remembered;
         var known = monitor.Recent.With(await history.ReadAsync(level, from, now, cancellationToken), level, from, now);
         var usual = TimeSpread.Of([.. known.Where(static row => !row.IsUnusual)], most);
-        return [.. usual.Select(row => new UsualWindow(row.Values, IsOld: now - row.Time > Hour))];
+        return [.. usual.Select(row => new UsualWindow(row.Values, IsOld: now - row.Time > s_hour))];
     }
 
     // When a device's windows were chosen, and at which count of its windows they are chosen again.

@@ -17,7 +17,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     private const int MostQuestions = 24;
     private const double LeastFalseAlarms = 0.05;
     private const double MostFalseAlarms = 5;
-    private static readonly string[] TimeKeys = [".silentAfter", ".alarm.raiseAfter", ".alarm.clearAfter", ".alarm.acceptAfter"];
+    private static readonly string[] s_timeKeys = [".silentAfter", ".alarm.raiseAfter", ".alarm.clearAfter", ".alarm.acceptAfter"];
 
     /// <summary>Reads the list. Whatever the text, the answer is a reading: one wrong item takes nothing from the others.</summary>
     public static MonitorReading Read(ReadOnlySpan<byte> json)
@@ -91,7 +91,7 @@ var refused = new List<MonitorRefusal>();
         catch (JsonException error)
         {
             var path = error.Path?.TrimStart('$') ?? string.Empty;
-            refused.Add(new($"{key}{path}", TimeKeys.Contains(path) ? NoTime(ValueAt(item, path)) : "its value is of the wrong kind"));
+            refused.Add(new($"{key}{path}", s_timeKeys.Contains(path) ? NoTime(ValueAt(item, path)) : "its value is of the wrong kind"));
         }
     }
 

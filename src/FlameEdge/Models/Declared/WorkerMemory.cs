@@ -15,11 +15,11 @@ internal static class WorkerMemory
     private const long Megabyte = 1_000_000;
 
     // Each job's text is read once, and asked about for every agent and every second.
-    private static readonly ConditionalWeakTable<ModelSpec, ModelSize> Sizes = [];
+    private static readonly ConditionalWeakTable<ModelSpec, ModelSize> s_sizes = [];
 
     /// <summary>Bytes that a role's worker needs at least; 0 where the job's text does not tell.</summary>
     public static long LeastOf(JobSpec job, RoleSpec role) =>
-        job.Model is { } model ? BytesOf(Sizes.GetValue(model, SizeOf), role, job.TrainingOf(role.Name)) : 0;
+        job.Model is { } model ? BytesOf(s_sizes.GetValue(model, SizeOf), role, job.TrainingOf(role.Name)) : 0;
 
     /// <summary>The same, or what the role asks for where that is more.</summary>
     public static long NeedOf(JobSpec job, RoleSpec role) => Math.Max(role.Needs.MemoryBytes ?? 0, LeastOf(job, role));

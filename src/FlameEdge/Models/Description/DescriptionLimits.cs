@@ -14,9 +14,9 @@ internal static class DescriptionLimits
     private const double LongestAhead = 366 * 86400.0;
     private const int MostLabels = 8, MostTimeColumns = 6;
 
-    private static readonly string[] Standardizations = ["none", "local", "pooled", "given"];
+    private static readonly string[] s_standardizations = ["none", "local", "pooled", "given"];
 
-    private static readonly string[] Kinds = ["value", "cycle", "compass", "category", "lag"];
+    private static readonly string[] s_kinds = ["value", "cycle", "compass", "category", "lag"];
 
     public static void Check(DataDescription description)
     {
@@ -63,7 +63,7 @@ internal static class DescriptionLimits
         Name(label ?? string.Empty, "label");
         Names(missing ?? [], DescriptionText.MaxCategoryValues, "missing mark");
         Require(double.IsFinite(scale) && scale != 0 && rows >= 0, "its scale or its number of rows is not valid");
-        Require(Standardizations.Contains(standardize), "its standardization is not known; update this program");
+        Require(s_standardizations.Contains(standardize), "its standardization is not known; update this program");
         Require(features.Count <= DescriptionText.MaxItems, $"it has more than {DescriptionText.MaxItems} features");
         foreach (var feature in features)
         {
@@ -77,7 +77,7 @@ internal static class DescriptionLimits
     private static void Check(DescribedFeature feature)
     {
         Name(feature.Column, "column");
-        Require(Kinds.Contains(feature.Kind), "a feature's kind is not known; update this program");
+        Require(s_kinds.Contains(feature.Kind), "a feature's kind is not known; update this program");
         Require(feature.Kind != "lag" || feature.Offset is > 0 and <= LongestAhead, "an older value lacks its age");
         Require(feature.Kind != "cycle" || (feature.Period is > 0 and < double.PositiveInfinity && double.IsFinite(feature.Offset ?? 0)), "a cycle lacks its period");
         Names(feature.Values ?? [], DescriptionText.MaxCategoryValues, "value");

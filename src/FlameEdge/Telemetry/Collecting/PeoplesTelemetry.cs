@@ -11,16 +11,16 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="settings">The dataset.</param>
 internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings settings)
 {
-    private readonly PeoplesRows people = new(state, settings.Name, RowForm.Of(settings));
-    private IReadOnlyList<int> counts = [];
-    private long? countedAt;
-    private (IWindowLearner Learner, long At)? told;
+    private readonly PeoplesRows _people = new(state, settings.Name, RowForm.Of(settings));
+    private IReadOnlyList<int> _counts = [];
+    private long? _countedAt;
+    private (IWindowLearner Learner, long At)? _told;
 
     /// <summary>A reservoir's rows after those of people. Copies of rows that people have judged are left out: their label counts, and what is held aside is not learned.</summary>
     public async Task<TelemetryRow[]> JoinAsync(TelemetryRow[] kept, IReadOnlyList<string> classes, CancellationToken cancellationToken)
     {
-        var learned = await people.LearnedAsync(cancellationToken);
-        var held = await people.HeldAsideAsync(cancellationToken);
+        var learned = await _people.LearnedAsync(cancellationToken);
+        var held = await _people.HeldAsideAsync(cancellationToken);
         if (learned.Count + held.Count == 0)
         {
             return kept;
@@ -35,23 +35,23 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
         IReadOnlyList<string> classes, IWindowObserver? observer, CancellationToken cancellationToken)
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
-        if (countedAt == answeredAt && counts.Count == classes.Count)
+        if (_countedAt == answeredAt && _counts.Count == classes.Count)
         {
-            return counts;
+            return _counts;
         }
 
         try
         {
-            var labels = RowsOf(await people.LearnedAsync(cancellationToken), classes).CountBy(static row => row.Label).ToDictionary();
-            counts = [.. classes.Select((_, label) => labels.GetValueOrDefault(label))];
-            countedAt = answeredAt;
+            var labels = RowsOf(await _people.LearnedAsync(cancellationToken), classes).CountBy(static row => row.Label).ToDictionary();
+            _counts = [.. classes.Select((_, label) => labels.GetValueOrDefault(label))];
+            _countedAt = answeredAt;
         }
         catch (StateException)
         {
             // Figures are no reason to stop an agent; the next ones may be right again.
         }
 
-        return counts;
+        return _counts;
     }
 
     /// <summary>Hands a learner all answers. The disk is read after new answers only.</summary>
@@ -59,15 +59,15 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
         IWindowLearner learner, IReadOnlyList<string> classes, IWindowObserver? observer, CancellationToken cancellationToken)
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
-        if (told == (learner, answeredAt))
+        if (_told == (learner, answeredAt))
         {
             return;
         }
 
-        var answers = await people.AllAsync(cancellationToken);
+        var answers = await _people.AllAsync(cancellationToken);
         var labelOf = LabelsOf(classes);
         learner.Learn([.. answers.Select(answer => labelOf(answer.Class) is { } label ? answer with { Class = classes[label] } : answer)]);
-        told = (learner, answeredAt);
+        _told = (learner, answeredAt);
     }
 
     private static string KeyOf(float[] values) => Convert.ToBase64String(MemoryMarshal.AsBytes(values.AsSpan()));

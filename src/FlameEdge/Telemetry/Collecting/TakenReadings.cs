@@ -10,22 +10,22 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class TakenReadings(int mostTopics)
 {
     private const int EntryBytes = 2 * sizeof(ulong);
-    private readonly Dictionary<ulong, ulong> last = [];
+    private readonly Dictionary<ulong, ulong> _last = [];
 
     /// <summary>Notes a message; true where the broker repeats one that was taken before.</summary>
     public bool IsRepeated(TopicMessage message)
     {
         var topic = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(message.Topic));
 var payload = XxHash3.HashToUInt64(message.Payload.Span);
-        var isKnown = last.TryGetValue(topic, out var known);
-        if (message.IsRetained && (isKnown ? known == payload : last.Count >= mostTopics))
+        var isKnown = _last.TryGetValue(topic, out var known);
+        if (message.IsRetained && (isKnown ? known == payload : _last.Count >= mostTopics))
         {
             return true;
         }
 
-        if (isKnown || last.Count < mostTopics)
+        if (isKnown || _last.Count < mostTopics)
         {
-            last[topic] = payload;
+            _last[topic] = payload;
         }
 
         return false;
@@ -34,9 +34,9 @@ var payload = XxHash3.HashToUInt64(message.Payload.Span);
     /// <summary>All of them, 16 bytes each.</summary>
     public byte[] ToBytes()
     {
-        var bytes = new byte[last.Count * EntryBytes];
+        var bytes = new byte[_last.Count * EntryBytes];
         var rest = bytes.AsSpan();
-        foreach (var (topic, payload) in last)
+        foreach (var (topic, payload) in _last)
         {
             BinaryPrimitives.WriteUInt64LittleEndian(rest, topic);
             BinaryPrimitives.WriteUInt64LittleEndian(rest[sizeof(ulong)..], payload);
@@ -49,9 +49,9 @@ var payload = XxHash3.HashToUInt64(message.Payload.Span);
     /// <summary>Goes on with those of an earlier run.</summary>
     public void Restore(ReadOnlySpan<byte> bytes)
     {
-        for (; bytes.Length >= EntryBytes && last.Count < mostTopics; bytes = bytes[EntryBytes..])
+        for (; bytes.Length >= EntryBytes && _last.Count < mostTopics; bytes = bytes[EntryBytes..])
         {
-            last[BinaryPrimitives.ReadUInt64LittleEndian(bytes)] = BinaryPrimitives.ReadUInt64LittleEndian(bytes[sizeof(ulong)..]);
+            _last[BinaryPrimitives.ReadUInt64LittleEndian(bytes)] = BinaryPrimitives.ReadUInt64LittleEndian(bytes[sizeof(ulong)..]);
         }
     }
 }

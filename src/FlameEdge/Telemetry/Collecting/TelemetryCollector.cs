@@ -24,14 +24,14 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>Windows that a live site needs for the common scale. Fewer would give the scale of a moment.</summary>
     internal const int EnoughForScale = 30;
 
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(250);
-    private readonly AsyncLock gate = new();
-    private readonly DatasetLoader loader = new();
-    private readonly Dictionary<string, IWindowLearner> learners = new(StringComparer.Ordinal);
+    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(250);
+    private readonly AsyncLock _gate = new();
+    private readonly DatasetLoader _loader = new();
+    private readonly Dictionary<string, IWindowLearner> _learners = new(StringComparer.Ordinal);
 
     // A dataset keeps its object through changes of its settings, because its monitor shares it.
-    private readonly ConcurrentDictionary<string, AddedClasses> addedClasses = new(StringComparer.Ordinal);
-    private Running[] running = [];
+    private readonly ConcurrentDictionary<string, AddedClasses> _addedClasses = new(StringComparer.Ordinal);
+    private Running[] _running = [];
 
     /// <summary>Collects by these settings from now on. Unchanged datasets go on undisturbed; those that are no longer named stop, and their rows stay on disk.</summary>
     /// <exception cref="StateException">The state cannot be read or written.</exception>
@@ -46,19 +46,19 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             }
         }
 
-        using (await gate.EnterAsync(cancellationToken))
+        using (await _gate.EnterAsync(cancellationToken))
         {
             var wanted = settings.ToDictionary(TextOf, StringComparer.Ordinal);
-            foreach (var ended in running.Where(one => !wanted.ContainsKey(one.Text)))
+            foreach (var ended in _running.Where(one => !wanted.ContainsKey(one.Text)))
             {
                 await ended.Source.DisposeAsync();
             }
 
-            var kept = running.Where(one => wanted.ContainsKey(one.Text)).ToList();
+            var kept = _running.Where(one => wanted.ContainsKey(one.Text)).ToList();
             foreach (var (text, added) in wanted.Where(entry => kept.TrueForAll(one => one.Text != entry.Key)))
             {
                 var classes = AddedTo(added.Name) ?? await AddedClasses.LoadAsync(state, added.Name, cancellationToken);
-                addedClasses[added.Name] = classes;
+                _addedClasses[added.Name] = classes;
                 var source = await TelemetrySource.OpenAsync(added, classes, state, time, tell, cancellationToken);
                 if (LearnerOf(added.Name) is { } learner)
                 {
@@ -69,14 +69,14 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 kept.Add(new(text, source));
             }
 
-            running = [.. kept];
+            _running = [.. kept];
         }
     }
 
     /// <summary>Lets monitors see the windows of their datasets from now on; asked by the dataset's name.</summary>
     internal async Task ObserveAsync(Func<string, IWindowObserver?> observers, CancellationToken cancellationToken)
     {
-        foreach (var one in running)
+        foreach (var one in _running)
         {
             await one.Source.ObserveAsync(observers(one.Source.Settings.Name), cancellationToken);
         }
@@ -85,14 +85,14 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>Sets the learner of a dataset's later windows, through all changes of its settings. Null removes it.</summary>
     internal async Task FollowAsync(DatasetId dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
     {
-        using (await gate.EnterAsync(cancellationToken))
+        using (await _gate.EnterAsync(cancellationToken))
         {
-            lock (learners)
+            lock (_learners)
             {
-                learners.Remove(dataset.Value);
+                _learners.Remove(dataset.Value);
                 if (learner is not null)
                 {
-                    learners[dataset.Value] = learner;
+                    _learners[dataset.Value] = learner;
                 }
             }
 
@@ -119,7 +119,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 throw new DatasetException($"dataset '{dataset.Id}' has {windows.Count} windows of telemetry after {patience.TotalSeconds:0} s, and a scale needs {EnoughForScale}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}");
             }
 
-            await Task.Delay(Look, time, cancellationToken);
+            await Task.Delay(s_look, time, cancellationToken);
         }
     }
 
@@ -127,7 +127,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     internal Task TellAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) => Find(dataset)?.TellAnswersAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <summary>The classes that were added to a dataset; null if it was never collected.</summary>
-    internal AddedClasses? AddedTo(string dataset) => addedClasses.GetValueOrDefault(dataset);
+    internal AddedClasses? AddedTo(string dataset) => _addedClasses.GetValueOrDefault(dataset);
 
     /// <inheritdoc cref="IFollowedDatasets.AddClassAsync"/>
     internal async Task<string?> AddClassAsync(DatasetId dataset, string name, CancellationToken cancellationToken) =>
@@ -138,28 +138,28 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>The learner of a dataset; null for none.</summary>
     internal IWindowLearner? LearnerOf(string dataset)
     {
-        lock (learners)
+        lock (_learners)
         {
-            return learners.GetValueOrDefault(dataset);
+            return _learners.GetValueOrDefault(dataset);
         }
     }
 
     /// <summary>False while a dataset's subscription has failed. Missing messages then say nothing about its devices.</summary>
-    internal bool IsReading(string dataset) => Array.Find(running, one => one.Source.Settings.Name == dataset)?.Source.IsReading != false;
+    internal bool IsReading(string dataset) => Array.Find(_running, one => one.Source.Settings.Name == dataset)?.Source.IsReading != false;
 
     /// <summary>Whether a dataset of this name is collected here.</summary>
     public bool Has(DatasetId dataset) => Find(dataset) is not null;
 
     /// <summary>The figures of all datasets.</summary>
     public async Task<IReadOnlyList<TelemetryStatus>> StatusAsync(CancellationToken cancellationToken) =>
-        await Task.WhenAll(running.Select(one => one.Source.StatusAsync(cancellationToken)));
+        await Task.WhenAll(_running.Select(one => one.Source.StatusAsync(cancellationToken)));
 
     /// <summary>The rows of a dataset as they are now, standardized as the job asks; later rows are in the next load. Waits, bounded, for as many as <c>reservoir.least</c>.</summary>
     /// <exception cref="DatasetException">No such dataset is collected here, it has not enough rows in time, or the job asks of it what only files have.</exception>
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
     {
         var (settings, rows) = await RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
-        return settings.LearnsNumbers ? loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows)) : loader.Load(dataset, rows);
+        return settings.LearnsNumbers ? _loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows)) : _loader.Load(dataset, rows);
     }
 
     /// <summary>The same rows as they were measured, with the settings that made them.</summary>
@@ -189,17 +189,17 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 throw new DatasetException($"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}");
             }
 
-            await Task.Delay(Look, time, cancellationToken);
+            await Task.Delay(s_look, time, cancellationToken);
         }
     }
 
     /// <summary>Stops and writes what is not on disk yet.</summary>
     public async ValueTask DisposeAsync()
     {
-        using (await gate.EnterAsync(CancellationToken.None))
+        using (await _gate.EnterAsync(CancellationToken.None))
         {
-            await Task.WhenAll(running.Select(one => one.Source.DisposeAsync().AsTask()));
-            running = [];
+            await Task.WhenAll(_running.Select(one => one.Source.DisposeAsync().AsTask()));
+            _running = [];
         }
     }
 
@@ -231,7 +231,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     private static string TextOf(TelemetrySettings settings) => JsonSerializer.Serialize(settings, TelemetryJson.Default.TelemetrySettings);
 
-    private TelemetrySource? Find(DatasetId dataset) => running.FirstOrDefault(one => one.Source.Settings.Name == dataset.Value)?.Source;
+    private TelemetrySource? Find(DatasetId dataset) => _running.FirstOrDefault(one => one.Source.Settings.Name == dataset.Value)?.Source;
 
     private sealed record Running(string Text, TelemetrySource Source);
 }

@@ -16,7 +16,7 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="files">Reads the others.</param>
 public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan patience, IDescribedDatasets files) : IDescribedDatasets, IFollowedDatasets
 {
-    private readonly DatasetLoader loader = new();
+    private readonly DatasetLoader _loader = new();
 
     /// <inheritdoc/>
     public async Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken)
@@ -45,7 +45,7 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         Predicate<string>? isOfJob = description is { Classes: var agreed } ? name => IndexOf(agreed, name) >= 0 : null;
         var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken); // As above.
         description ??= settings.LearnsNumbers ? TelemetryReports.DescriptionOf(dataset, settings, rows) : null;
-        return new(description is null ? loader.Load(dataset, rows) : loader.Load(dataset, Arrange(rows, settings, description), description), []);
+        return new(description is null ? _loader.Load(dataset, rows) : _loader.Load(dataset, Arrange(rows, settings, description), description), []);
     }
 
     /// <inheritdoc/>

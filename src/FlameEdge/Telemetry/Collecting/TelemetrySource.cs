@@ -12,58 +12,58 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class TelemetrySource : IAsyncDisposable
 {
     private const int UnsavedAtMost = 256;
-    private static readonly TimeSpan UnsavedFor = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan HoldingLook = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_unsavedFor = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_restartAfter = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_holdingLook = TimeSpan.FromSeconds(1);
 
-    private readonly TelemetrySettings settings;
-    private readonly AddedClasses added;
-    private readonly NumberTerms? numbers;
-    private readonly TelemetryReservoir reservoir;
-    private readonly TelemetryStore store;
-    private readonly TelemetryIntake intake;
-    private readonly IntakeStore intakeStore;
-    private readonly PeoplesTelemetry people;
-    private readonly TimeProvider time;
-    private readonly TelemetryFaults faults;
-    private readonly TaskGroup tasks;
-    private readonly AsyncLock gate = new();
-    private readonly Signal holding = new();
-    private long savedAt;
+    private readonly TelemetrySettings _settings;
+    private readonly AddedClasses _added;
+    private readonly NumberTerms? _numbers;
+    private readonly TelemetryReservoir _reservoir;
+    private readonly TelemetryStore _store;
+    private readonly TelemetryIntake _intake;
+    private readonly IntakeStore _intakeStore;
+    private readonly PeoplesTelemetry _people;
+    private readonly TimeProvider _time;
+    private readonly TelemetryFaults _faults;
+    private readonly TaskGroup _tasks;
+    private readonly AsyncLock _gate = new();
+    private readonly Signal _holding = new();
+    private long _savedAt;
 
     private TelemetrySource(TelemetrySettings settings, AddedClasses added, IStateStore state, TimeProvider time, Action<string> tell)
     {
-        this.settings = settings;
-        this.added = added;
-        this.time = time;
-        numbers = NumberTerms.Of(settings);
-        reservoir = new(settings.Reservoir, numbers is null ? settings.Classes.Count : 1);
-        store = new(state, settings);
-        intake = new(settings, time, tell);
-        intakeStore = new(state, settings, intake, time);
-        people = new(state, settings);
-        faults = new(settings.Name, tell);
-        tasks = new(faults.ReadingFailed);
-        savedAt = time.GetTimestamp();
+        _settings = settings;
+        _added = added;
+        _time = time;
+        _numbers = NumberTerms.Of(settings);
+        _reservoir = new(settings.Reservoir, _numbers is null ? settings.Classes.Count : 1);
+        _store = new(state, settings);
+        _intake = new(settings, time, tell);
+        _intakeStore = new(state, settings, _intake, time);
+        _people = new(state, settings);
+        _faults = new(settings.Name, tell);
+        _tasks = new(_faults.ReadingFailed);
+        _savedAt = time.GetTimestamp();
     }
 
     /// <summary>The settings it was made of.</summary>
-    public TelemetrySettings Settings => settings;
+    public TelemetrySettings Settings => _settings;
 
     /// <summary>False while its subscription has failed.</summary>
-    public bool IsReading => faults.IsReading;
+    public bool IsReading => _faults.IsReading;
 
     /// <summary>The settings with the added classes: all of them, or those that a job has.</summary>
     public TelemetrySettings WithAdded(Predicate<string>? isOfJob = null) =>
-        settings.With(added.After(settings.Classes)
-            .Where((name, label) => label < settings.Classes.Count || isOfJob?.Invoke(name) != false));
+        _settings.With(_added.After(_settings.Classes)
+            .Where((name, label) => label < _settings.Classes.Count || isOfJob?.Invoke(name) != false));
 
     /// <summary>Sets the observer of all later windows. Null removes it.</summary>
     public async Task ObserveAsync(IWindowObserver? observer, CancellationToken cancellationToken)
     {
-        using var held = await gate.EnterAsync(cancellationToken);
-        intake.Observer = observer;
+        using var held = await _gate.EnterAsync(cancellationToken);
+        _intake.Observer = observer;
     }
 
     /// <summary>Sets the learner of all later windows. Null removes it.</summary>
@@ -72,15 +72,15 @@ internal sealed class TelemetrySource : IAsyncDisposable
     /// <param name="cancellationToken">Gives up.</param>
     public async Task FollowAsync(IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
     {
-        using var held = await gate.EnterAsync(cancellationToken);
-        intake.Learner = learner;
-        learner?.Begin(RowForm.Of(settings));
-        learner?.AddClasses(added.After(settings.Classes));
-        if (withPast && learner is not null && numbers is null)
+        using var held = await _gate.EnterAsync(cancellationToken);
+        _intake.Learner = learner;
+        learner?.Begin(RowForm.Of(_settings));
+        learner?.AddClasses(_added.After(_settings.Classes));
+        if (withPast && learner is not null && _numbers is null)
         {
-            foreach (var row in reservoir.Rows.OrderBy(static row => row.Number))
+            foreach (var row in _reservoir.Rows.OrderBy(static row => row.Number))
             {
-                learner.Learn(null, row.Features, settings.Classes[row.Label]);
+                learner.Learn(null, row.Features, _settings.Classes[row.Label]);
             }
         }
     }
@@ -88,19 +88,19 @@ internal sealed class TelemetrySource : IAsyncDisposable
     /// <summary>What its devices show: the rows that are kept, and the latest windows without a class.</summary>
     public async Task<Dataset> WindowsAsync(CancellationToken cancellationToken)
     {
-        using var held = await gate.EnterAsync(cancellationToken);
-        IReadOnlyList<float[]> windows = [.. numbers is null ? reservoir.Rows.Select(static row => row.Features) : [], .. intake.Latest()];
-        return new(settings.Name, [WindowFeatures.CountOf(settings)], Math.Max(1, settings.Classes.Count),
+        using var held = await _gate.EnterAsync(cancellationToken);
+        IReadOnlyList<float[]> windows = [.. _numbers is null ? _reservoir.Rows.Select(static row => row.Features) : [], .. _intake.Latest()];
+        return new(_settings.Name, [WindowFeatures.CountOf(_settings)], Math.Max(1, _settings.Classes.Count),
             windows.SelectMany(static window => window).ToArray(), new int[windows.Count]);
     }
 
     /// <summary>Hands the learner the answers that it lacks.</summary>
     public async Task TellAnswersAsync(CancellationToken cancellationToken)
     {
-        using var held = await gate.EnterAsync(cancellationToken);
-        if (intake.Learner is { } learner)
+        using var held = await _gate.EnterAsync(cancellationToken);
+        if (_intake.Learner is { } learner)
         {
-            await people.TellAsync(learner, added.After(settings.Classes), intake.Observer, cancellationToken);
+            await _people.TellAsync(learner, _added.After(_settings.Classes), _intake.Observer, cancellationToken);
         }
     }
 
@@ -114,36 +114,36 @@ internal sealed class TelemetrySource : IAsyncDisposable
         CancellationToken cancellationToken)
     {
         var source = new TelemetrySource(settings, added, state, time, tell);
-        if (await source.store.LoadAsync(source.reservoir, source.intake.Taken, cancellationToken) is > 0 and var count)
+        if (await source._store.LoadAsync(source._reservoir, source._intake.Taken, cancellationToken) is > 0 and var count)
         {
-            var rest = source.reservoir.Count == 0 ? "it starts afresh" : $"{source.reservoir.Count} are kept";
+            var rest = source._reservoir.Count == 0 ? "it starts afresh" : $"{source._reservoir.Count} are kept";
             tell($"telemetry '{settings.Name}': {count} rows of other settings were deleted; {rest}");
         }
 
-        await source.intakeStore.LoadAsync(source.reservoir.Seen.Sum(), cancellationToken);
+        await source._intakeStore.LoadAsync(source._reservoir.Seen.Sum(), cancellationToken);
         return source;
     }
 
     /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
     public void Start(ITopicFeed feed) =>
-        tasks.StartAndRestart(
-            RestartAfter, time, token => TaskGroup.RunAsync(token, all => CollectAsync(feed, all), SaveAsync, ReleaseAsync));
+        _tasks.StartAndRestart(
+            s_restartAfter, _time, token => TaskGroup.RunAsync(token, all => CollectAsync(feed, all), SaveAsync, ReleaseAsync));
 
     /// <summary>Stops, and writes what is not on disk yet. A job may still be loading, and a failed write can be tried again.</summary>
     public async ValueTask DisposeAsync()
     {
-        await tasks.DisposeAsync();
-        using var bound = new CancellationTokenSource(Farewell, time);
-        using var held = await gate.EnterAsync(bound.Token);
-        Keep(intake.Tick(isEnding: true));
-        await store.SaveAsync(reservoir.Seen, intake.Taken, bound.Token);
+        await _tasks.DisposeAsync();
+        using var bound = new CancellationTokenSource(s_farewell, _time);
+        using var held = await _gate.EnterAsync(bound.Token);
+        Keep(_intake.Tick(isEnding: true));
+        await _store.SaveAsync(_reservoir.Seen, _intake.Taken, bound.Token);
         try
         {
-            await intakeStore.SaveAsync(reservoir.Seen.Sum(), isEnding: true, bound.Token);
+            await _intakeStore.SaveAsync(_reservoir.Seen.Sum(), isEnding: true, bound.Token);
         }
         catch (StateException error)
         {
-            intake.Drops.Report($"its open windows are not stored: {error.Message.TrimEnd('.')}");
+            _intake.Drops.Report($"its open windows are not stored: {error.Message.TrimEnd('.')}");
         }
     }
 
@@ -155,75 +155,75 @@ internal sealed class TelemetrySource : IAsyncDisposable
     public async Task<Dataset> SnapshotAsync(
         IReadOnlyList<string> classes, bool isComplete, bool isInOrder, CancellationToken cancellationToken)
     {
-        using var held = await gate.EnterAsync(cancellationToken);
-        TelemetryRow[] kept = [.. isInOrder || numbers is not null ? reservoir.Rows.OrderBy(row => row.Number) : reservoir.Rows];
-        var all = numbers is null ? await people.JoinAsync(kept, classes, cancellationToken) : kept;
-        foreach (var name in added.After(settings.Classes).Except(classes, StringComparer.Ordinal))
+        using var held = await _gate.EnterAsync(cancellationToken);
+        TelemetryRow[] kept = [.. isInOrder || _numbers is not null ? _reservoir.Rows.OrderBy(row => row.Number) : _reservoir.Rows];
+        var all = _numbers is null ? await _people.JoinAsync(kept, classes, cancellationToken) : kept;
+        foreach (var name in _added.After(_settings.Classes).Except(classes, StringComparer.Ordinal))
         {
-            intake.Drops.Warn(
+            _intake.Drops.Warn(
                 $"added {name}", $"the class '{name}' was added after a job began; its rows count from the job's next run on");
         }
 
         TelemetryRow[] rows = [.. all.Where(row => !isComplete || !row.Features.Any(float.IsNaN))];
         if (rows.Length < all.Length)
         {
-            intake.Drops.Warn("incomplete rows",
+            _intake.Drops.Warn("incomplete rows",
                 $"{all.Length - rows.Length} of {all.Length} rows lack a value, and a job without 'standardize' leaves them out; "
                 + "with 'standardize: local' the mean stands for a missing value");
         }
 
-        if (numbers is not null)
+        if (_numbers is not null)
         {
-            return MeasuredTelemetry.DatasetOf(settings, rows);
+            return MeasuredTelemetry.DatasetOf(_settings, rows);
         }
 
         float[] features = [.. rows.SelectMany(row => row.Features)];
         return new(
-            settings.Name, [WindowFeatures.CountOf(settings)], classes.Count, features, Array.ConvertAll(rows, row => row.Label));
+            _settings.Name, [WindowFeatures.CountOf(_settings)], classes.Count, features, Array.ConvertAll(rows, row => row.Label));
     }
 
     /// <summary>Its figures.</summary>
     public async Task<TelemetryStatus> StatusAsync(CancellationToken cancellationToken)
     {
-        using var held = await gate.EnterAsync(cancellationToken);
-        var classes = added.After(settings.Classes);
-        var answered = await people.CountAsync(classes, intake.Observer, cancellationToken);
+        using var held = await _gate.EnterAsync(cancellationToken);
+        var classes = _added.After(_settings.Classes);
+        var answered = await _people.CountAsync(classes, _intake.Observer, cancellationToken);
         var byClass = classes
-            .Select((name, label) => (Name: name, Rows: reservoir.Counts.ElementAtOrDefault(label) + answered.ElementAtOrDefault(label)))
+            .Select((name, label) => (Name: name, Rows: _reservoir.Counts.ElementAtOrDefault(label) + answered.ElementAtOrDefault(label)))
             .Where(static one => one.Rows > 0)
             .ToDictionary(one => one.Name, one => one.Rows, StringComparer.Ordinal);
-        if (numbers is not null && reservoir.Count > 0)
+        if (_numbers is not null && _reservoir.Count > 0)
         {
             byClass = new(StringComparer.Ordinal)
-                { [string.Join(" and ", numbers.Labels.Select(static label => label.Column))] = reservoir.Count };
+                { [string.Join(" and ", _numbers.Labels.Select(static label => label.Column))] = _reservoir.Count };
         }
 
-        return new(settings.Name, byClass.Values.Sum(), byClass, intake.Windows, intake.Messages, intake.Drops.ByReason, intake.Gaps)
+        return new(_settings.Name, byClass.Values.Sum(), byClass, _intake.Windows, _intake.Messages, _intake.Drops.ByReason, _intake.Gaps)
         {
-            DroppedByField = intake.Drops.ByField,
-            IsLearnable = settings.Label.IsGiven || byClass.Count > 0,
-            Fault = faults.Text ?? intake.Health.Impairment,
-            Overflow = intake.Health.Overflow,
-            DroppedPercent = intake.Health.DroppedPercent,
-            Waiting = intake.Waiting,
+            DroppedByField = _intake.Drops.ByField,
+            IsLearnable = _settings.Label.IsGiven || byClass.Count > 0,
+            Fault = _faults.Text ?? _intake.Health.Impairment,
+            Overflow = _intake.Health.Overflow,
+            DroppedPercent = _intake.Health.DroppedPercent,
+            Waiting = _intake.Waiting,
         };
     }
 
     // One stream for labels and readings: a label counts for what comes after it.
     private async Task CollectAsync(ITopicFeed feed, CancellationToken cancellationToken)
     {
-        await foreach (var message in feed.WatchAsync(intake.Filters, cancellationToken))
+        await foreach (var message in feed.WatchAsync(_intake.Filters, cancellationToken))
         {
-            using var held = await gate.EnterAsync(cancellationToken);
-            faults.ReadingWorks();
-            var wasHolding = intake.IsHolding;
-            Keep(intake.Take(message));
-            if (intake.IsHolding && !wasHolding)
+            using var held = await _gate.EnterAsync(cancellationToken);
+            _faults.ReadingWorks();
+            var wasHolding = _intake.IsHolding;
+            Keep(_intake.Take(message));
+            if (_intake.IsHolding && !wasHolding)
             {
-                holding.Send();
+                _holding.Send();
             }
 
-            if (store.UnsavedCount >= UnsavedAtMost && faults.IsStoring)
+            if (_store.UnsavedCount >= UnsavedAtMost && _faults.IsStoring)
             {
                 await WriteAsync(cancellationToken);
             }
@@ -234,9 +234,9 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         foreach (var row in rows)
         {
-            if (reservoir.Offer(row) is { } kept)
+            if (_reservoir.Offer(row) is { } kept)
             {
-                store.Put(kept.Place, kept.Row);
+                _store.Put(kept.Place, kept.Row);
             }
         }
     }
@@ -246,15 +246,15 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         while (true)
         {
-            var next = holding.Next;
+            var next = _holding.Next;
             bool isHolding;
-            using (await gate.EnterAsync(cancellationToken))
+            using (await _gate.EnterAsync(cancellationToken))
             {
-                Keep(intake.Tick());
-                isHolding = intake.IsHolding;
+                Keep(_intake.Tick());
+                isHolding = _intake.IsHolding;
             }
 
-            await (isHolding ? Task.Delay(HoldingLook, time, cancellationToken) : next.WaitAsync(cancellationToken));
+            await (isHolding ? Task.Delay(s_holdingLook, _time, cancellationToken) : next.WaitAsync(cancellationToken));
         }
     }
 
@@ -263,13 +263,13 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         while (true)
         {
-            await Task.Delay(UnsavedFor, time, cancellationToken);
-            using var held = await gate.EnterAsync(cancellationToken);
+            await Task.Delay(s_unsavedFor, _time, cancellationToken);
+            using var held = await _gate.EnterAsync(cancellationToken);
 
             // A subscription that has lasted so long works, also if no device sends.
-            faults.ReadingWorks();
-            Keep(intake.Tick());
-            if (time.GetElapsedTime(savedAt) >= UnsavedFor || !faults.IsStoring)
+            _faults.ReadingWorks();
+            Keep(_intake.Tick());
+            if (_time.GetElapsedTime(_savedAt) >= s_unsavedFor || !_faults.IsStoring)
             {
                 await WriteAsync(cancellationToken);
             }
@@ -281,14 +281,14 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         try
         {
-            await store.SaveAsync(reservoir.Seen, intake.Taken, cancellationToken);
-            await intakeStore.SaveAsync(reservoir.Seen.Sum(), isEnding: false, cancellationToken);
-            savedAt = time.GetTimestamp();
-            faults.StoringWorks();
+            await _store.SaveAsync(_reservoir.Seen, _intake.Taken, cancellationToken);
+            await _intakeStore.SaveAsync(_reservoir.Seen.Sum(), isEnding: false, cancellationToken);
+            _savedAt = _time.GetTimestamp();
+            _faults.StoringWorks();
         }
         catch (StateException error)
         {
-            faults.StoringFailed(error);
+            _faults.StoringFailed(error);
         }
     }
 }

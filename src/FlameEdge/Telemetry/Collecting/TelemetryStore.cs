@@ -12,14 +12,14 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settings)
 {
     private const string Collection = "telemetry";
-    private readonly Dictionary<int, TelemetryRow> changed = [];
-    private readonly TelemetryForm form = TelemetryForm.Of(settings);
+    private readonly Dictionary<int, TelemetryRow> _changed = [];
+    private readonly TelemetryForm _form = TelemetryForm.Of(settings);
 
     // 0 where labels are classes.
     private readonly int _labels = NumberTerms.Of(settings)?.Labels.Count ?? 0;
 
     /// <summary>Rows that are not on disk yet.</summary>
-    public int UnsavedCount => changed.Count;
+    public int UnsavedCount => _changed.Count;
 
     /// <summary>Fills a reservoir with what an earlier run kept, and notes the readings it had taken. Rows are read by the names of their features and classes.</summary>
     /// <returns>How many rows were deleted, because their windows, features or classes are of other settings.</returns>
@@ -42,18 +42,18 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     }
 
     /// <summary>Notes a change.</summary>
-    public void Put(int place, TelemetryRow row) => changed[place] = row;
+    public void Put(int place, TelemetryRow row) => _changed[place] = row;
 
     /// <summary>Writes all changes with the counts they belong to, together or not at all.</summary>
     public async Task SaveAsync(IReadOnlyList<long> seen, TakenReadings taken, CancellationToken cancellationToken)
     {
-        if (changed.Count == 0)
+        if (_changed.Count == 0)
         {
             return;
         }
 
-        await state.CommitAsync([Head(seen, taken), .. changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(entry.Value)))], cancellationToken);
-        changed.Clear();
+        await state.CommitAsync([Head(seen, taken), .. _changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(entry.Value)))], cancellationToken);
+        _changed.Clear();
     }
 
     private string HeadKey => settings.Name;
@@ -61,7 +61,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     private string KeyOf(int place) => string.Create(CultureInfo.InvariantCulture, $"{settings.Name}.{place}");
 
     private StateChange Head(IReadOnlyList<long> seen, TakenReadings taken) =>
-        new(Collection, HeadKey, JsonSerializer.SerializeToUtf8Bytes(new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), form), TelemetryStoreJson.Default.TelemetryHead));
+        new(Collection, HeadKey, JsonSerializer.SerializeToUtf8Bytes(new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), _form), TelemetryStoreJson.Default.TelemetryHead));
 
     // All rows change their form together: a kill leaves the old ones or the new ones.
     private List<StateChange> Rewritten(
@@ -83,21 +83,21 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         var head = JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryHead);
 
         // Heads of version 6f28c15 name no features and classes, so they are compared as a whole.
-        var stored = head?.Form ?? (head?.Meaning == Meaning() ? form : null);
-        if (head is null || stored?.CanBecome(form) != true)
+        var stored = head?.Form ?? (head?.Meaning == Meaning() ? _form : null);
+        if (head is null || stored?.CanBecome(_form) != true)
         {
             return ([new(Collection, HeadKey, null), .. documents.Select(Deletion)], documents.Count);
         }
 
         taken.Restore(head.Taken);
         var rows = documents.Select(row => Read(row, stored)).OfType<(int Place, TelemetryRow Row)>().ToList();
-        if (stored.Matches(form))
+        if (stored.Matches(_form))
         {
             reservoir.Restore(head.Seen, rows);
             return (head.Form is null ? [Head(head.Seen, taken)] : [], 0);
         }
 
-        reservoir.Restore(stored.Convert(head.Seen, form), reservoir.Places(stored.Convert(rows, form)));
+        reservoir.Restore(stored.Convert(head.Seen, _form), reservoir.Places(stored.Convert(rows, _form)));
         return (Rewritten(documents, reservoir, taken), documents.Count - reservoir.Count);
     }
 
@@ -108,7 +108,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 
     // What a number in a row stands for, as version 6f28c15 writes and reads it.
     private string Meaning() =>
-        $"{string.Join(',', form.Features)}|{string.Join(',', form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
+        $"{string.Join(',', _form.Features)}|{string.Join(',', _form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
 
     private (int Place, TelemetryRow Row)? Read(KeyValuePair<string, byte[]> document, TelemetryForm stored)
     {

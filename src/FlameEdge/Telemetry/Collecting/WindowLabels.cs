@@ -5,12 +5,12 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>Finds the class of each window: the one that its device shows at present, by its messages or the label topic, else the one that a rule gives.</summary>
 internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
 {
-    private readonly ClassNames names = new(settings.Classes);
-    private readonly Dictionary<string, int> present = new(StringComparer.Ordinal);
+    private readonly ClassNames _names = new(settings.Classes);
+    private readonly Dictionary<string, int> _present = new(StringComparer.Ordinal);
 
     // The classes of stored open windows. They label nothing, because the class may have changed while the agent was away.
-    private readonly Dictionary<string, int> restored = new(StringComparer.Ordinal);
-    private readonly int[] ruleFields = [.. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field))];
+    private readonly Dictionary<string, int> _restored = new(StringComparer.Ordinal);
+    private readonly int[] _ruleFields = [.. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field))];
 
     /// <summary>The class that a text means; null for none, which is counted and reported.</summary>
     /// <param name="text">What came.</param>
@@ -18,15 +18,15 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     /// <param name="topic">Where it came.</param>
     public int? Read(string text, string field, string topic)
     {
-        if (names.Find(text) is not { } label)
+        if (_names.Find(text) is not { } label)
         {
             drops.Add(DropReason.UnknownLabel, field,
-                $"the label {ReceivedText.Quote(text)} on {topic} is none of the classes {names.All}{names.Hint(text)}; "
+                $"the label {ReceivedText.Quote(text)} on {topic} is none of the classes {_names.All}{_names.Hint(text)}; "
                 + "correct it, or add it to 'classes'");
             return null;
         }
 
-        if (!names.IsExact(text, label))
+        if (!_names.IsExact(text, label))
         {
             drops.Warn("label in other case", $"the label {ReceivedText.Quote(text)} on {topic} counts as the class '{settings.Classes[label]}', which differs in upper and lower case only; write both alike");
         }
@@ -35,17 +35,17 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     }
 
     /// <summary>The class that a device shows at present; null for none.</summary>
-    public int? ShownBy(string device) => present.TryGetValue(device, out var shown) ? shown : null;
+    public int? ShownBy(string device) => _present.TryGetValue(device, out var shown) ? shown : null;
 
     /// <summary>The class under which a device's open window began, also before a restart; null for none.</summary>
-    public int? OfOpenWindow(string device) => restored.TryGetValue(device, out var stored) ? stored : ShownBy(device);
+    public int? OfOpenWindow(string device) => _restored.TryGetValue(device, out var stored) ? stored : ShownBy(device);
 
     /// <summary>Notes the class of a stored open window, so that the same class does not end it. A negative number means none.</summary>
     public void Restore(string device, int label)
     {
         if (label >= 0)
         {
-            restored[device] = label;
+            _restored[device] = label;
         }
     }
 
@@ -53,15 +53,15 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     public bool Set(string device, int? label)
     {
         var former = OfOpenWindow(device);
-        if (!restored.Remove(device) && former == label)
+        if (!_restored.Remove(device) && former == label)
         {
             return false;
         }
 
-        present.Remove(device);
-        if (label is { } shown && present.Count < settings.MostNames)
+        _present.Remove(device);
+        if (label is { } shown && _present.Count < settings.MostNames)
         {
-            present[device] = shown;
+            _present[device] = shown;
         }
 
         return ShownBy(device) != former;
@@ -82,7 +82,7 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
             return shown;
         }
 
-        foreach (var (rule, field) in settings.Label.Rules.Zip(ruleFields))
+        foreach (var (rule, field) in settings.Label.Rules.Zip(_ruleFields))
         {
             var mean = window.MeanOf(field);
             if (double.IsNaN(mean))

@@ -9,10 +9,10 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <remarks>Lines that follow each other with one device and label stay together.</remarks>
 internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
-    private readonly int[] device = [.. settings.DeviceFields.Select(field => settings.Columns.IndexOf(field))];
-    private readonly int[] columns = [.. maker.Fields.Select(field => field is null ? -1 : settings.Columns.IndexOf(field))];
-    private readonly int time = settings.TimeField is { } name ? settings.Columns.IndexOf(name) : -1;
-    private readonly int label = settings.ClassField is { } name ? settings.Columns.IndexOf(name) : -1;
+    private readonly int[] _device = [.. settings.DeviceFields.Select(field => settings.Columns.IndexOf(field))];
+    private readonly int[] _columns = [.. maker.Fields.Select(field => field is null ? -1 : settings.Columns.IndexOf(field))];
+    private readonly int _time = settings.TimeField is { } name ? settings.Columns.IndexOf(name) : -1;
+    private readonly int _label = settings.ClassField is { } name ? settings.Columns.IndexOf(name) : -1;
 
     /// <summary>The samples; none where a line cannot be read, since the next may be cut at another place.</summary>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
@@ -75,10 +75,10 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
 
     private Reading ReadingOf(ReadOnlySpan<Row> rows)
     {
-        var reading = new Reading(columns.Length) { Device = rows[0].Device, Time = rows[0].Time, Label = rows[0].Label };
-        for (var field = 0; field < columns.Length; field++)
+        var reading = new Reading(_columns.Length) { Device = rows[0].Device, Time = rows[0].Time, Label = rows[0].Label };
+        for (var field = 0; field < _columns.Length; field++)
         {
-            var values = reading.Values[field] = columns[field] < 0 ? null : new double[rows.Length];
+            var values = reading.Values[field] = _columns[field] < 0 ? null : new double[rows.Length];
             for (var row = 0; values is not null && row < rows.Length; row++)
             {
                 values[row] = rows[row].Values[field];
@@ -108,24 +108,24 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
             return null;
         }
 
-        var row = new Row(new double[columns.Length], device.Length == 0 ? [] : new string?[device.Length]);
+        var row = new Row(new double[_columns.Length], _device.Length == 0 ? [] : new string?[_device.Length]);
         Array.Fill(row.Values, double.NaN);
         var column = 0;
         foreach (var part in line.Split(separator))
         {
             var cell = line[part].Trim(" \t"u8);
-            if (column == time && !TryReadTime(cell, number, row, faults))
+            if (column == _time && !TryReadTime(cell, number, row, faults))
             {
                 return null;
             }
 
             ReadValues(cell, column, number, row);
-            if (Array.IndexOf(device, column) is >= 0 and var place)
+            if (Array.IndexOf(_device, column) is >= 0 and var place)
             {
                 row.DeviceParts[place] = Encoding.UTF8.GetString(cell).Trim('"');
             }
 
-            if (column == label && Encoding.UTF8.GetString(cell).Trim('"') is { Length: > 0 } text)
+            if (column == _label && Encoding.UTF8.GetString(cell).Trim('"') is { Length: > 0 } text)
             {
                 row.Label = text;
             }
@@ -138,7 +138,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
 
     private bool IsUsable(string topic, Row row, PayloadFaults faults)
     {
-        if (device.Length > 0 && (row.Device = maker.Devices.Of(topic, place => row.DeviceParts[place], static () => [], faults)) is null)
+        if (_device.Length > 0 && (row.Device = maker.Devices.Of(topic, place => row.DeviceParts[place], static () => [], faults)) is null)
         {
             return false;
         }
@@ -172,9 +172,9 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
 
     private void ReadValues(ReadOnlySpan<byte> cell, int column, int number, Row row)
     {
-        for (var field = 0; field < columns.Length; field++)
+        for (var field = 0; field < _columns.Length; field++)
         {
-            if (columns[field] != column)
+            if (_columns[field] != column)
             {
                 continue;
             }
@@ -196,7 +196,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
     {
         if ((ReadingValue.TimeOf(NumberIn(cell)) ?? ReadingValue.TimeOf(Encoding.UTF8.GetString(cell).Trim('"'))) is not { } found)
         {
-            var name = settings.Columns[time];
+            var name = settings.Columns[_time];
             var why = $"the time '{name}' is {ReceivedText.Quote(cell)} in line {number} of a message; {ReadingValue.TimeRemedy}";
             faults.Add(name, () => why);
             return false;

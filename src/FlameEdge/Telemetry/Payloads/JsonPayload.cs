@@ -8,14 +8,14 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <remarks>A field holds one value, or an array of samples.</remarks>
 internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
-    private static readonly JsonReaderOptions Bounds = new() { MaxDepth = 16, AllowMultipleValues = true, AllowTrailingCommas = true };
+    private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 16, AllowMultipleValues = true, AllowTrailingCommas = true };
     private readonly JsonFields _fields = new(settings, maker);
 
     /// <inheritdoc/>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         var samples = new List<TelemetrySamples>(1);
-        var reader = new Utf8JsonReader(payload, Bounds);
+        var reader = new Utf8JsonReader(payload, s_bounds);
         var room = PayloadReader.MostSamples;
         try
         {

@@ -4,29 +4,29 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <remarks>Only the first fault of a field is explained: a message may hold thousands of the same.</remarks>
 internal sealed class PayloadFaults
 {
-    private readonly Dictionary<string, (long Count, string Why)> found = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (long Count, string Why)> _found = new(StringComparer.Ordinal);
 
     /// <summary>The field, or nothing for the message itself; how often; the first cause with its remedy.</summary>
     public IEnumerable<(string Field, long Count, string Why)> All =>
-        found.Select(fault => (fault.Key, fault.Value.Count, fault.Value.Why));
+        _found.Select(fault => (fault.Key, fault.Value.Count, fault.Value.Why));
 
     /// <summary>The reason under which the faults are counted.</summary>
     public DropReason Reason { get; set; } = DropReason.Malformed;
 
     /// <summary>True if <see cref="All"/> has any.</summary>
-    public bool HasAny => found.Count > 0;
+    public bool HasAny => _found.Count > 0;
 
     /// <summary>Counts a fault.</summary>
     /// <param name="field">The field; empty for the message itself.</param>
     /// <param name="why">Explains it: what came, and what to do.</param>
     public void Add(string field, Func<string> why) =>
-        found[field] = found.TryGetValue(field, out var known) ? (known.Count + 1, known.Why) : (1, why());
+        _found[field] = _found.TryGetValue(field, out var known) ? (known.Count + 1, known.Why) : (1, why());
 
     /// <summary>Puts one fault of the message itself in place of all others.</summary>
     public void Replace(string why)
     {
-        found.Clear();
-        found[string.Empty] = (1, why);
+        _found.Clear();
+        _found[string.Empty] = (1, why);
     }
 
     /// <summary>What was read, but is probably not what the user wants. Each kind is reported once.</summary>

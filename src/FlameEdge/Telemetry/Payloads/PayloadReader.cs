@@ -17,56 +17,56 @@ internal sealed class PayloadReader
     /// <summary>Explains a message with more.</summary>
     public static readonly string TooManySamples = $"a message holds more than {MostSamples} samples; send them in several messages";
 
-    private readonly TelemetrySettings settings;
-    private readonly SampleMaker maker;
-    private readonly IPayloadFormat format;
-    private readonly ValuePayload?[] values;
-    private readonly ValuePayload? only;
+    private readonly TelemetrySettings _settings;
+    private readonly SampleMaker _maker;
+    private readonly IPayloadFormat _format;
+    private readonly ValuePayload?[] _values;
+    private readonly ValuePayload? _only;
 
     public PayloadReader(TelemetrySettings settings)
     {
-        this.settings = settings;
+        _settings = settings;
         Fields = [.. settings.NumberFields];
-        values = [.. Fields.Select(OwnReaderOf)];
-        maker = new(settings, [.. Fields.Select(field => settings.Topics.ContainsKey(field) ? null : field)]);
-        format = settings.Format switch
+        _values = [.. Fields.Select(OwnReaderOf)];
+        _maker = new(settings, [.. Fields.Select(field => settings.Topics.ContainsKey(field) ? null : field)]);
+        _format = settings.Format switch
         {
-            "csv" => new CsvPayload(settings, maker),
-            "influx" => new InfluxPayload(settings, maker),
-            "sparkplug" => new SparkplugPayload(settings, maker),
-            _ => new JsonPayload(settings, maker),
+            "csv" => new CsvPayload(settings, _maker),
+            "influx" => new InfluxPayload(settings, _maker),
+            "sparkplug" => new SparkplugPayload(settings, _maker),
+            _ => new JsonPayload(settings, _maker),
         };
         var needsNames = settings.TimeField is not null || settings.ClassField is not null || settings.DeviceFields.Count > 0;
-        only = format is JsonPayload && maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true) : null;
+        _only = _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true) : null;
     }
 
     /// <summary>What is read, the channels first and then what only labels and rules need.</summary>
     public IReadOnlyList<string> Fields { get; }
 
     /// <inheritdoc cref="SampleMaker.Units"/>
-    public TimeUnits Units => maker.Units;
+    public TimeUnits Units => _maker.Units;
 
     /// <summary>The nodes and devices of Sparkplug; null in other formats.</summary>
-    public SparkplugSenders? Senders => (format as SparkplugPayload)?.Senders;
+    public SparkplugSenders? Senders => (_format as SparkplugPayload)?.Senders;
 
     /// <summary>The samples of a message on the topics that the fields share. A field that has a topic of its own is absent.</summary>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
-        var samples = format is SparkplugPayload ? format.Read(topic, payload, faults) : ReadText(topic, payload, faults);
+        var samples = _format is SparkplugPayload ? _format.Read(topic, payload, faults) : ReadText(topic, payload, faults);
         if (samples.Count > 0 || !faults.HasAny)
         {
             return samples;
         }
 
-        if (OtherFormat.Advice(settings.Format, topic, payload) is { } advice)
+        if (OtherFormat.Advice(_settings.Format, topic, payload) is { } advice)
         {
             faults.Replace(advice);
         }
 
         // What cannot be read at all still shows which device sends it.
-        if (faults.WithoutSamples.Count == 0 && settings.DeviceFields.Count == 0)
+        if (faults.WithoutSamples.Count == 0 && _settings.DeviceFields.Count == 0)
         {
-            faults.WithoutSamples.Add((maker.Devices.Of(topic), default));
+            faults.WithoutSamples.Add((_maker.Devices.Of(topic), default));
         }
 
         return samples;
@@ -74,10 +74,10 @@ internal sealed class PayloadReader
 
     /// <summary>The value on a field's own topic: NaN for a missing one, null for none.</summary>
     public double? ReadValue(int field, ReadOnlySpan<byte> payload, PayloadFaults faults) =>
-        TryFit(ref payload, faults) && values[field] is { } own ? ValueIn(own, Fields[field], payload, faults) : null;
+        TryFit(ref payload, faults) && _values[field] is { } own ? ValueIn(own, Fields[field], payload, faults) : null;
 
-    private ValuePayload? OwnReaderOf(string field) => settings.Topics.TryGetValue(field, out var topic)
-        ? new(field, isAlone: settings.Topics.Values.Append(settings.Filter).Count(other => other == topic) == 1)
+    private ValuePayload? OwnReaderOf(string field) => _settings.Topics.TryGetValue(field, out var topic)
+        ? new(field, isAlone: _settings.Topics.Values.Append(_settings.Filter).Count(other => other == topic) == 1)
         : null;
 
     private IReadOnlyList<TelemetrySamples> ReadText(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
@@ -87,21 +87,21 @@ internal sealed class PayloadReader
             return [];
         }
 
-        if (only is null || payload[0] is (byte)'{' or (byte)'[')
+        if (_only is null || payload[0] is (byte)'{' or (byte)'[')
         {
-            return format.Read(topic, payload, faults);
+            return _format.Read(topic, payload, faults);
         }
 
         // One value alone needs no name.
-        if (ValueIn(only, string.Empty, payload, faults) is not { } value)
+        if (ValueIn(_only, string.Empty, payload, faults) is not { } value)
         {
-            faults.WithoutSamples.Add((maker.Devices.Of(topic), new(0, 1)));
+            faults.WithoutSamples.Add((_maker.Devices.Of(topic), new(0, 1)));
             return [];
         }
 
         var reading = new Reading(1);
         reading.Values[0] = [value];
-        return maker.Make(topic, reading, static () => [], faults) is { } found ? [found] : [];
+        return _maker.Make(topic, reading, static () => [], faults) is { } found ? [found] : [];
     }
 
     private static double? ValueIn(ValuePayload reader, string field, ReadOnlySpan<byte> payload, PayloadFaults faults)

@@ -9,8 +9,8 @@ namespace FlameEdge.Telemetry.Payloads;
 internal sealed class ValuePayload(string field, bool isAlone)
 {
     private const int LongestNumber = 64;
-    private static readonly JsonReaderOptions Bounds = new() { MaxDepth = 16, AllowTrailingCommas = true };
-    private readonly JsonPath path = new(field);
+    private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 16, AllowTrailingCommas = true };
+    private readonly JsonPath _path = new(field);
 
     /// <summary>The value; NaN for a missing one, null for what is no value.</summary>
     public double? Read(ReadOnlySpan<byte> payload) =>
@@ -23,9 +23,9 @@ internal sealed class ValuePayload(string field, bool isAlone)
     {
         try
         {
-            var reader = new Utf8JsonReader(payload, Bounds);
+            var reader = new Utf8JsonReader(payload, s_bounds);
             using var document = JsonDocument.ParseValue(ref reader);
-            var found = path.Locate(document.RootElement) ?? (isAlone ? new JsonHit(document.RootElement) : null);
+            var found = _path.Locate(document.RootElement) ?? (isAlone ? new JsonHit(document.RootElement) : null);
             return found?.Unwrapped is { } hit ? hit.IsBad ? double.NaN : ReadingValue.Of(hit.Element) : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)

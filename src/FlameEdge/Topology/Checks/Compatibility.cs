@@ -6,7 +6,7 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Finds features that exclude each other: one needs what the other breaks, on the same channel or in the whole job.</summary>
 internal static class Compatibility
 {
-    private static readonly Dictionary<Traits, string> Phrases = new()
+    private static readonly Dictionary<Traits, string> s_phrases = new()
     {
         [Traits.OwnUpdates] = "an update of its own from every trainer",
         [Traits.ReadableUpdates] = "an aggregator that can read single updates",
@@ -47,6 +47,6 @@ var other = stands[second];
     private static bool Overlap(IReadOnlyList<ChannelDraft>? one, IReadOnlyList<ChannelDraft>? other) => one is null || other is null || one.Intersect(other).Any();
 
     private static string? Conflict(Stand needing, Stand breaking) => (needing.Needs & breaking.Breaks) is var missing and not Traits.None
-        ? $"{needing.Name} needs {Phrases[(Traits)(1 << BitOperations.TrailingZeroCount((int)missing))]}, which {breaking.Name} prevents"
+        ? $"{needing.Name} needs {s_phrases[(Traits)(1 << BitOperations.TrailingZeroCount((int)missing))]}, which {breaking.Name} prevents"
         : null;
 }

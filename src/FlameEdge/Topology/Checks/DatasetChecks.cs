@@ -118,7 +118,7 @@ internal static class DatasetChecks
 /// <summary>From a dataset group's label to the association that names it on any channel.</summary>
 internal sealed class AssociationLookup
 {
-    private readonly Dictionary<string, (ResolvedAssociation First, bool IsAmbiguous)> byLabel = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (ResolvedAssociation First, bool IsAmbiguous)> _byLabel = new(StringComparer.Ordinal);
 
     public AssociationLookup(RoleDraft role)
     {
@@ -126,19 +126,19 @@ internal sealed class AssociationLookup
         {
             foreach (var label in association.Groups.Values.Select(group => group.Value).Distinct(StringComparer.Ordinal))
             {
-                if (!byLabel.TryAdd(label, (association, false)) && !byLabel[label].IsAmbiguous && !byLabel[label].First.IsSameAs(association))
+                if (!_byLabel.TryAdd(label, (association, false)) && !_byLabel[label].IsAmbiguous && !_byLabel[label].First.IsSameAs(association))
                 {
-                    byLabel[label] = (byLabel[label].First, true);
+                    _byLabel[label] = (_byLabel[label].First, true);
                 }
             }
         }
     }
 
-    public IEnumerable<string> Labels => byLabel.Keys;
+    public IEnumerable<string> Labels => _byLabel.Keys;
 
     public ResolvedAssociation? Find(string label, out bool isAmbiguous)
     {
-        isAmbiguous = byLabel.TryGetValue(label, out var found) && found.IsAmbiguous;
+        isAmbiguous = _byLabel.TryGetValue(label, out var found) && found.IsAmbiguous;
         return found.First;
     }
 }

@@ -8,24 +8,24 @@ internal sealed class DatasetLabels(GraphIndex graph)
     /// <summary>The one group of data on board in a plan. The labels of such data are known only when its devices have joined.</summary>
     public const string AnyGroup = "any";
 
-    private readonly Dictionary<string, IReadOnlyList<LocatedName>> byRole = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, string> safe = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, string> original = new(StringComparer.Ordinal);
-    private readonly HashSet<string> reported = new(StringComparer.Ordinal);
-    private IReadOnlyList<LocatedName>? all;
+    private readonly Dictionary<string, IReadOnlyList<LocatedName>> _byRole = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _safe = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _original = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
+    private IReadOnlyList<LocatedName>? _all;
 
     /// <summary>Every dataset somebody learns from.</summary>
-    public IReadOnlyList<LocatedName> Datasets => all ??= [.. graph.Roles.Where(role => role.IsDataConsumer).SelectMany(DatasetsOf).DistinctBy(dataset => dataset.Value)];
+    public IReadOnlyList<LocatedName> Datasets => _all ??= [.. graph.Roles.Where(role => role.IsDataConsumer).SelectMany(DatasetsOf).DistinctBy(dataset => dataset.Value)];
 
     /// <summary>The datasets given to a data consumer; where none are named, all but the evaluation's go to the only one.</summary>
     public IReadOnlyList<LocatedName> DatasetsOf(RoleDraft role)
     {
-        if (!byRole.TryGetValue(role.Name.Value, out var datasets))
+        if (!_byRole.TryGetValue(role.Name.Value, out var datasets))
         {
             datasets = role.DatasetGroups is { } groups
                 ? [.. groups.SelectMany(group => group.Datasets)]
                 : role.Datasets ?? AllOf(role);
-            byRole.Add(role.Name.Value, datasets);
+            _byRole.Add(role.Name.Value, datasets);
         }
 
         return datasets;
@@ -55,7 +55,7 @@ internal sealed class DatasetLabels(GraphIndex graph)
             return null;
         }
 
-        return safe.TryGetValue(value, out var known) ? known : MakeSafe(value, label);
+        return _safe.TryGetValue(value, out var known) ? known : MakeSafe(value, label);
     }
 
     private string? MakeSafe(string value, LocatedName label)
@@ -66,22 +66,22 @@ internal sealed class DatasetLabels(GraphIndex graph)
             return null;
         }
 
-        if (!original.TryAdd(name, value))
+        if (!_original.TryAdd(name, value))
         {
-            ReportOnce(label, $"groupBy label '{label.Value}': '{value}' and '{original[name]}' would both be the group '{name}'; rename one of them");
+            ReportOnce(label, $"groupBy label '{label.Value}': '{value}' and '{_original[name]}' would both be the group '{name}'; rename one of them");
         }
         else if (name != value)
         {
             graph.Problems.Note($"'{value}' becomes '{name}' (group)");
         }
 
-        safe.Add(value, name);
+        _safe.Add(value, name);
         return name;
     }
 
     private void ReportOnce(LocatedName label, string message)
     {
-        if (reported.Add(label.Value))
+        if (_reported.Add(label.Value))
         {
             graph.Problems.Add(label.Node, message);
         }

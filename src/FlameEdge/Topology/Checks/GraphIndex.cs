@@ -5,20 +5,20 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Roles and channels by name, and which stand where. Of two with the same name the first is kept and the second reported.</summary>
 internal sealed class GraphIndex
 {
-    private readonly Dictionary<string, RoleDraft> roles = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, ChannelDraft> channels = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, HashSet<string>> groups = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RoleDraft> _roles = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ChannelDraft> _channels = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, HashSet<string>> _groups = new(StringComparer.Ordinal);
 
     public GraphIndex(JobDraft job, SpecProblems problems)
     {
         Job = job;
         Problems = problems;
-        foreach (var role in job.Roles.Where(role => !roles.TryAdd(role.Name.Value, role)))
+        foreach (var role in job.Roles.Where(role => !_roles.TryAdd(role.Name.Value, role)))
         {
             problems.Add(role.Name.Node, $"two roles are named '{role.Name.Value}'; rename one of them");
         }
 
-        foreach (var channel in job.Channels.Where(channel => !channels.TryAdd(channel.Name.Value, channel)))
+        foreach (var channel in job.Channels.Where(channel => !_channels.TryAdd(channel.Name.Value, channel)))
         {
             problems.Add(channel.Name.Node, $"two channels are named '{channel.Name.Value}'; rename one of them");
         }
@@ -28,17 +28,17 @@ internal sealed class GraphIndex
 
     public SpecProblems Problems { get; }
 
-    public IReadOnlyCollection<RoleDraft> Roles => roles.Values;
+    public IReadOnlyCollection<RoleDraft> Roles => _roles.Values;
 
-    public IReadOnlyCollection<ChannelDraft> Channels => channels.Values;
+    public IReadOnlyCollection<ChannelDraft> Channels => _channels.Values;
 
-    public IEnumerable<string> RoleNames => roles.Keys;
+    public IEnumerable<string> RoleNames => _roles.Keys;
 
-    public IEnumerable<string> ChannelNames => channels.Keys;
+    public IEnumerable<string> ChannelNames => _channels.Keys;
 
-    public RoleDraft? Role(string name) => roles.GetValueOrDefault(name);
+    public RoleDraft? Role(string name) => _roles.GetValueOrDefault(name);
 
-    public ChannelDraft? Channel(string name) => channels.GetValueOrDefault(name);
+    public ChannelDraft? Channel(string name) => _channels.GetValueOrDefault(name);
 
     /// <summary>The channels whose pair holds the role, in the order of the file.</summary>
     public IReadOnlyList<ChannelDraft> ChannelsOf(RoleDraft role) =>
@@ -47,10 +47,10 @@ internal sealed class GraphIndex
     /// <summary>The allowed groups of a channel. Asked for only after groups that come from labels are known.</summary>
     public HashSet<string> GroupsOf(ChannelDraft channel)
     {
-        if (!groups.TryGetValue(channel.Name.Value, out var allowed))
+        if (!_groups.TryGetValue(channel.Name.Value, out var allowed))
         {
             allowed = new(channel.Groups.Select(group => group.Value), StringComparer.Ordinal);
-            groups.Add(channel.Name.Value, allowed);
+            _groups.Add(channel.Name.Value, allowed);
         }
 
         return allowed;

@@ -5,7 +5,7 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Which aggregators may share a group without a coordinator, and where.</summary>
 internal static class ReplicaChecks
 {
-    private static readonly HashSet<string> Aggregators = [Programs.Aggregator, Programs.MiddleAggregator, Programs.AsynchronousAggregator];
+    private static readonly HashSet<string> s_aggregators = [Programs.Aggregator, Programs.MiddleAggregator, Programs.AsynchronousAggregator];
 
     public static void Check(GraphIndex graph)
     {
@@ -29,7 +29,7 @@ internal static class ReplicaChecks
 
     private static IEnumerable<(RoleDraft Role, ChannelDraft Below)> Replicated(GraphIndex graph)
     {
-        foreach (var role in graph.Roles.Where(role => Aggregators.Contains(ProgramOf(graph, role)) && !graph.TagsOf(role).Contains(FunctionTags.Coordinate)))
+        foreach (var role in graph.Roles.Where(role => s_aggregators.Contains(ProgramOf(graph, role)) && !graph.TagsOf(role).Contains(FunctionTags.Coordinate)))
         {
             if (Tagged(graph, role, FunctionTags.Distribute) is { } below && HasEquals(role, below))
             {

@@ -7,7 +7,7 @@ internal static class FlameDatasets
 {
     private const string FileName = "datasets.json";
 
-    private static readonly string[] Keys =
+    private static readonly string[] s_keys =
         ["id", "userId", "name", "description", "url", "dataFormat", "realm", "computeId", "isPublic"];
 
     public static Dictionary<DatasetId, DatasetSpec> Read(string folder, SpecProblems problems)
@@ -36,7 +36,7 @@ internal static class FlameDatasets
             return;
         }
 
-        var metadata = new Fields(mapping, "dataset", Keys, problems);
+        var metadata = new Fields(mapping, "dataset", s_keys, problems);
         if (metadata.Text("id") is { Length: > 0 } id && id != key.Text)
         {
             problems.Add(metadata["id"]!, $"dataset '{key.Text}': its id says '{id}'; make both the same");

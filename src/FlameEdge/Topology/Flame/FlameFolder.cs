@@ -10,7 +10,7 @@ public static class FlameFolder
     /// <summary>The file that tells such a folder from others.</summary>
     public const string SchemaFile = "schema.json";
 
-    private static readonly string[] Files = ["schema", "job", "dataSpec", "modelSpec"];
+    private static readonly string[] s_files = ["schema", "job", "dataSpec", "modelSpec"];
 
     /// <summary>True for a folder that holds a Flame job.</summary>
     public static bool IsOne(string folder) => File.Exists(Path.Combine(folder, SchemaFile));
@@ -72,6 +72,6 @@ public static class FlameFolder
 
         var position = new SpecPosition("--set");
         var root = new SpecMapping(position, files.Where(file => file.Value is not null).Select(file => new SpecEntry(new(position, file.Key), file.Value!)));
-        SpecOverrides.Apply(root, overrides, Files, problems);
+        SpecOverrides.Apply(root, overrides, s_files, problems);
     }
 }

@@ -5,7 +5,7 @@ namespace FlameEdge.Topology.Flame;
 /// <summary>Flame's modelSpec in our terms: hyperparameters become training and round settings, and keep our defaults where they are silent.</summary>
 internal sealed class FlameModelSpec
 {
-    private static readonly string[] TrainingKeys = ["learningRate", "weightDecay", "epochs", "batchSize"];
+    private static readonly string[] s_trainingKeys = ["learningRate", "weightDecay", "epochs", "batchSize"];
 
     public FlameModelSpec(SpecMapping? node, SpecProblems problems)
     {
@@ -31,7 +31,7 @@ internal sealed class FlameModelSpec
         SelectorSpec = SelectorOf(Selector?.Value, spec);
         if (spec.Mapping("hyperparameters") is { } hyperparameters)
         {
-            Training = TrainingReader.Training(Only(hyperparameters, TrainingKeys), Training, "hyperparameters", problems, kinds: new());
+            Training = TrainingReader.Training(Only(hyperparameters, s_trainingKeys), Training, "hyperparameters", problems, kinds: new());
             Rounds = new() { Count = new Fields(Only(hyperparameters, "rounds"), "hyperparameters", ["rounds"], problems).Whole("rounds", 1) ?? 1 };
         }
     }

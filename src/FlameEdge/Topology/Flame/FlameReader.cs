@@ -5,7 +5,7 @@ namespace FlameEdge.Topology.Flame;
 /// <summary>Binds Flame's schema, job, dataSpec and modelSpec. Its names are free text, and become names that can be topic levels.</summary>
 internal sealed class FlameReader(SpecProblems problems)
 {
-    private readonly Naming naming = new(problems);
+    private readonly Naming _naming = new(problems);
 
     public JobDraft Read(SpecMapping schemaNode, SpecMapping jobNode, SpecSequence dataSpec, SpecMapping? modelSpec, Dictionary<DatasetId, DatasetSpec> datasets)
     {
@@ -19,7 +19,7 @@ internal sealed class FlameReader(SpecProblems problems)
             Root = schemaNode,
             Words = Vocabulary.Flame,
             Title = title?.Text ?? "",
-            Name = title is null ? default : new(naming.Loose(title, "job").Value),
+            Name = title is null ? default : new(_naming.Loose(title, "job").Value),
             Datasets = datasets,
             Backend = Backend(job.Required("backend", "write mqtt")),
             Optimizer = model.Optimizer,
@@ -68,7 +68,7 @@ internal sealed class FlameReader(SpecProblems problems)
             return;
         }
 
-        var safe = naming.Free(name, "role");
+        var safe = _naming.Free(name, "role");
         draft.Roles.Add(new(safe)
         {
             IsDataConsumer = role.Flag("isDataConsumer"),
@@ -99,7 +99,7 @@ internal sealed class FlameReader(SpecProblems problems)
             return;
         }
 
-        draft.Channels.Add(new(naming.Free(name, "channel"))
+        draft.Channels.Add(new(_naming.Free(name, "channel"))
         {
             Pair = [.. channel.Scalars("pair").Select(Naming.Mention)],
             PairNode = channel["pair"] ?? name,
@@ -120,7 +120,7 @@ internal sealed class FlameReader(SpecProblems problems)
 
         var fields = new Fields(node, "groupBy", FlameKeys.GroupBy, problems);
         fields.OneOf("type", ["tag"]);
-        var groups = fields.Scalars("value").Select(value => naming.Free(value, "group")).ToList();
+        var groups = fields.Scalars("value").Select(value => _naming.Free(value, "group")).ToList();
         return groups.Count == 0 ? [new(GroupName.Default.Value, node)] : groups;
     }
 

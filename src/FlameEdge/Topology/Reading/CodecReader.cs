@@ -10,10 +10,10 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
     private const string Delta = "delta";
     private const string TopK = "top-k";
 
-    private static readonly Dictionary<string, ValueKind> Formats = Enum.GetValues<ValueKind>().ToDictionary(CodecSpec.NameOf, StringComparer.Ordinal);
+    private static readonly Dictionary<string, ValueKind> s_formats = Enum.GetValues<ValueKind>().ToDictionary(CodecSpec.NameOf, StringComparer.Ordinal);
 
     /// <summary>All steps.</summary>
-    public static readonly string[] Words = [.. Formats.Keys, TopK, Delta];
+    public static readonly string[] Words = [.. s_formats.Keys, TopK, Delta];
 
     public (CodecSpec Up, CodecSpec Down) Read(SpecNode? node)
     {
@@ -46,7 +46,7 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
                 var rank = words is [Delta, ..] ? 1 : words is [TopK, ..] ? 2 : 3;
                 if (rank <= step)
                 {
-                    problems.Add(item, $"{channel}: codec step '{text}' is not possible here; the order is delta, top-k, then one of {string.Join(", ", Formats.Keys)}");
+                    problems.Add(item, $"{channel}: codec step '{text}' is not possible here; the order is delta, top-k, then one of {string.Join(", ", s_formats.Keys)}");
                     continue;
                 }
 
@@ -75,10 +75,10 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
             case [TopK, ..]:
                 problems.Add(scalar, $"{channel}: codec '{text}' must give the share of values that are sent, above 0% and up to 100%, such as top-k 1%");
                 return chain;
-            case [var name] when Formats.TryGetValue(name, out var format):
+            case [var name] when s_formats.TryGetValue(name, out var format):
                 return WithValues(chain, scalar, text, format, null, isUp);
             case ["int8" or "sign", var length] when Block(length) is { } block:
-                return WithValues(chain, scalar, text, Formats[words[0]], block, isUp);
+                return WithValues(chain, scalar, text, s_formats[words[0]], block, isUp);
             case ["int8" or "sign", ..]:
                 problems.Add(scalar, $"{channel}: codec '{text}' has no such block; write {words[0]}, or {words[0]} N with a multiple of {SmallestBlock} from {SmallestBlock} to {LargestBlock}");
                 return chain;

@@ -3,14 +3,14 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads how an entry's csv files are written, where looking at them is not enough.</summary>
 internal sealed class CsvFormReader(Fields dataset)
 {
-    private static readonly CsvSpec FoundByLooking = new();
+    private static readonly CsvSpec s_foundByLooking = new();
 
     /// <summary>What the entry says; all is found in the files where it says nothing.</summary>
     public CsvSpec Read()
     {
         if (dataset.Mapping("csv") is not { } node)
         {
-            return FoundByLooking;
+            return s_foundByLooking;
         }
 
         var fields = new Fields(node, "csv", JobKeys.Csv, dataset.Problems);

@@ -3,8 +3,8 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads the entries under <c>datasets</c>: each makes one dataset, one per device, or one per part of a partition.</summary>
 internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bool? predictsNumbers, KindCatalog kinds, SpecProblems problems)
 {
-    private readonly Dictionary<string, StandardizedEntry> pools = new(StringComparer.Ordinal);
-    private readonly DatasetTable table = new(problems);
+    private readonly Dictionary<string, StandardizedEntry> _pools = new(StringComparer.Ordinal);
+    private readonly DatasetTable _table = new(problems);
 
     public DatasetTable Read(SpecSequence? list)
     {
@@ -14,7 +14,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             if (Entry(item) is { } entry)
             {
                 entries.Add(entry);
-                pools[entry.Name.Text] = new(entry.Fields?["standardize"], entry.Fields is null ? [] : Sources(entry.Name, entry.Fields));
+                _pools[entry.Name.Text] = new(entry.Fields?["standardize"], entry.Fields is null ? [] : Sources(entry.Name, entry.Fields));
             }
         }
 
@@ -22,10 +22,10 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
         foreach (var (name, fields) in entries)
         {
             var made = Make(name, fields);
-            table.Add(name, predictsNumbers == true ? [.. made.Select(static dataset => dataset.WithNumbers())] : made);
+            _table.Add(name, predictsNumbers == true ? [.. made.Select(static dataset => dataset.WithNumbers())] : made);
         }
 
-        return table;
+        return _table;
     }
 
     private (SpecScalar Name, Fields? Fields)? Entry(SpecNode item)
@@ -50,7 +50,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             return [new() { Id = Id(name, name.Text) }];
         }
 
-        var sources = pools[name.Text].Sources;
+        var sources = _pools[name.Text].Sources;
         var source = sources is [var first, ..] ? first : null;
         if (fields.Scalar("onBoard") is { } pattern)
         {
@@ -59,7 +59,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
 
         var isMerged = fields.Flag("merge");
         var devices = isMerged ? [] : Devices(fields);
-        var standardize = new StandardizeReader(fields, pools, sources).Read();
+        var standardize = new StandardizeReader(fields, _pools, sources).Read();
         var holdOut = ShareReader.Read(fields, "holdOut");
         var drafts = new List<(string Original, DatasetSpec Dataset)>();
         if (devices.Count > 0)
@@ -105,7 +105,7 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             fields.Wrong(pattern, "onBoard", "a dataset's name with * for any part of it, such as line-*");
         }
 
-        return new PerDataset(fields, naming, [(name.Text, new DatasetSpec { Id = Id(name, name.Text), OnBoard = pattern.Text, Standardize = new StandardizeReader(fields, pools, []).Read(), HoldOut = ShareReader.Read(fields, "holdOut") })]).Complete();
+        return new PerDataset(fields, naming, [(name.Text, new DatasetSpec { Id = Id(name, name.Text), OnBoard = pattern.Text, Standardize = new StandardizeReader(fields, _pools, []).Read(), HoldOut = ShareReader.Read(fields, "holdOut") })]).Complete();
     }
 
     private SourceSpec[] Sources(SpecScalar name, Fields fields)

@@ -3,12 +3,12 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads what a controller needs to know of a job: the section <c>fleet</c>, and a role's <c>needs</c>.</summary>
 internal static class FleetReader
 {
-    private static readonly string[] Architectures = ["x64", "arm64"];
-    private static readonly string[] Powers = ["mains", "battery", "solar"];
+    private static readonly string[] s_architectures = ["x64", "arm64"];
+    private static readonly string[] s_powers = ["mains", "battery", "solar"];
 
     // A model is tried on live data for a day, and devices need time to collect new rows.
-    private static readonly TimeSpan ShortestRepeat = TimeSpan.FromHours(1);
-    private static readonly TimeSpan LongestRepeat = TimeSpan.FromDays(90);
+    private static readonly TimeSpan s_shortestRepeat = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_longestRepeat = TimeSpan.FromDays(90);
     private const int MostCanaries = 100;
 
     public static FleetSpec Fleet(SpecMapping? node, SpecProblems problems)
@@ -34,7 +34,7 @@ internal static class FleetReader
     private static TimeSpan? Repeat(Fields fields)
     {
         var pause = fields.Duration("repeat");
-        if (pause is null || (pause >= ShortestRepeat && pause <= LongestRepeat))
+        if (pause is null || (pause >= s_shortestRepeat && pause <= s_longestRepeat))
         {
             return pause;
         }
@@ -56,8 +56,8 @@ internal static class FleetReader
             MemoryBytes = Bytes(fields, "memory"),
             StorageBytes = Bytes(fields, "storage"),
             Threads = fields.Whole("threads", 1, 1024),
-            Architecture = fields.OneOf("architecture", Architectures),
-            Power = fields.OneOf("power", Powers),
+            Architecture = fields.OneOf("architecture", s_architectures),
+            Power = fields.OneOf("power", s_powers),
             DailyBytes = Bytes(fields, "dailyBytes"),
             Labels = fields.Mapping("labels") is { } labels
                 ? TopologyReader.Texts(fields, "labels", labels).DistinctBy(entry => entry.Key.Text).ToDictionary(entry => entry.Key.Text, entry => entry.Value.Text, StringComparer.Ordinal)

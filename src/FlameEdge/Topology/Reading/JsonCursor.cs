@@ -6,41 +6,41 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>A JSON reader that knows line and column. It counts on from the last token, so that a file without line breaks stays linear too.</summary>
 internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasManyValues = false)
 {
-    private readonly ReadOnlySpan<byte> utf8 = utf8;
-    private Utf8JsonReader reader = new(utf8, new JsonReaderOptions { MaxDepth = JsonSpecReader.MaxDepth, AllowMultipleValues = hasManyValues });
-    private int counted;
-    private int line = 1;
-    private int column = 1;
+    private readonly ReadOnlySpan<byte> _utf8 = utf8;
+    private Utf8JsonReader _reader = new(utf8, new JsonReaderOptions { MaxDepth = JsonSpecReader.MaxDepth, AllowMultipleValues = hasManyValues });
+    private int _counted;
+    private int _line = 1;
+    private int _column = 1;
 
-    public readonly JsonTokenType TokenType => reader.TokenType;
+    public readonly JsonTokenType TokenType => _reader.TokenType;
 
-    public readonly SpecPosition Position => new(file, line, column);
+    public readonly SpecPosition Position => new(file, _line, _column);
 
     /// <summary>To the next token; false at the end of the text.</summary>
     public bool MoveNext()
     {
-        if (!reader.Read())
+        if (!_reader.Read())
         {
             return false;
         }
 
-        var skipped = utf8[counted..(int)reader.TokenStartIndex];
-        counted += skipped.Length;
+        var skipped = _utf8[_counted..(int)_reader.TokenStartIndex];
+        _counted += skipped.Length;
         if (skipped.LastIndexOf((byte)'\n') is var newline and >= 0)
         {
-            line += skipped.Count((byte)'\n');
-            column = 1;
+            _line += skipped.Count((byte)'\n');
+            _column = 1;
             skipped = skipped[(newline + 1)..];
         }
 
-        column += Encoding.UTF8.GetCharCount(skipped);
+        _column += Encoding.UTF8.GetCharCount(skipped);
         return true;
     }
 
     /// <summary>Reads on, so that anything after the value is refused as malformed.</summary>
     public void ExpectEnd()
     {
-        while (reader.Read())
+        while (_reader.Read())
         {
         }
     }
@@ -50,7 +50,7 @@ internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasMan
     {
         try
         {
-            return reader.GetString() ?? "";
+            return _reader.GetString() ?? "";
         }
         catch (InvalidOperationException)
         {
@@ -61,5 +61,5 @@ internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasMan
     }
 
     /// <summary>A number or truth value as it was written.</summary>
-    public readonly string Raw() => Encoding.UTF8.GetString(reader.ValueSpan);
+    public readonly string Raw() => Encoding.UTF8.GetString(_reader.ValueSpan);
 }

@@ -28,13 +28,13 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
     private const int MostLabels = 8;
     private const int LongestUnit = 16;
     private static readonly string[] s_ofNumbers = ["ahead", "lags"];
-    private static readonly TimeSpan Longest = TimeSpan.FromDays(366);
+    private static readonly TimeSpan s_longest = TimeSpan.FromDays(366);
 
     public ReadLabel Read()
     {
         var bands = new List<double>();
         LabelSpec[] labels = [.. Items().Select(item => Of(item, bands)).OfType<LabelSpec>()];
-        var ahead = fields.Duration("ahead", Longest);
+        var ahead = fields.Duration("ahead", s_longest);
         var lags = Lags(ahead is not null);
         foreach (var key in s_ofNumbers.Where(key => predictsNumbers == false && fields[key] is not null))
         {
@@ -58,7 +58,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         string[] time = [.. fields.Scalars("time").Select(static column => column.Text)];
         return new(labels is [var first, ..] ? first.Column : null, bands, labels, ahead, lags, time)
         {
-            Hold = fields.Duration("hold", Longest),
+            Hold = fields.Duration("hold", s_longest),
         };
     }
 

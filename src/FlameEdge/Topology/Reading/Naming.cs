@@ -3,7 +3,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Gives what the author declares a name that can be a topic level, and refuses two that would share one.</summary>
 internal sealed class Naming(SpecProblems problems)
 {
-    private readonly Dictionary<(string Kind, string Name), string> originals = [];
+    private readonly Dictionary<(string Kind, string Name), string> _originals = [];
 
     /// <summary>A name that must be safe as it is written.</summary>
     public LocatedName Exact(SpecScalar scalar, string kind)
@@ -40,16 +40,16 @@ internal sealed class Naming(SpecProblems problems)
             return LocatedName.Of(scalar);
         }
 
-        if (originals.TryAdd((kind, name), text))
+        if (_originals.TryAdd((kind, name), text))
         {
             if (name != text)
             {
                 problems.Note($"'{Visible(text)}' becomes '{name}' ({kind})");
             }
         }
-        else if (originals[(kind, name)] != text)
+        else if (_originals[(kind, name)] != text)
         {
-            problems.Add(scalar, $"{kind} '{Visible(text)}' and '{Visible(originals[(kind, name)])}' would both become '{name}'; rename one of them");
+            problems.Add(scalar, $"{kind} '{Visible(text)}' and '{Visible(_originals[(kind, name)])}' would both become '{name}'; rename one of them");
         }
 
         return new(name, scalar);

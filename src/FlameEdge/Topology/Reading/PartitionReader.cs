@@ -6,12 +6,12 @@ namespace FlameEdge.Topology.Reading;
 internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProblems problems)
 {
     private const int MaxParts = 1_000_000;
-    private static readonly string[] Kinds = ["iid", "blocks", "modulo", "shards", "dirichlet", "column"];
-    private readonly Fields fields = new(node, "partition", JobKeys.Partition, problems);
+    private static readonly string[] s_kinds = ["iid", "blocks", "modulo", "shards", "dirichlet", "column"];
+    private readonly Fields _fields = new(node, "partition", JobKeys.Partition, problems);
 
     public IEnumerable<(string Suffix, PartSpec Part)> Read()
     {
-        if (fields.Required("kind", $"use {string.Join(", ", Kinds)}") is null || fields.OneOf("kind", Kinds) is not { } kind)
+        if (_fields.Required("kind", $"use {string.Join(", ", s_kinds)}") is null || _fields.OneOf("kind", s_kinds) is not { } kind)
         {
             return [];
         }
@@ -23,8 +23,8 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
         var part = new PartSpec
         {
             Kind = kind,
-            ShardsPerPart = fields.Whole("shardsPerPart", 1) ?? 2,
-            Alpha = fields.Number("alpha", value => value > 0, "a number above 0") ?? 0.5,
+            ShardsPerPart = _fields.Whole("shardsPerPart", 1) ?? 2,
+            Alpha = _fields.Number("alpha", value => value > 0, "a number above 0") ?? 0.5,
             Seed = Seed(),
         };
         return kind == "column" ? ByColumn(part) : ByNumber(part);
@@ -32,8 +32,8 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
 
     private IEnumerable<(string Suffix, PartSpec Part)> ByNumber(PartSpec part)
     {
-        var parts = fields.Whole("parts", 1, MaxParts);
-        if (parts is null && fields["parts"] is null)
+        var parts = _fields.Whole("parts", 1, MaxParts);
+        if (parts is null && _fields["parts"] is null)
         {
             problems.Add(node, "partition: parts is missing; say how many");
         }
@@ -44,8 +44,8 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
     private IEnumerable<(string Suffix, PartSpec Part)> ByColumn(PartSpec part)
     {
         Belongs("parts", false, "the other kinds");
-        var column = fields.Required("column", "name the column whose values make the parts")?.Text;
-        var values = fields.Scalars("values");
+        var column = _fields.Required("column", "name the column whose values make the parts")?.Text;
+        var values = _fields.Scalars("values");
         if (values.Count == 0)
         {
             problems.Add(node, "partition: values is missing; list the column's values that make a part each");
@@ -58,7 +58,7 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
 
     private void Belongs(string key, bool isFit, string kind)
     {
-        if (!isFit && fields[key] is { } given)
+        if (!isFit && _fields[key] is { } given)
         {
             problems.Add(given, $"partition: {key} belongs to kind {kind}; remove it");
         }
@@ -66,14 +66,14 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
 
     private ulong Seed()
     {
-        if (fields.Scalar("seed") is not { } scalar)
+        if (_fields.Scalar("seed") is not { } scalar)
         {
             return jobSeed;
         }
 
         if (!ulong.TryParse(scalar.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed))
         {
-            fields.Wrong(scalar, "seed", "a whole number of at least 0");
+            _fields.Wrong(scalar, "seed", "a whole number of at least 0");
         }
 
         return seed;

@@ -3,7 +3,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads <c>personal</c>.</summary>
 internal static class PersonalReader
 {
-    private static readonly Dictionary<string, string[]> Kinds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string[]> s_kinds = new(StringComparer.Ordinal)
     {
         [PersonalSpec.FedPer] = ["tensors"],
         [PersonalSpec.Ditto] = ["lambda"],
@@ -19,14 +19,14 @@ internal static class PersonalReader
         }
 
         var fields = new Fields(node, "personal", JobKeys.Personal, problems);
-        if (new AggregationReader(problems).KindOf(fields, Kinds) is not { } kind)
+        if (new AggregationReader(problems).KindOf(fields, s_kinds) is not { } kind)
         {
             return null;
         }
 
-        if (!Kinds.TryGetValue(kind.Text, out var keys))
+        if (!s_kinds.TryGetValue(kind.Text, out var keys))
         {
-            problems.Add(kind, $"personal: unknown kind '{kind.Text}'; use {string.Join(", ", Kinds.Keys)}{problems.Hint(kind.Text, Kinds.Keys)}");
+            problems.Add(kind, $"personal: unknown kind '{kind.Text}'; use {string.Join(", ", s_kinds.Keys)}{problems.Hint(kind.Text, s_kinds.Keys)}");
             return null;
         }
 

@@ -3,7 +3,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads <c>sampler</c>: a word, or a mapping with the word under <c>kind</c> and its settings.</summary>
 internal static class SamplerReader
 {
-    private static readonly Dictionary<string, string[]> Kinds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string[]> s_kinds = new(StringComparer.Ordinal)
     {
         [SamplerSpec.FedBalancer] = ["window", "lossStep", "deadlineStep", "hardShare"],
     };
@@ -19,15 +19,15 @@ internal static class SamplerReader
         var words = new AggregationReader(problems);
 var usual = new SamplerSpec();
         var fields = new Fields(node as SpecMapping ?? new SpecMapping(node.Position, []), "sampler", JobKeys.Sampler, problems);
-        var kind = node is SpecMapping ? words.KindOf(fields, Kinds) : words.Word(node, "sampler", Kinds)?.Node as SpecScalar;
+        var kind = node is SpecMapping ? words.KindOf(fields, s_kinds) : words.Word(node, "sampler", s_kinds)?.Node as SpecScalar;
         if (kind is null)
         {
             return null;
         }
 
-        if (!Kinds.ContainsKey(kind.Text))
+        if (!s_kinds.ContainsKey(kind.Text))
         {
-            problems.Add(kind, $"sampler: unknown kind '{kind.Text}'; use {string.Join(", ", Kinds.Keys)}{problems.Hint(kind.Text, Kinds.Keys)}");
+            problems.Add(kind, $"sampler: unknown kind '{kind.Text}'; use {string.Join(", ", s_kinds.Keys)}{problems.Hint(kind.Text, s_kinds.Keys)}");
             return null;
         }
 

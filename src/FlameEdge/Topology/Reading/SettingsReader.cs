@@ -8,7 +8,7 @@ internal static class SettingsReader
     private const string All = "all";
 
     // The timers of a released agent end there.
-    private static readonly TimeSpan LongestWait = TimeSpan.FromDays(49);
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromDays(49);
 
     private static readonly string[] s_ofTrees = ["trees", "depth"];
 
@@ -78,8 +78,8 @@ internal static class SettingsReader
             Quorum = quorum,
             QuorumShare = share,
             Eager = fields.Flag("eager"),
-            Deadline = fields.Duration("deadline", LongestWait) ?? basis.Deadline,
-            Patience = fields.Duration("patience", LongestWait) ?? basis.Patience,
+            Deadline = fields.Duration("deadline", s_longestWait) ?? basis.Deadline,
+            Patience = fields.Duration("patience", s_longestWait) ?? basis.Patience,
             MaxFailures = fields.Whole("maxFailures", 0) ?? basis.MaxFailures,
             LargestValue = fields.Number("largestValue", value => value > 0, "a number above 0") ?? basis.LargestValue,
         };

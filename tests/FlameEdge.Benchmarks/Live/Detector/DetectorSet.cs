@@ -17,8 +17,8 @@ internal sealed record DetectorSet(string Name, string Folder, Func<string, IEnu
     private const double HoursOfWeek = 168;
     private const string Turbines = "machines/turbines";
 
-    private static readonly string[] Features = [.. new TelemetrySettings().Features];
-    private static readonly string[] SingleSensors = ["gearOil", "nacelle", "hub", "generatorBearing1"];
+    private static readonly string[] s_features = [.. new TelemetrySettings().Features];
+    private static readonly string[] s_singleSensors = ["gearOil", "nacelle", "hub", "generatorBearing1"];
 
     /// <summary>All rows.</summary>
     public static IReadOnlyList<DetectorSet> All { get; } =
@@ -52,18 +52,18 @@ internal sealed record DetectorSet(string Name, string Folder, Func<string, IEnu
         var checks = isRangeAlone ? """, "checks": ["range"]""" : string.Empty;
         var alarm = $$"""{ "raiseAfter": "{{30 * SkabSlowed}}s", "clearAfter": "{{60 * SkabSlowed}}s"{{checks}} }""";
         return (recording with { SampleSeconds = SkabSlowed })
-            .ToFleet(new(SkabWindow, 1, Features, HoursOfWeek / SkabSlowed) { Alarm = alarm });
+            .ToFleet(new(SkabWindow, 1, s_features, HoursOfWeek / SkabSlowed) { Alarm = alarm });
     }
 
     private static IEnumerable<RecordedFleet> Whole(string folder) => [RecordedFleet.Read(folder)];
 
     private static IEnumerable<RecordedFleet> WithOneSensor(RecordedFleet fleet) =>
-        SingleSensors.Select(field => PlantedFaults.Step.In(fleet, field));
+        s_singleSensors.Select(field => PlantedFaults.Step.In(fleet, field));
 
     private static RecordedFleet NabSamples(Recording series) => series.ToFleet(new(1, 1, ["mean"], 1));
 
     private static RecordedFleet NabHours(Recording series) =>
-        series.ToFleet(new((int)Math.Round(TimeSpan.FromHours(6).TotalSeconds / series.SampleSeconds), 1, Features, 1));
+        series.ToFleet(new((int)Math.Round(TimeSpan.FromHours(6).TotalSeconds / series.SampleSeconds), 1, s_features, 1));
 
     private static IEnumerable<Recording> SkabMachines(string folder) =>
         RecordingFolders.Skab(folder).Faulty.Select(static machine => RecordingFolders.SoundAtFirst(machine, SoundParts));

@@ -14,7 +14,7 @@ internal sealed record PlantedFaults(int Days, Func<double, double, double, doub
     private const int FewestWindows = 24;
 
     // The field of each fault in turn, drawn once from the temperatures. The goals were set with this draw.
-    private static readonly int[] Drawn =
+    private static readonly int[] s_drawn =
     [
         12, 12, 16, 19, 5, 7, 17, 19, 8, 9, 18, 11, 9, 17, 8, 11, 14, 13, 6, 5, 17, 16, 17, 13,
         17, 9, 11, 16, 6, 9, 6, 11, 19, 7, 10, 11, 18, 8, 12, 8, 5, 16, 5, 9, 12, 12, 6, 19,
@@ -45,7 +45,7 @@ internal sealed record PlantedFaults(int Days, Func<double, double, double, doub
             var begin = windows[0][0].Time.AddDays(FirstDay + (DaysBetweenDevices * place));
             for (; begin.AddDays(Days) < windows[^1][^1].Time; begin = begin.AddDays(DaysBetweenFaults))
             {
-                var field = only is null ? Drawn[draw++] : 0;
+                var field = only is null ? s_drawn[draw++] : 0;
                 var inside = windows.FindAll(window => window[^1].Time >= begin && window[^1].Time < begin.AddDays(Days));
                 if (inside.Count >= FewestWindows)
                 {

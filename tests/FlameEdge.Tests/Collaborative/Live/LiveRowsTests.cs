@@ -8,65 +8,65 @@ public class LiveRowsTests
 {
     private const string Device = "press-1";
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
-    private readonly FakeTimeProvider time = new();
-    private readonly SharedSite site = LiveSites.Make();
-    private readonly LiveRows rows;
+    private readonly FakeTimeProvider _time = new();
+    private readonly SharedSite _site = LiveSites.Make();
+    private readonly LiveRows _rows;
 
     public LiveRowsTests()
     {
-        rows = new("job", new RowMaker(LiveSites.Description), site, time);
-        rows.Begin(new(["a", "b", "c"], ""));
+        _rows = new("job", new RowMaker(LiveSites.Description), _site, _time);
+        _rows.Begin(new(["a", "b", "c"], ""));
     }
 
     [Fact]
     public void Sixteen_rows_are_a_batch_and_fewer_are_one_after_a_minute()
     {
         Learn(15);
-        Assert.Null(rows.Take());
+        Assert.Null(_rows.Take());
 
-        rows.Learn(Device, Window(15), "low");
-        rows.Learn(Device, Window(16), "low");
+        _rows.Learn(Device, Window(15), "low");
+        _rows.Learn(Device, Window(16), "low");
         Assert.Equal(Enumerable.Range(0, 16), Taken());
-        Assert.Null(rows.Take());
+        Assert.Null(_rows.Take());
 
-        time.Advance(s_minute);
+        _time.Advance(s_minute);
         Assert.Equal([16], Taken());
-        Assert.Null(rows.Take());
+        Assert.Null(_rows.Take());
     }
 
     [Fact]
     public void An_answer_is_learned_at_once_with_all_that_waited_before_it()
     {
         Learn(3);
-        rows.Learn([new(Device, "high", 4, [.. Enumerable.Range(10, 20).Select(Window)])]);
+        _rows.Learn([new(Device, "high", 4, [.. Enumerable.Range(10, 20).Select(Window)])]);
 
         Assert.Equal([0, 1, 2, .. Enumerable.Range(10, 13)], Taken());
         Assert.Equal(Enumerable.Range(23, 7), Taken());
-        Assert.Null(rows.Take());
-        Assert.Equal(4, rows.Learned["high"]);
+        Assert.Null(_rows.Take());
+        Assert.Equal(4, _rows.Learned["high"]);
     }
 
     [Fact]
     public void An_answer_counts_as_learned_when_its_last_row_has_been_taken()
     {
-        rows.Learn([new(Device, "high", 1, [.. Enumerable.Range(0, 20).Select(Window)])]);
-        rows.Learn([new(Device, "low", 5, [Window(20)])]);
+        _rows.Learn([new(Device, "high", 1, [.. Enumerable.Range(0, 20).Select(Window)])]);
+        _rows.Learn([new(Device, "low", 5, [Window(20)])]);
 
         Taken();
-        Assert.Empty(rows.Learned);
+        Assert.Empty(_rows.Learned);
 
         Taken();
-        Assert.Equal(new Dictionary<string, int> { ["high"] = 1, ["low"] = 5 }, rows.Learned);
+        Assert.Equal(new Dictionary<string, int> { ["high"] = 1, ["low"] = 5 }, _rows.Learned);
     }
 
     [Fact]
     public void An_answer_that_was_learned_in_an_earlier_run_is_known_by_its_number()
     {
-        rows.Restore(new Dictionary<string, int> { ["low"] = 7, ["high"] = 2 });
-        rows.Learn([new(Device, "low", 7, [Window(1)]), new(Device, "high", 3, [])]);
+        _rows.Restore(new Dictionary<string, int> { ["low"] = 7, ["high"] = 2 });
+        _rows.Learn([new(Device, "low", 7, [Window(1)]), new(Device, "high", 3, [])]);
 
-        Assert.Equal(new Dictionary<string, int> { ["low"] = 7, ["high"] = 3 }, rows.Learned);
-        Assert.False(rows.IsDue);
+        Assert.Equal(new Dictionary<string, int> { ["low"] = 7, ["high"] = 3 }, _rows.Learned);
+        Assert.False(_rows.IsDue);
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public class LiveRowsTests
         Learn(4100);
 
         List<int> taken = [];
-        while (rows.Take() is { } batch)
+        while (_rows.Take() is { } batch)
         {
             taken.AddRange(Numbers(batch));
         }
@@ -86,12 +86,12 @@ public class LiveRowsTests
     [Fact]
     public void A_class_that_the_job_does_not_know_is_not_learned()
     {
-        rows.Learn(Device, Window(1), "broken");
-        rows.Learn([new(Device, "broken", 1, [Window(2)])]);
-        time.Advance(s_minute);
+        _rows.Learn(Device, Window(1), "broken");
+        _rows.Learn([new(Device, "broken", 1, [Window(2)])]);
+        _time.Advance(s_minute);
 
-        Assert.False(rows.IsDue);
-        Assert.Null(rows.Take());
+        Assert.False(_rows.IsDue);
+        Assert.Null(_rows.Take());
     }
 
     [Fact]
@@ -101,26 +101,26 @@ public class LiveRowsTests
         for (var row = 0; row < 800; row++)
         {
             var (values, label) = LiveSites.Draw(random);
-            rows.See(Device, values);
-            rows.Learn(Device, values, LiveSites.Classes[label]);
-            _ = rows.Take() is { } batch ? site.Learn(batch) : null;
+            _rows.See(Device, values);
+            _rows.Learn(Device, values, LiveSites.Classes[label]);
+            _ = _rows.Take() is { } batch ? _site.Learn(batch) : null;
         }
 
-        Assert.Equal("low", rows.Name(Device, [-1, 0, 0])?.Class);
-        Assert.Equal("high", rows.Name(Device, [1, 0, 0])?.Class);
-        Assert.Equal(800, rows.Figures?.Of);
+        Assert.Equal("low", _rows.Name(Device, [-1, 0, 0])?.Class);
+        Assert.Equal("high", _rows.Name(Device, [1, 0, 0])?.Class);
+        Assert.Equal(800, _rows.Figures?.Of);
     }
 
     [Fact]
     public void Without_a_common_value_windows_have_no_name_and_nothing_is_learned()
     {
-        rows.Begin(new(["d"], ""));
-        rows.See(Device, [1]);
-        rows.Learn([new(Device, "low", 1, [[1]])]);
+        _rows.Begin(new(["d"], ""));
+        _rows.See(Device, [1]);
+        _rows.Learn([new(Device, "low", 1, [[1]])]);
 
-        Assert.Null(rows.Name(Device, [1]));
-        Assert.False(rows.IsDue);
-        Assert.Contains("none of the job's values", rows.Fault, StringComparison.Ordinal);
+        Assert.Null(_rows.Name(Device, [1]));
+        Assert.False(_rows.IsDue);
+        Assert.Contains("none of the job's values", _rows.Fault, StringComparison.Ordinal);
     }
 
     // The second value tells the window's number, within the eight deviations that a row can have.
@@ -133,9 +133,9 @@ public class LiveRowsTests
     {
         for (var number = 0; number < count; number++)
         {
-            rows.Learn(Device, Window(number), "low");
+            _rows.Learn(Device, Window(number), "low");
         }
     }
 
-    private IEnumerable<int> Taken() => Numbers(rows.Take() ?? throw new InvalidOperationException("no batch is due"));
+    private IEnumerable<int> Taken() => Numbers(_rows.Take() ?? throw new InvalidOperationException("no batch is due"));
 }

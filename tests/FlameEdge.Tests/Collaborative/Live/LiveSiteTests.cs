@@ -11,7 +11,7 @@ namespace FlameEdge.Tests.Collaborative.Live;
 public class LiveSiteTests
 {
     private const int Batch = 16;
-    private readonly PortableRandom random = new(1);
+    private readonly PortableRandom _random = new(1);
 
     [Fact]
     public void A_neighbours_model_names_rows_before_any_label_has_come()
@@ -135,9 +135,9 @@ var neighbour = Make("neighbour");
 
     private (float[] Values, int Label) Row(int season)
     {
-        var label = random.Below(2);
+        var label = _random.Below(2);
         var side = label == season ? 1 : -1;
-        return ([side + (float)(0.3 * random.Normal()), (season * 4) + (float)(0.3 * random.Normal()), (float)random.Normal()], label);
+        return ([side + (float)(0.3 * _random.Normal()), (season * 4) + (float)(0.3 * _random.Normal()), (float)_random.Normal()], label);
     }
 
     private (float[] Values, int Label, Naming Naming, long Row) Named(LiveSite site, int season)

@@ -5,16 +5,16 @@ namespace FlameEdge.Tests.Collaborative.Live;
 /// <summary>When a live site asks for a model, and whom.</summary>
 public class ModelSearchTests
 {
-    private static readonly string[] Helpers = ["a", "b"];
-    private readonly ModelSearch search = new();
+    private static readonly string[] s_helpers = ["a", "b"];
+    private readonly ModelSearch _search = new();
 
     [Fact]
     public void It_asks_only_when_its_rows_look_unlike_all_it_has()
     {
-        Assert.Null(search.Next(100, 0.01, Helpers));
-        Assert.Null(search.Next(120, 1, Helpers)); // It looked 20 rows ago.
-        Assert.Equal("a", search.Next(150, 1, Helpers));
-        Assert.Null(search.Next(300, 1, []));
+        Assert.Null(_search.Next(100, 0.01, s_helpers));
+        Assert.Null(_search.Next(120, 1, s_helpers)); // It looked 20 rows ago.
+        Assert.Equal("a", _search.Next(150, 1, s_helpers));
+        Assert.Null(_search.Next(300, 1, []));
     }
 
     [Fact]
@@ -23,17 +23,17 @@ public class ModelSearchTests
         var asked = new List<(long Row, string Helper)>();
         for (var row = 0L; row < 6000; row++)
         {
-            if (search.Next(row, 1, Helpers) is { } helper)
+            if (_search.Next(row, 1, s_helpers) is { } helper)
             {
                 asked.Add((row, helper));
-                search.Refused(row, Helpers.Length);
+                _search.Refused(row, s_helpers.Length);
             }
         }
 
         Assert.Equal([(0, "a"), (50, "b"), (150, "a"), (200, "b"), (400, "a"), (450, "b"), (850, "a"), (900, "b"), (1700, "a"), (1750, "b"), (2750, "a"), (2800, "b"), (3800, "a"), (3850, "b"), (4850, "a"), (4900, "b"), (5900, "a"), (5950, "b")], asked);
 
-        search.Found();
-        search.Refused(6000, Helpers.Length);
-        Assert.Equal("b", search.Next(7000, 1, Helpers));
+        _search.Found();
+        _search.Refused(6000, s_helpers.Length);
+        Assert.Equal("b", _search.Next(7000, 1, s_helpers));
     }
 }

@@ -12,7 +12,7 @@ public class RowMakerTests
         Classes = ["good", "bad"], Standardize = "given", Features = [Feature("load", mean: 10, deviation: 2), Feature("heat", mean: 50, deviation: 5)],
     };
 
-    private readonly RowMaker maker = new(s_description);
+    private readonly RowMaker _maker = new(s_description);
 
     [Fact]
     public void Windows_that_are_cut_in_another_way_are_not_mixed_with_the_others()
@@ -30,33 +30,33 @@ public class RowMakerTests
     [Fact]
     public void Values_are_found_by_name_and_put_on_the_common_scale()
     {
-        maker.Begin(new(["noise", "heat", "load"], ""));
+        _maker.Begin(new(["noise", "heat", "load"], ""));
 
-        Assert.Equal([1f, -2f], maker.Of([7, 40, 12])!);
-        Assert.Null(maker.Fault);
+        Assert.Equal([1f, -2f], _maker.Of([7, 40, 12])!);
+        Assert.Null(_maker.Fault);
     }
 
     [Fact]
     public void A_missing_value_and_one_that_is_not_measured_count_as_the_mean()
     {
-        maker.Begin(new(["heat"], ""));
+        _maker.Begin(new(["heat"], ""));
 
-        Assert.Equal([0f, 1f], maker.Of([55])!);
-        Assert.Equal([0f, 0f], maker.Of([float.NaN])!);
+        Assert.Equal([0f, 1f], _maker.Of([55])!);
+        Assert.Equal([0f, 0f], _maker.Of([float.NaN])!);
     }
 
     [Fact]
     public void Windows_without_a_common_value_give_no_row_until_the_settings_are_right_again()
     {
-        Assert.Null(maker.Of([1]));
+        Assert.Null(_maker.Of([1]));
 
-        maker.Begin(new(["noise"], ""));
-        Assert.Null(maker.Of([1]));
-        Assert.Equal("its windows have none of the job's values load, heat", maker.Fault);
+        _maker.Begin(new(["noise"], ""));
+        Assert.Null(_maker.Of([1]));
+        Assert.Equal("its windows have none of the job's values load, heat", _maker.Fault);
 
-        maker.Begin(new(["load"], ""));
-        Assert.Equal([-4.5f, 0f], maker.Of([1])!);
-        Assert.Null(maker.Fault);
+        _maker.Begin(new(["load"], ""));
+        Assert.Equal([-4.5f, 0f], _maker.Of([1])!);
+        Assert.Null(_maker.Fault);
     }
 
     [Fact]

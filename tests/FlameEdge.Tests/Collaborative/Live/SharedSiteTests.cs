@@ -7,13 +7,13 @@ namespace FlameEdge.Tests.Collaborative.Live;
 
 public class SharedSiteTests
 {
-    private readonly PortableRandom random = new(1);
+    private readonly PortableRandom _random = new(1);
 
     [Fact]
     public void Each_window_that_gets_a_label_is_judged_once_by_what_the_site_made_of_it()
     {
         var site = LiveSites.Make();
-        (float[] Row, int Label)[] rows = [.. Enumerable.Range(0, 32).Select(_ => LiveSites.Draw(random))];
+        (float[] Row, int Label)[] rows = [.. Enumerable.Range(0, 32).Select(_ => LiveSites.Draw(_random))];
         var right = rows.Take(16).Count(row => site.See(row.Row).Class == row.Label);
 
         Learn(site, rows[..16]);
@@ -27,7 +27,7 @@ public class SharedSiteTests
     public void What_was_named_more_than_4096_windows_ago_is_learned_and_not_judged()
     {
         var site = LiveSites.Make();
-        (float[] Row, int Label)[] rows = [.. Enumerable.Range(0, 4098).Select(_ => LiveSites.Draw(random))];
+        (float[] Row, int Label)[] rows = [.. Enumerable.Range(0, 4098).Select(_ => LiveSites.Draw(_random))];
         foreach (var (row, _) in rows)
         {
             site.See(row);
@@ -53,7 +53,7 @@ public class SharedSiteTests
         Assert.Equal(3, two.Answered["low"]);
         for (var part = 0; part < 50; part++)
         {
-            (float[] Row, int Label)[] rows = [.. Enumerable.Range(0, 16).Select(_ => LiveSites.Draw(random))];
+            (float[] Row, int Label)[] rows = [.. Enumerable.Range(0, 16).Select(_ => LiveSites.Draw(_random))];
             Assert.Equal(rows.Select(row => one.See(row.Row)), rows.Select(row => two.See(row.Row)));
             Learn(one, rows);
             Learn(two, rows);
@@ -73,7 +73,7 @@ public class SharedSiteTests
 
     private void Live(SharedSite site, int count)
     {
-        foreach (var rows in Enumerable.Range(0, count).Select(_ => LiveSites.Draw(random)).Chunk(16))
+        foreach (var rows in Enumerable.Range(0, count).Select(_ => LiveSites.Draw(_random)).Chunk(16))
         {
             foreach (var (row, _) in rows)
             {

@@ -13,7 +13,7 @@ namespace FlameEdge.Tests.Collaborative.Live;
 public sealed class YoungSiteTests
 {
     private const string Common = """, "relative": false""";
-    private static readonly float[] Gross = [.. Leak.Select(static shift => 4 * shift)];
+    private static readonly float[] s_gross = [.. Leak.Select(static shift => 4 * shift)];
 
     [Fact]
     public void A_young_site_uses_the_packet_that_it_asked_for_and_never_asks_for_its_first_class()
@@ -22,20 +22,20 @@ public sealed class YoungSiteTests
         site.Answer("ok", site.Machine.Windows(30, Healthy));
         Assert.Empty(site.Requests);
 
-        site.Answer("leak", site.Machine.Windows(1, Gross));
+        site.Answer("leak", site.Machine.Windows(1, s_gross));
         site.Borrow(Helper(Common));
 
         Assert.True(Assert.Single(site.Verdicts).IsAccepted);
-        Assert.InRange(site.ShareOf("leak", Gross) - site.ShareOf("leak", Healthy), 0.95, 1);
+        Assert.InRange(site.ShareOf("leak", s_gross) - site.ShareOf("leak", Healthy), 0.95, 1);
     }
 
     [Fact]
     public void A_packet_that_waits_is_one_verdict_and_the_site_says_what_it_lacks()
     {
         var site = new TestSite(4, Common);
-        site.Answer("leak", site.Machine.Windows(1, Gross));
+        site.Answer("leak", site.Machine.Windows(1, s_gross));
         site.Borrow(Helper(Common));
-        site.Answer("leak", site.Machine.Windows(40, Gross));
+        site.Answer("leak", site.Machine.Windows(40, s_gross));
         Assert.Equal(Refusal.Untested, Assert.Single(site.Verdicts).Refusal);
         Assert.Contains("needs labels of ok to test its packet for leak", site.Needs, StringComparison.Ordinal);
 
@@ -53,10 +53,10 @@ public sealed class YoungSiteTests
             site.Rows.See(TestSite.Device, window);
         }
 
-        site.Answer("leak", site.Machine.Windows(16, Gross));
+        site.Answer("leak", site.Machine.Windows(16, s_gross));
 
         Assert.NotEmpty(site.Requests);
-        Assert.InRange(site.ShareOf("leak", Gross), 0.5, 1);
+        Assert.InRange(site.ShareOf("leak", s_gross), 0.5, 1);
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class YoungSiteTests
     {
         var site = new TestSite(4, Common);
         site.Answer("ok", site.Machine.Windows(16, Healthy));
-        var windows = site.Machine.Windows(400, Gross);
+        var windows = site.Machine.Windows(400, s_gross);
         Array.ForEach(windows, window => site.Rows.See(TestSite.Device, window));
         site.Answer("leak", windows[..16]);
         var (_, wish) = site.Site.Ask(["site_0"])!.Value;
@@ -73,16 +73,16 @@ public sealed class YoungSiteTests
 
         site.Site.Receive("site_0", new PastModel(wish.Conditions, ModelPacket.Of(other, 0, setup.InputContract, setup.LabelIds)), 1);
 
-        Assert.InRange(site.ShareOf("leak", Gross), 0.95, 1);
+        Assert.InRange(site.ShareOf("leak", s_gross), 0.95, 1);
     }
 
     [Fact]
     public void A_network_raises_no_alarm_before_labels_or_with_labels_of_one_fault_only()
     {
         var site = new TestSite(3, Common);
-        Assert.All(TestSite.Classes, name => Assert.Equal(0, site.ShareOf(name, Gross, Gross)));
+        Assert.All(TestSite.Classes, name => Assert.Equal(0, site.ShareOf(name, s_gross, s_gross)));
 
-        site.Answer("leak", site.Machine.Windows(200, Gross));
+        site.Answer("leak", site.Machine.Windows(200, s_gross));
         Assert.Equal(0, site.ShareOf("leak", Healthy));
     }
 
@@ -122,7 +122,7 @@ public sealed class YoungSiteTests
             var helper = Helper(ofHelper);
             Assert.Empty(site.Borrow(helper)); // Such a packet cannot be tested without labels.
             site.Answer("ok", site.Machine.Windows(16, Healthy));
-            site.Answer("leak", site.Machine.Windows(1, Gross));
+            site.Answer("leak", site.Machine.Windows(1, s_gross));
 
             var packet = Assert.Single(site.Borrow(helper));
 
@@ -162,7 +162,7 @@ public sealed class YoungSiteTests
         for (var answer = 0; answer < 20; answer++)
         {
             helper.Answer("ok", helper.Machine.Windows(16, Healthy));
-            helper.Answer("leak", helper.Machine.Windows(16, fault ?? Gross));
+            helper.Answer("leak", helper.Machine.Windows(16, fault ?? s_gross));
         }
 
         return helper;

@@ -13,7 +13,7 @@ namespace FlameEdge.Tests.Collaborative.Regression;
 public class RegionSiteTests
 {
     private static readonly ValueRegions s_regions = new("load", [1]);
-    private readonly PortableRandom random = new(5);
+    private readonly PortableRandom _random = new(5);
 
     [Fact]
     public void Regions_begin_at_their_edges_and_are_named_alike_everywhere()
@@ -30,13 +30,13 @@ public class RegionSiteTests
 var alone = Learned("target", isWhole: false);
 var helper = Learned("helper", isWhole: true);
 
-        var state = random.State;
+        var state = _random.State;
         var request = Assert.Single(Batch(target, isWhole: true).Requests);
         Assert.Equal(SiteSetup.LabelId(s_regions.Names[1]), Assert.Single(request.Classes).LabelId);
         var packet = helper.Help(request)!; // It knows the region.
         target.Deliver(packet, "helper");
         var verdict = Assert.Single(Batch(target, isWhole: true).Verdicts);
-        random.State = state;
+        _random.State = state;
         alone.IsAsking = false;
         Batch(alone, isWhole: true);
         Batch(alone, isWhole: true);
@@ -57,9 +57,9 @@ var helper = Learned("helper", isWhole: true);
         Batch(one, isWhole: true);
         var working = Copy(one);
 
-        var state = random.State;
+        var state = _random.State;
         var later = Later(one);
-        random.State = state;
+        _random.State = state;
         Assert.Equal(later, Later(working));
         Assert.Equal(one.Ensemble.Stages.Select(stage => (stage.Gain, stage.Origin)), working.Ensemble.Stages.Select(stage => (stage.Gain, stage.Origin)));
         Assert.True(Assert.Single(Batch(waiting, isWhole: true).Verdicts).IsAccepted);
@@ -207,5 +207,5 @@ var down = (float[])before.Clone();
         return site.Predict(rows.SelectMany(row => row.Features).ToArray()).Zip(rows, (value, row) => Math.Abs((double)value - row.Load)).Average();
     }
 
-    private (float[] Features, float Load) Row(bool isHigh) => MachineLoad.Row(isHigh, random);
+    private (float[] Features, float Load) Row(bool isHigh) => MachineLoad.Row(isHigh, _random);
 }

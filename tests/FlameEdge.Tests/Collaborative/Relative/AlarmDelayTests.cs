@@ -14,7 +14,7 @@ public sealed class AlarmDelayTests
     private const int HealthyWindows = 60;
     private const int FaultyWindows = 60;
     private const int Never = int.MaxValue;
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_window = TimeSpan.FromSeconds(2);
 
     /// <param name="labelled">People label the fault after so many of its windows; 0 for never.</param>
     [Theory]
@@ -50,7 +50,7 @@ public sealed class AlarmDelayTests
         {
             var values = site.Machine.Window(window > 0 ? Leak : Healthy);
             site.Rows.See(TestSite.Device, values);
-            await played.PlayAsync(Window, Window, (TestSite.Device, () => values));
+            await played.PlayAsync(s_window, s_window, (TestSite.Device, () => values));
             if (HasAlarm(played))
             {
                 return window;
@@ -60,7 +60,7 @@ public sealed class AlarmDelayTests
             {
                 var now = played.Time.GetUtcNow();
                 await LabelAsync(played, site, window == 0 ? "ok" : "leak", began);
-                began = now + (Window / 2);
+                began = now + (s_window / 2);
             }
 
             site.Borrow(helper);

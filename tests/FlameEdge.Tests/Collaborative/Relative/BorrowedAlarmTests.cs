@@ -11,8 +11,8 @@ namespace FlameEdge.Tests.Collaborative.Relative;
 /// <summary>A monitor with default settings whose model is a live site, on machines with one mode and with two.</summary>
 public sealed class BorrowedAlarmTests
 {
-    private static readonly TimeSpan Quick = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Slow = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_quick = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_slow = TimeSpan.FromMinutes(10);
     private readonly PlayedRun _played = new(
         new() { Dataset = "plant", Model = "plant" },
         new() { Name = "plant", Fields = [.. Fields], Features = ["mean"], DeviceLevel = 1, Classes = [.. TestSite.Classes] });
@@ -32,19 +32,19 @@ public sealed class BorrowedAlarmTests
     [Fact]
     public async Task A_borrowed_fault_is_a_warning_until_a_label_confirms_it()
     {
-        await PlayAsync(30, Quick, Healthy);
+        await PlayAsync(30, s_quick, Healthy);
         _site.Borrow(TestSite.Knowing(0, 30));
 
-        await PlayAsync(20, Quick, Leak);
+        await PlayAsync(20, s_quick, Leak);
         var warning = Alarm!;
         Assert.Equal(("comp: looks like leak, known from box-0: amps up, bar down", "warning"), (warning.Text, warning.Severity));
 
         // The fault has then lasted ten times as long as the healthy time.
-        await PlayAsync(300, Quick, Leak);
+        await PlayAsync(300, s_quick, Leak);
         Assert.Equal(warning.Text, Alarm?.Text);
 
         await AnswerAsync("leak");
-        await PlayAsync(2, Quick, Leak);
+        await PlayAsync(2, s_quick, Leak);
         Assert.Equal(("comp: leak for 11 min", "major", warning.Id), (Alarm?.Text, Alarm?.Severity, Alarm?.Id));
     }
 
@@ -54,16 +54,16 @@ public sealed class BorrowedAlarmTests
         _site.Borrow(TestSite.Knowing(0, 30));
         for (var day = 0; day < 21; day++)
         {
-            await PlayAsync(96, Slow, Healthy);
-            await PlayAsync(48, Slow, HighSpeed);
+            await PlayAsync(96, s_slow, Healthy);
+            await PlayAsync(48, s_slow, HighSpeed);
         }
 
         Assert.Empty(_classAlarms);
         foreach (var mode in new[] { Healthy, HighSpeed })
         {
-            await PlayAsync(20, Quick, mode, Leak);
+            await PlayAsync(20, s_quick, mode, Leak);
             Assert.NotNull(Alarm);
-            await PlayAsync(35, Quick, mode);
+            await PlayAsync(35, s_quick, mode);
             Assert.Null(Alarm);
         }
     }
@@ -74,9 +74,9 @@ public sealed class BorrowedAlarmTests
         for (var day = 0; day < 14; day++)
         {
             // The mode is there from the first hours on, so the monitor learns it as usual.
-            await PlayAsync(12, Slow, Healthy);
-            await PlayAsync(20, Slow, Leak);
-            await PlayAsync(112, Slow, Healthy);
+            await PlayAsync(12, s_slow, Healthy);
+            await PlayAsync(20, s_slow, Leak);
+            await PlayAsync(112, s_slow, Healthy);
             _site.Borrow(day == 0 ? [TestSite.Knowing(0, 30)] : []);
         }
 
@@ -84,9 +84,9 @@ public sealed class BorrowedAlarmTests
         Assert.Equal("leak", _site.Rows.Name(TestSite.Device, _site.Machine.Window(Leak))?.Hint?.Class);
         Assert.Matches("^needs a label of leak for an alarm: 1. % of the usual windows of comp look like it", _site.Needs);
 
-        await PlayAsync(1, Quick, Leak, Leak, Leak);
+        await PlayAsync(1, s_quick, Leak, Leak, Leak);
         await AnswerAsync("leak");
-        await PlayAsync(20, Quick, Leak, Leak, Leak);
+        await PlayAsync(20, s_quick, Leak, Leak, Leak);
         Assert.Equal("major", Alarm?.Severity);
     }
 
@@ -95,16 +95,16 @@ public sealed class BorrowedAlarmTests
     [InlineData("ok")]
     public async Task A_false_alarm_does_not_return_after_one_answer_and_a_second_answer_removes_the_specialist(string answer)
     {
-        await PlayAsync(144, Slow, Healthy);
+        await PlayAsync(144, s_slow, Healthy);
         _site.Borrow(TestSite.Knowing(0, 30));
-        await PlayAsync(30, Quick, Leak);
+        await PlayAsync(30, s_quick, Leak);
         await AnswerAsync(answer);
-        await PlayAsync(60, Quick, Healthy);
-        await PlayAsync(60, Quick, Leak);
+        await PlayAsync(60, s_quick, Healthy);
+        await PlayAsync(60, s_quick, Leak);
         Assert.Single(_classAlarms);
         Assert.Single(_site.Site.Specialists);
 
-        await PlayAsync(30, Quick, Leak, Leak, Leak, Leak);
+        await PlayAsync(30, s_quick, Leak, Leak, Leak, Leak);
         await AnswerAsync(answer);
 
         Assert.Equal(2, _classAlarms.Count);
@@ -115,12 +115,12 @@ public sealed class BorrowedAlarmTests
     [Fact]
     public async Task A_site_says_so_if_no_monitor_uses_it()
     {
-        await PlayAsync(30, Quick, Healthy);
+        await PlayAsync(30, s_quick, Healthy);
         Assert.False(_site.Rows.IsUnwatched);
 
         for (var window = 0; window < 20; window++)
         {
-            _played.Time.Advance(Quick);
+            _played.Time.Advance(s_quick);
             _site.Rows.See(TestSite.Device, _site.Machine.Window(Healthy));
         }
 
@@ -149,7 +149,7 @@ public sealed class BorrowedAlarmTests
     private async Task AnswerAsync(string answer)
     {
         Assert.Null(_played.Monitor.Requests.Answer(TestSite.Device, answer));
-        await _played.PlayAsync(Quick, Quick);
+        await _played.PlayAsync(s_quick, s_quick);
         _site.Rows.Learn(await new PeoplesRows(_played.State, "plant", _played.Monitor.Terms.Form).AllAsync(CancellationToken.None));
         _site.Work();
     }

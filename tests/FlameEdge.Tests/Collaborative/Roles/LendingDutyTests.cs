@@ -23,24 +23,24 @@ namespace FlameEdge.Tests.Collaborative.Roles;
 public sealed class LendingDutyTests : IAsyncLifetime
 {
     private static readonly WorkerId s_neighbour = new("site_1");
-    private readonly FakeTimeProvider time = new(new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero));
-    private readonly RecordingObserver observer = new();
-    private readonly MemoryChannelBackend backend = new(new());
-    private readonly ComputeGate compute = new(1);
-    private readonly SharedSite site = LiveSites.Make("site_0");
-    private readonly PortableRandom random = new(1);
-    private ScriptedSite? neighbour;
-    private IChannel? theirs;
-    private Outbox? outbox;
-    private LendingDuty? duty;
-    private int place;
+    private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero));
+    private readonly RecordingObserver _observer = new();
+    private readonly MemoryChannelBackend _backend = new(new());
+    private readonly ComputeGate _compute = new(1);
+    private readonly SharedSite _site = LiveSites.Make("site_0");
+    private readonly PortableRandom _random = new(1);
+    private ScriptedSite? _neighbour;
+    private IChannel? _theirs;
+    private Outbox? _outbox;
+    private LendingDuty? _duty;
+    private int _place;
 
     public async ValueTask InitializeAsync()
     {
         var plan = Expansion.Expand(JobTexts.Sound(CanoeJobs.OfCorners("lending", "memory", "\"rows-0\", \"rows-1\"")));
         var worker = plan.Workers[0];
 var channel = new ChannelName("packet");
-        var packets = await backend.OpenAsync(
+        var packets = await _backend.OpenAsync(
             new ChannelEndpoint
             {
                 Job = plan.Job.Name, Channel = channel, Group = GroupName.Default, Self = worker.Id, Agent = worker.RunsOn, Role = worker.Role, OtherRole = worker.Role, Incarnation = 1,
@@ -49,22 +49,22 @@ var channel = new ChannelName("packet");
             TestContext.Current.CancellationToken);
         var context = new RoleContext
         {
-            Plan = plan, Worker = worker, Channels = new Dictionary<ChannelName, IChannel> { [channel] = packets }, Engine = new SoftmaxEngine(), Compute = compute, Training = plan.Job.TrainingOf(worker.Role),
-            LoadAsync = static (dataset, _) => throw new InvalidOperationException($"{dataset}"), State = new MemoryStateStore(), Time = time, Observer = observer, Logger = NullLogger.Instance,
+            Plan = plan, Worker = worker, Channels = new Dictionary<ChannelName, IChannel> { [channel] = packets }, Engine = new SoftmaxEngine(), Compute = _compute, Training = plan.Job.TrainingOf(worker.Role),
+            LoadAsync = static (dataset, _) => throw new InvalidOperationException($"{dataset}"), State = new MemoryStateStore(), Time = _time, Observer = _observer, Logger = NullLogger.Instance,
         };
-        neighbour = new(plan, backend, s_neighbour);
-        theirs = await neighbour.JoinAsync("packet", "site");
+        _neighbour = new(plan, _backend, s_neighbour);
+        _theirs = await _neighbour.JoinAsync("packet", "site");
         await packets.JoinAsync(new PeerCard(0), TestContext.Current.CancellationToken);
-        outbox = new(context);
-        duty = new(context, site, LiveSites.SetupOf("site_0"), new SiteEvents(context, LiveSites.Classes), outbox, packets);
+        _outbox = new(context);
+        _duty = new(context, _site, LiveSites.SetupOf("site_0"), new SiteEvents(context, LiveSites.Classes), _outbox, packets);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await outbox!.DisposeAsync(); // All are there since the start.
-        await neighbour!.DisposeAsync();
-        await backend.DisposeAsync();
-        compute.Dispose();
+        await _outbox!.DisposeAsync(); // All are there since the start.
+        await _neighbour!.DisposeAsync();
+        await _backend.DisposeAsync();
+        _compute.Dispose();
     }
 
     [Fact]
@@ -72,10 +72,10 @@ var channel = new ChannelName("packet");
     {
         var number = await AskAsync();
 
-        duty!.Receive(s_neighbour, Loan(number, Model()), 0);
+        _duty!.Receive(s_neighbour, Loan(number, Model()), 0);
 
-        Assert.Equal(["site_1"], site.Lenders);
-        Assert.InRange(duty.BytesToday, 50, 1000);
+        Assert.Equal(["site_1"], _site.Lenders);
+        Assert.InRange(_duty.BytesToday, 50, 1000);
     }
 
     [Fact]
@@ -83,15 +83,15 @@ var channel = new ChannelName("packet");
     {
         for (var wish = 0; wish < 100; wish++)
         {
-            duty!.Receive(s_neighbour, Loan(await AskAsync(), Model()), 0);
+            _duty!.Receive(s_neighbour, Loan(await AskAsync(), Model()), 0);
         }
 
         Change();
-        duty!.Ask(0);
+        _duty!.Ask(0);
         Assert.Equal(100, Asked);
-        time.Advance(TimeSpan.FromDays(1));
-        Assert.Equal(0, duty.BytesToday);
-        duty.Ask(0);
+        _time.Advance(TimeSpan.FromDays(1));
+        Assert.Equal(0, _duty.BytesToday);
+        _duty.Ask(0);
         Assert.Equal(101, Asked);
     }
 
@@ -103,9 +103,9 @@ var channel = new ChannelName("packet");
         var number = await AskAsync();
         Refusal(s_neighbour, Loan(number + 1, Model()));
         Refusal(new("site_2"), Loan(number, Model()));
-        Assert.Empty(site.Lenders);
+        Assert.Empty(_site.Lenders);
 
-        duty!.Receive(s_neighbour, Loan(number, Model()), 0);
+        _duty!.Receive(s_neighbour, Loan(number, Model()), 0);
         Refusal(s_neighbour, Loan(number, Model())); // Once is enough.
     }
 
@@ -123,21 +123,21 @@ var channel = new ChannelName("packet");
             Assert.Contains("other values or classes", Refusal(s_neighbour, Loan(await AskAsync(), model)), StringComparison.Ordinal);
         }
 
-        Assert.Empty(site.Lenders);
-        Assert.Equal(0, duty!.BytesToday);
+        Assert.Empty(_site.Lenders);
+        Assert.Equal(0, _duty!.BytesToday);
     }
 
     [Fact]
     public async Task A_neighbour_that_asks_gets_an_answer_and_no_model_where_none_is_closer()
     {
-        duty!.Answer(s_neighbour, new Message { Kind = MessageKind.Wish, Head = WishMessage.Write(7, new(Conditions.Of([0, 0, 0]), 1)) }, 0);
+        _duty!.Answer(s_neighbour, new Message { Kind = MessageKind.Wish, Head = WishMessage.Write(7, new(Conditions.Of([0, 0, 0]), 1)) }, 0);
 
-        var (number, wish) = WishMessage.Read(await ScriptedSite.NextAsync(theirs!, MessageKind.Loan), 3); // There since the start.
+        var (number, wish) = WishMessage.Read(await ScriptedSite.NextAsync(_theirs!, MessageKind.Loan), 3); // There since the start.
         Assert.Equal(7u, number);
         Assert.Empty(wish.Conditions.Means);
     }
 
-    private int Asked => observer.Events.Count(static entry => CanoeEvent.Read(entry.Event.Json.Span)!.Event == "request");
+    private int Asked => _observer.Events.Count(static entry => CanoeEvent.Read(entry.Event.Json.Span)!.Event == "request");
 
     private static ModelPacket Model(int features = 3) =>
         ModelPacket.Of(DenseNetwork.Drawn(5, [features, 16, 2]), 0, LiveSites.SetupOf("site_1").InputContract, [.. LiveSites.Classes.Select(FlameEdge.Collaborative.SiteSetup.LabelId)]);
@@ -147,15 +147,15 @@ var channel = new ChannelName("packet");
         Kind = MessageKind.Loan, Head = WishMessage.Write(number, new(Conditions.Of([0, -7, 0]), 0)), Body = new ReadOnlySequence<byte>(PacketWriter.Write(model)),
     };
 
-    private string Refusal(WorkerId from, Message message) => Assert.Throws<PayloadException>(() => duty!.Receive(from, message, 0)).Message;
+    private string Refusal(WorkerId from, Message message) => Assert.Throws<PayloadException>(() => _duty!.Receive(from, message, 0)).Message;
 
     // Its data never stay as they are, so no model is ever close.
     private void Change()
     {
-        place++;
+        _place++;
         for (var row = 0; row < 60; row++)
         {
-            site.See(LiveSites.Draw(random, place % 7).Row);
+            _site.See(LiveSites.Draw(_random, _place % 7).Row);
         }
     }
 
@@ -165,11 +165,11 @@ var channel = new ChannelName("packet");
         for (var before = Asked; Asked == before;)
         {
             Change();
-            duty!.Ask(0);
+            _duty!.Ask(0);
         }
 
         return await NextAsync();
     }
 
-    private async Task<uint> NextAsync() => WishMessage.Read(await ScriptedSite.NextAsync(theirs!, MessageKind.Wish), 3).Number;
+    private async Task<uint> NextAsync() => WishMessage.Read(await ScriptedSite.NextAsync(_theirs!, MessageKind.Wish), 3).Number;
 }

@@ -9,7 +9,7 @@ namespace FlameEdge.Tests.Collaborative.Roles;
 /// <summary>A site that does only what a test says: its ends of the job's channels, and what it is sent.</summary>
 internal sealed class ScriptedSite(JobPlan plan, MemoryChannelBackend backend, WorkerId self) : IAsyncDisposable
 {
-    private readonly List<IChannel> channels = [];
+    private readonly List<IChannel> _channels = [];
 
     public async Task<IChannel> JoinAsync(string channel, string otherRole)
     {
@@ -22,7 +22,7 @@ internal sealed class ScriptedSite(JobPlan plan, MemoryChannelBackend backend, W
                 Placement = others.ToDictionary(other => other.Id, other => other.RunsOn),
             },
             TestContext.Current.CancellationToken);
-        channels.Add(end);
+        _channels.Add(end);
         await end.JoinAsync(new PeerCard(0), TestContext.Current.CancellationToken);
         return end;
     }
@@ -56,7 +56,7 @@ internal sealed class ScriptedSite(JobPlan plan, MemoryChannelBackend backend, W
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var channel in channels)
+        foreach (var channel in _channels)
         {
             await channel.DisposeAsync();
         }

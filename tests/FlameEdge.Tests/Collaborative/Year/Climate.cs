@@ -11,11 +11,11 @@ internal sealed class Climate(ulong seed)
     public static readonly string[] Classes = ["idle", "running", "worn", "blocked", "leaking"];
 
     private static readonly double[] s_often = [0.3, 0.4, 0.12, 0.1, 0.08];
-    private readonly double[][] steady = Draw(seed, 1, 0.8);
-    private readonly double[][] winter = Draw(seed, 2, 0.7);
-    private readonly double[][] spring = Draw(seed, 3, 0.7);
-    private readonly double[] cold = Draw(seed, 4, 0.8)[0];
-    private readonly double[] wet = Draw(seed, 5, 0.8)[0];
+    private readonly double[][] _steady = Draw(seed, 1, 0.8);
+    private readonly double[][] _winter = Draw(seed, 2, 0.7);
+    private readonly double[][] _spring = Draw(seed, 3, 0.7);
+    private readonly double[] _cold = Draw(seed, 4, 0.8)[0];
+    private readonly double[] _wet = Draw(seed, 5, 0.8)[0];
 
     /// <summary>The mean of a value.</summary>
     /// <param name="label">The class.</param>
@@ -25,7 +25,7 @@ internal sealed class Climate(ulong seed)
     {
         var cos = Math.Cos(season);
 var sin = Math.Sin(season);
-        return steady[label][value] + (cos * (winter[label][value] + cold[value])) + (sin * (spring[label][value] + wet[value]));
+        return _steady[label][value] + (cos * (_winter[label][value] + _cold[value])) + (sin * (_spring[label][value] + _wet[value]));
     }
 
     /// <summary>Draws a class. Some faults belong to a season.</summary>

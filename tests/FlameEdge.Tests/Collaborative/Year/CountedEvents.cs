@@ -9,14 +9,14 @@ namespace FlameEdge.Tests.Collaborative.Year;
 /// <summary>How often what happened; a year's events would fill the memory that is measured.</summary>
 internal sealed class CountedEvents : IJobObserver
 {
-    private readonly ConcurrentDictionary<string, int> counts = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, int> _counts = new(StringComparer.Ordinal);
 
-    public int this[string name] => counts.GetValueOrDefault(name);
+    public int this[string name] => _counts.GetValueOrDefault(name);
 
     public void Happened(WorkerId worker, JobEvent happened)
     {
         var told = CanoeEvent.Read(happened.Json.Span)!; // Sites send nothing else.
-        counts.AddOrUpdate(told.Event == "request" && told.WholeModel == true ? "wish" : told.Event, 1, static (_, count) => count + 1);
+        _counts.AddOrUpdate(told.Event == "request" && told.WholeModel == true ? "wish" : told.Event, 1, static (_, count) => count + 1);
     }
 
     public void Say(WorkerId worker, string line)

@@ -7,9 +7,9 @@ namespace FlameEdge.Tests.Collaborative.Year;
 /// <summary>A worker's disk, with what lies on it.</summary>
 internal sealed class CountedState : IStateStore
 {
-    private MemoryStateStore inner = new();
-    private readonly Dictionary<string, int> sizes = new(StringComparer.Ordinal);
-    private readonly Lock gate = new();
+    private MemoryStateStore _inner = new();
+    private readonly Dictionary<string, int> _sizes = new(StringComparer.Ordinal);
+    private readonly Lock _gate = new();
 
     /// <summary>Bytes of all documents and blobs at the moment.</summary>
     public long Bytes { get; private set; }
@@ -21,16 +21,16 @@ internal sealed class CountedState : IStateStore
     public long Written { get; private set; }
 
     /// <summary>Documents and blobs.</summary>
-    public int Keys => sizes.Count;
+    public int Keys => _sizes.Count;
 
     /// <summary>Begins a new peak.</summary>
     public void Rest() => Peak = Bytes;
 
-    public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, inner.BlobsOf(worker));
+    public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, _inner.BlobsOf(worker));
 
-    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) => inner.ReadAsync(collection, key, cancellationToken);
+    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) => _inner.ReadAsync(collection, key, cancellationToken);
 
-    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) => inner.ListAsync(collection, cancellationToken);
+    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) => _inner.ListAsync(collection, cancellationToken);
 
     public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
     {
@@ -39,27 +39,27 @@ internal sealed class CountedState : IStateStore
             Note($"{change.Collection}/{change.Key}", change.Document?.Length);
         }
 
-        return inner.CommitAsync(changes, cancellationToken);
+        return _inner.CommitAsync(changes, cancellationToken);
     }
 
     /// <summary>Deletes everything.</summary>
     public async ValueTask DisposeAsync()
     {
-        await inner.DisposeAsync();
-        inner = new();
+        await _inner.DisposeAsync();
+        _inner = new();
     }
 
     private void Note(string key, int? size)
     {
-        lock (gate)
+        lock (_gate)
         {
-            sizes.Remove(key, out var former);
+            _sizes.Remove(key, out var former);
             Bytes += (size ?? 0) - former;
             Written += size ?? 0;
             Peak = Math.Max(Peak, Bytes);
             if (size is { } there)
             {
-                sizes[key] = there;
+                _sizes[key] = there;
             }
         }
     }

@@ -10,11 +10,11 @@ internal sealed class Machine(Climate climate, ulong seed, int number, int first
 
     private const int Year = 365 * Day;
     private const int LifeOfSensor = 100 * Day;
-    private readonly PortableRandom random = new(seed, 100, (ulong)number);
-    private readonly double[] offsets = new double[Climate.Values];
-    private readonly double[] gains = [.. Enumerable.Repeat(1.0, Climate.Values)];
-    private int window = firstWindow;
-    private int left;
+    private readonly PortableRandom _random = new(seed, 100, (ulong)number);
+    private readonly double[] _offsets = new double[Climate.Values];
+    private readonly double[] _gains = [.. Enumerable.Repeat(1.0, Climate.Values)];
+    private int _window = firstWindow;
+    private int _left;
 
     /// <summary>What it does at present: the class.</summary>
     public int Doing { get; private set; }
@@ -26,24 +26,24 @@ internal sealed class Machine(Climate climate, ulong seed, int number, int first
     public float[] Next()
     {
         // Some places are weeks ahead of others.
-        var season = 2 * Math.PI * (window + (number % 7 * 10 * Day)) / Year;
-        HasChanged = --left <= 0;
+        var season = 2 * Math.PI * (_window + (number % 7 * 10 * Day)) / Year;
+        HasChanged = --_left <= 0;
         if (HasChanged)
         {
-            (Doing, left) = (Climate.Next(random, season), 12 + random.Below(36));
+            (Doing, _left) = (Climate.Next(_random, season), 12 + _random.Below(36));
         }
 
-        if (random.Below(LifeOfSensor) == 0)
+        if (_random.Below(LifeOfSensor) == 0)
         {
-            var sensor = random.Below(Climate.Values);
-            (offsets[sensor], gains[sensor]) = (0.3 * random.Normal(), 1 + (0.05 * random.Normal()));
+            var sensor = _random.Below(Climate.Values);
+            (_offsets[sensor], _gains[sensor]) = (0.3 * _random.Normal(), 1 + (0.05 * _random.Normal()));
         }
 
-        window++;
+        _window++;
         var values = new float[Climate.Values];
         for (var value = 0; value < values.Length; value++)
         {
-            values[value] = (float)(20 + (5 * (offsets[value] + (gains[value] * (climate.Mean(Doing, value, season) + (1.3 * random.Normal()))))));
+            values[value] = (float)(20 + (5 * (_offsets[value] + (_gains[value] * (climate.Mean(Doing, value, season) + (1.3 * _random.Normal()))))));
         }
 
         return values;

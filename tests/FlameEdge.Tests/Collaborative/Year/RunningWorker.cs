@@ -15,52 +15,52 @@ namespace FlameEdge.Tests.Collaborative.Year;
 /// <param name="followed">The data that it learns from; null for a directory.</param>
 internal sealed class RunningWorker(SimulatedYear fleet, WorkerPlan worker, IFollowedDatasets? followed)
 {
-    private readonly Dictionary<ChannelName, IChannel> channels = [];
-    private CancellationTokenSource stopping = new();
-    private Task run = Task.CompletedTask;
-    private long runs;
-    private long sent;
+    private readonly Dictionary<ChannelName, IChannel> _channels = [];
+    private CancellationTokenSource _stopping = new();
+    private Task _run = Task.CompletedTask;
+    private long _runs;
+    private long _sent;
 
     public CountedState Disk { get; } = new();
 
     /// <summary>Bytes that it has sent.</summary>
-    public long Sent => sent + channels.Values.Sum(static channel => ((IMeteredChannel)channel).Traffic.Sent);
+    public long Sent => _sent + _channels.Values.Sum(static channel => ((IMeteredChannel)channel).Traffic.Sent);
 
     /// <summary>What others have left standing for it: a card for each that is there.</summary>
-    public int Cards => channels.Values.Sum(static channel => channel.Peers.Count);
+    public int Cards => _channels.Values.Sum(static channel => channel.Peers.Count);
 
     public void Start()
     {
-        stopping = new();
-        run = Task.Run(RunAsync);
+        _stopping = new();
+        _run = Task.Run(RunAsync);
     }
 
     public async Task StopAsync()
     {
         Check();
-        await stopping.CancelAsync();
-        await run.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
-        Assert.True(run.IsCanceled, run.Exception?.ToString());
-        stopping.Dispose();
+        await _stopping.CancelAsync();
+        await _run.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+        Assert.True(_run.IsCanceled, _run.Exception?.ToString());
+        _stopping.Dispose();
     }
 
     /// <summary>Fails where it has ended by itself.</summary>
-    public void Check() => Assert.False(run.IsCompleted, run.Exception?.ToString() ?? $"{worker.Id} has ended");
+    public void Check() => Assert.False(_run.IsCompleted, _run.Exception?.ToString() ?? $"{worker.Id} has ended");
 
     private async Task RunAsync()
     {
-        runs++;
+        _runs++;
         await using var backend = new MemoryChannelBackend(fleet.Hub);
         foreach (var spec in fleet.Plan.Job.Graph.Channels.Where(spec => worker.Groups.ContainsKey(spec.Name)))
         {
-            channels[spec.Name] = await backend.OpenAsync(EndOf(spec), stopping.Token);
+            _channels[spec.Name] = await backend.OpenAsync(EndOf(spec), _stopping.Token);
         }
 
         var context = new RoleContext
         {
             Plan = fleet.Plan,
             Worker = worker,
-            Channels = channels,
+            Channels = _channels,
             Engine = new SoftmaxEngine(),
             Training = fleet.Plan.Job.TrainingOf(worker.Role),
             Compute = fleet.Compute,
@@ -75,12 +75,12 @@ internal sealed class RunningWorker(SimulatedYear fleet, WorkerPlan worker, IFol
         try
         {
             await using var role = StandardRoles.Catalog().Create(worker.Role.Value, context);
-            await role.Compose().RunAsync(stopping.Token);
+            await role.Compose().RunAsync(_stopping.Token);
         }
         finally
         {
-            sent = Sent;
-            channels.Clear();
+            _sent = Sent;
+            _channels.Clear();
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed class RunningWorker(SimulatedYear fleet, WorkerPlan worker, IFol
         var other = spec.OtherThan(worker.Role);
         return new()
         {
-            Job = fleet.Plan.Job.Name, Channel = spec.Name, Group = worker.Groups[spec.Name], Self = worker.Id, Agent = worker.RunsOn, Role = worker.Role, OtherRole = other, Incarnation = runs,
+            Job = fleet.Plan.Job.Name, Channel = spec.Name, Group = worker.Groups[spec.Name], Self = worker.Id, Agent = worker.RunsOn, Role = worker.Role, OtherRole = other, Incarnation = _runs,
             Placement = fleet.Plan.Members(spec.Name, worker.Groups[spec.Name], other).Where(member => member.Id != worker.Id).ToDictionary(static member => member.Id, static member => member.RunsOn),
         };
     }

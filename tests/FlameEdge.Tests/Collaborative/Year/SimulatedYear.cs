@@ -19,25 +19,25 @@ internal sealed class SimulatedYear : IAsyncDisposable
 
     // A new site's memory grows by a fifth in its first week. Later months are compared with the days after that.
     private const int FillingDays = 10;
-    private readonly int sites;
-    private readonly int days;
-    private readonly ulong seed;
-    private readonly Climate climate;
-    private readonly RunningWorker directory;
-    private readonly List<Member> members = [];
-    private readonly List<Member> left = [];
-    private readonly List<long> memories = [];
-    private readonly long before;
+    private readonly int _sites;
+    private readonly int _days;
+    private readonly ulong _seed;
+    private readonly Climate _climate;
+    private readonly RunningWorker _directory;
+    private readonly List<Member> _members = [];
+    private readonly List<Member> _left = [];
+    private readonly List<long> _memories = [];
+    private readonly long _before;
 
     public SimulatedYear(int sites, int days, int seed)
     {
-        this.sites = sites;
-this.days = days;
-this.seed = (ulong)seed;
-        climate = new((ulong)seed);
+        _sites = sites;
+_days = days;
+_seed = (ulong)seed;
+        _climate = new((ulong)seed);
         Plan = Expansion.Expand(JobTexts.Sound(JobOf(sites + ((days - 1) / Month), seed)));
-        directory = new(this, Plan.Workers.Single(static worker => worker.Role.Value == "directory"), null);
-        before = GC.GetTotalMemory(forceFullCollection: true);
+        _directory = new(this, Plan.Workers.Single(static worker => worker.Role.Value == "directory"), null);
+        _before = GC.GetTotalMemory(forceFullCollection: true);
     }
 
     /// <summary>What the machines' windows hold.</summary>
@@ -60,30 +60,30 @@ this.seed = (ulong)seed;
     public List<Peaks> Months { get; } = [];
 
     /// <summary>Bytes that a site sends a day.</summary>
-    public double SentADay => (left.Concat(members).Sum(static member => (double)member.Worker.Sent) + directory.Sent) / sites / days;
+    public double SentADay => (_left.Concat(_members).Sum(static member => (double)member.Worker.Sent) + _directory.Sent) / _sites / _days;
 
     /// <summary>Bytes that a site writes a day.</summary>
-    public double WrittenADay => left.Concat(members).Sum(static member => (double)member.Worker.Disk.Written) / sites / days;
+    public double WrittenADay => _left.Concat(_members).Sum(static member => (double)member.Worker.Disk.Written) / _sites / _days;
 
     /// <summary>Lets all days pass.</summary>
     /// <param name="tell">Receives a line for each month.</param>
     public async Task RunAsync(Action<string> tell)
     {
-        directory.Start();
-        for (var site = 0; site < sites; site++)
+        _directory.Start();
+        for (var site = 0; site < _sites; site++)
         {
             Join(0);
         }
 
-        for (var day = 0; day < days; day++)
+        for (var day = 0; day < _days; day++)
         {
             if (day > 0 && day % Month == 0)
             {
-                await LeaveAsync(members[0]);
+                await LeaveAsync(_members[0]);
                 Join(day);
             }
 
-            foreach (var member in members.Where((member, index) => day > member.Since && (day + index) % Uptime == 0))
+            foreach (var member in _members.Where((member, index) => day > member.Since && (day + index) % Uptime == 0))
             {
                 await member.Worker.StopAsync();
                 member.Worker.Start();
@@ -92,7 +92,7 @@ this.seed = (ulong)seed;
             Pass();
             if (day == FillingDays)
             {
-                memories.Clear();
+                _memories.Clear();
             }
 
             Measure(day / Month);
@@ -102,12 +102,12 @@ this.seed = (ulong)seed;
             }
         }
 
-        directory.Check();
-        members.ForEach(static member => member.Worker.Check());
+        _directory.Check();
+        _members.ForEach(static member => member.Worker.Check());
     }
 
     /// <summary>How much better each site was than the same site without neighbours: the difference of the shares of windows named rightly.</summary>
-    public async Task<(double Alone, double Gain)[]> CompareAsync() => await Task.WhenAll(left.Concat(members).Select(member => Task.Run(async () =>
+    public async Task<(double Alone, double Gain)[]> CompareAsync() => await Task.WhenAll(_left.Concat(_members).Select(member => Task.Run(async () =>
     {
         var alone = await AloneSite.RunAsync(MachineOf(member.Number, member.Since), member.Plan.Id, Plan.Job, member.Machine.Named.Of);
         return (alone, member.Machine.Accuracy - alone);
@@ -115,12 +115,12 @@ this.seed = (ulong)seed;
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var member in members)
+        foreach (var member in _members)
         {
             await member.Worker.StopAsync();
         }
 
-        await directory.StopAsync();
+        await _directory.StopAsync();
         Compute.Dispose();
     }
 
@@ -138,15 +138,15 @@ this.seed = (ulong)seed;
         }
         """;
 
-    private WatchedMachine MachineOf(int number, int since) => new(climate, seed, number, since * Machine.Day);
+    private WatchedMachine MachineOf(int number, int since) => new(_climate, _seed, number, since * Machine.Day);
 
     private void Join(int day)
     {
-        var number = left.Count + members.Count;
+        var number = _left.Count + _members.Count;
         var plan = Plan.Workers.Where(static worker => worker.Role.Value == "site").ElementAt(number);
 var machine = MachineOf(number, day);
         var member = new Member(number, day, plan, machine, new RunningWorker(this, plan, machine));
-        members.Add(member);
+        _members.Add(member);
         member.Worker.Start();
         Settle();
     }
@@ -155,8 +155,8 @@ var machine = MachineOf(number, day);
     {
         await member.Worker.StopAsync();
         await member.Worker.Disk.DisposeAsync(); // The agent deletes what a worker leaves behind.
-        members.Remove(member);
-        left.Add(member);
+        _members.Remove(member);
+        _left.Add(member);
     }
 
     // A day of windows.
@@ -166,7 +166,7 @@ var machine = MachineOf(number, day);
         {
             Clock.Advance(Step);
             Settle();
-            foreach (var member in members)
+            foreach (var member in _members)
             {
                 member.Machine.Show();
             }
@@ -178,19 +178,19 @@ var machine = MachineOf(number, day);
         if (Months.Count == month)
         {
             Months.Add(default);
-            memories.Clear();
-            members.ForEach(static member => member.Worker.Disk.Rest());
+            _memories.Clear();
+            _members.ForEach(static member => member.Worker.Disk.Rest());
         }
 
         // The disks are in memory too.
-        var disk = members.Sum(static member => member.Worker.Disk.Bytes);
-        memories.Add((GC.GetTotalMemory(forceFullCollection: true) - before - disk) / sites);
-        var now = new Peaks(memories.Min(), members.Sum(static member => member.Worker.Disk.Peak) / sites, members.Max(static member => member.Worker.Disk.Keys), directory.Cards + members.Sum(static member => member.Worker.Cards));
+        var disk = _members.Sum(static member => member.Worker.Disk.Bytes);
+        _memories.Add((GC.GetTotalMemory(forceFullCollection: true) - _before - disk) / _sites);
+        var now = new Peaks(_memories.Min(), _members.Sum(static member => member.Worker.Disk.Peak) / _sites, _members.Max(static member => member.Worker.Disk.Keys), _directory.Cards + _members.Sum(static member => member.Worker.Cards));
         Months[month] = now with { Disk = Math.Max(now.Disk, Months[month].Disk), Keys = Math.Max(now.Keys, Months[month].Keys), Cards = Math.Max(now.Cards, Months[month].Cards) };
     }
 
     // Sites compute on threads of their own. A worker is done when it has set its timer and waits for news.
-    private void Settle() => Clock.SettlePool(() => Clock.WaitForTimers(members.Count + 1));
+    private void Settle() => Clock.SettlePool(() => Clock.WaitForTimers(_members.Count + 1));
 
     private sealed record Member(int Number, int Since, WorkerPlan Plan, WatchedMachine Machine, RunningWorker Worker);
 }

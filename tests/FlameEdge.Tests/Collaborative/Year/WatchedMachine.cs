@@ -17,16 +17,16 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
     private const int AnswersOfClass = 8;
     private const int UsualEvery = 4;
     private static readonly RowForm s_form = new([.. Enumerable.Range(0, Climate.Values).Select(static value => $"value-{value}")], "");
-    private readonly Machine machine = new(climate, seed, number, firstWindow - Past);
-    private readonly PortableRandom people = new(seed, 200, (ulong)number);
-    private readonly PriorityQueue<(string Class, List<float[]> Windows), int> answers = new();
-    private readonly Dictionary<string, int> told = new(StringComparer.Ordinal);
-    private readonly List<AnsweredWindows> kept = [];
-    private readonly Queue<(int Number, float[] Values)> usual = [];
-    private List<float[]> shown = [];
-    private IWindowLearner? learner;
-    private int past = Past;
-    private int windows;
+    private readonly Machine _machine = new(climate, seed, number, firstWindow - Past);
+    private readonly PortableRandom _people = new(seed, 200, (ulong)number);
+    private readonly PriorityQueue<(string Class, List<float[]> Windows), int> _answers = new();
+    private readonly Dictionary<string, int> _told = new(StringComparer.Ordinal);
+    private readonly List<AnsweredWindows> _kept = [];
+    private readonly Queue<(int Number, float[] Values)> _usual = [];
+    private List<float[]> _shown = [];
+    private IWindowLearner? _learner;
+    private int _past = Past;
+    private int _windows;
 
     /// <summary>The names of a window's values.</summary>
     public static IReadOnlyList<string> Values => s_form.Values;
@@ -40,39 +40,39 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
     /// <summary>The next window comes.</summary>
     public void Show()
     {
-        Assert.NotNull(learner);
-        var before = machine.Doing;
-        var window = machine.Next();
-        if (machine.HasChanged && shown.Count > 0)
+        Assert.NotNull(_learner);
+        var before = _machine.Doing;
+        var window = _machine.Next();
+        if (_machine.HasChanged && _shown.Count > 0)
         {
-            if (people.Below(2) == 0)
+            if (_people.Below(2) == 0)
             {
-                answers.Enqueue((Climate.Classes[before], shown), windows + people.Below(2 * Machine.Day));
+                _answers.Enqueue((Climate.Classes[before], _shown), _windows + _people.Below(2 * Machine.Day));
             }
 
-            shown = [];
+            _shown = [];
         }
 
-        windows++;
-        if (shown.Count < MostOfAnswer)
+        _windows++;
+        if (_shown.Count < MostOfAnswer)
         {
-            shown.Add(window);
+            _shown.Add(window);
         }
 
-        learner.See(Device, window);
-        Named = (Named.Of + 1, Named.Right + (learner.Name(Device, window)?.Class == Climate.Classes[machine.Doing] ? 1 : 0));
+        _learner.See(Device, window);
+        Named = (Named.Of + 1, Named.Right + (_learner.Name(Device, window)?.Class == Climate.Classes[_machine.Doing] ? 1 : 0));
         Remember(window);
     }
 
     public Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
     {
-        this.learner = learner;
+        _learner = learner;
         if (learner is not null)
         {
-            Assert.Equal(past == Past, withPast);
+            Assert.Equal(_past == Past, withPast);
             learner.Begin(s_form);
             TellPast();
-            learner.Learn(kept);
+            learner.Learn(_kept);
             TellUsual();
         }
 
@@ -84,18 +84,18 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
 
     public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
-        if (windows > 0)
+        if (_windows > 0)
         {
             TellPast(); // The rest, once the first part is learned.
         }
 
-        while (learner is not null && answers.TryPeek(out var answer, out var due) && due <= windows)
+        while (_learner is not null && _answers.TryPeek(out var answer, out var due) && due <= _windows)
         {
-            answers.Dequeue();
-            var number = told[answer.Class] = told.GetValueOrDefault(answer.Class) + 1;
-            kept.RemoveAll(older => older.Class == answer.Class && older.Number <= number - AnswersOfClass);
-            kept.Add(new(Device, answer.Class, number, answer.Windows));
-            learner.Learn(kept);
+            _answers.Dequeue();
+            var number = _told[answer.Class] = _told.GetValueOrDefault(answer.Class) + 1;
+            _kept.RemoveAll(older => older.Class == answer.Class && older.Number <= number - AnswersOfClass);
+            _kept.Add(new(Device, answer.Class, number, answer.Windows));
+            _learner.Learn(_kept);
         }
 
         return Task.CompletedTask;
@@ -104,31 +104,31 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
     // The machine has two healthy modes, idle and running. Its faults have alarms, so they are not usual.
     private void Remember(float[] window)
     {
-        if (machine.Doing < 2 && windows % UsualEvery == 0)
+        if (_machine.Doing < 2 && _windows % UsualEvery == 0)
         {
-            usual.Enqueue((windows, window));
+            _usual.Enqueue((_windows, window));
         }
 
-        while (usual.TryPeek(out var oldest) && windows - oldest.Number > 7 * Machine.Day)
+        while (_usual.TryPeek(out var oldest) && _windows - oldest.Number > 7 * Machine.Day)
         {
-            usual.Dequeue();
+            _usual.Dequeue();
         }
 
-        if (windows % Machine.Day == 0)
+        if (_windows % Machine.Day == 0)
         {
             TellUsual();
         }
     }
 
     private void TellUsual() =>
-        learner!.SetUsual(Device, [.. usual.Select(one => new UsualWindow(one.Values, IsOld: windows - one.Number > 6))]); // It follows.
+        _learner!.SetUsual(Device, [.. _usual.Select(one => new UsualWindow(one.Values, IsOld: _windows - one.Number > 6))]); // It follows.
 
     private void TellPast()
     {
-        for (var row = 0; row < AtOnce && past > 0; row++, past--)
+        for (var row = 0; row < AtOnce && _past > 0; row++, _past--)
         {
-            var window = machine.Next();
-            learner!.Learn(Device, window, Climate.Classes[machine.Doing]); // Only told while it follows.
+            var window = _machine.Next();
+            _learner!.Learn(Device, window, Climate.Classes[_machine.Doing]); // Only told while it follows.
         }
     }
 }

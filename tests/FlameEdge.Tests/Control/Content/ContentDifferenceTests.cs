@@ -7,34 +7,34 @@ namespace FlameEdge.Tests.Control.Content;
 
 public class ContentDifferenceTests
 {
-    private static readonly byte[][] Marks = ["<a>"u8.ToArray(), "<b>"u8.ToArray()];
+    private static readonly byte[][] s_marks = ["<a>"u8.ToArray(), "<b>"u8.ToArray()];
 
     // Few letters, so that stretches and marks repeat.
-    private static readonly Gen<byte[]> Text = Gen.Int[0, 4].Select(part => new[] { "x", "y", "<a>", "<b>", "xyxyxyxy" }[part]).Array[0, 30].Select(parts => Encoding.ASCII.GetBytes(string.Concat(parts)));
+    private static readonly Gen<byte[]> s_text = Gen.Int[0, 4].Select(part => new[] { "x", "y", "<a>", "<b>", "xyxyxyxy" }[part]).Array[0, 30].Select(parts => Encoding.ASCII.GetBytes(string.Concat(parts)));
 
     [Fact]
     public void A_difference_gives_the_content_again() =>
-        Gen.Select(Text, Text, Text, Text).Sample((start, common, known, content) =>
+        Gen.Select(s_text, s_text, s_text, s_text).Sample((start, common, known, content) =>
         {
             byte[] before = [.. start, .. common, .. known];
             byte[] after = [.. common, .. content];
-            return ContentDifference.Make(before, after, Marks) is not { } difference || ContentDifference.Apply(new(before), difference) is { } again && again.ToArray().SequenceEqual(after);
+            return ContentDifference.Make(before, after, s_marks) is not { } difference || ContentDifference.Apply(new(before), difference) is { } again && again.ToArray().SequenceEqual(after);
         });
 
     [Fact]
     public void A_stretch_that_both_have_may_be_left_out_of_both() =>
-        Gen.Select(Text, Text, Text, Text, Text).Sample((start, head, shared, known, content) =>
+        Gen.Select(s_text, s_text, s_text, s_text, s_text).Sample((start, head, shared, known, content) =>
         {
-            byte[] before = [.. start, .. Marks[0], .. shared, .. known];
-            byte[] after = [.. head, .. Marks[0], .. shared, .. content];
-            var stretch = new SharedStretch(start.Length + Marks[0].Length, head.Length + Marks[0].Length, shared.Length);
-            var difference = ContentDifference.Make([.. start, .. Marks[0], .. known], [.. head, .. Marks[0], .. content], stretch, Marks);
+            byte[] before = [.. start, .. s_marks[0], .. shared, .. known];
+            byte[] after = [.. head, .. s_marks[0], .. shared, .. content];
+            var stretch = new SharedStretch(start.Length + s_marks[0].Length, head.Length + s_marks[0].Length, shared.Length);
+            var difference = ContentDifference.Make([.. start, .. s_marks[0], .. known], [.. head, .. s_marks[0], .. content], stretch, s_marks);
             return difference is null || (ContentDifference.Apply(new(before), difference) is { } again && again.ToArray().SequenceEqual(after));
         });
 
     [Fact]
     public void Any_other_bytes_make_no_fault_and_nothing_without_bounds() =>
-        Gen.Select(Text, Gen.OneOf(Gen.Byte.Array[0, 60], Gen.Int[-2, 9].Array[0, 15].Select(numbers => numbers.SelectMany(BitConverter.GetBytes).Prepend((byte)0).ToArray())))
+        Gen.Select(s_text, Gen.OneOf(Gen.Byte.Array[0, 60], Gen.Int[-2, 9].Array[0, 15].Select(numbers => numbers.SelectMany(BitConverter.GetBytes).Prepend((byte)0).ToArray())))
             .Sample((known, difference) => ContentDifference.Apply(new(known), difference) is not { } content || content.Length <= known.Length + Math.Max(difference.Length, 1 << 20));
 
     [Fact]
@@ -44,7 +44,7 @@ public class ContentDifferenceTests
         var known = Encoding.ASCII.GetBytes($"at 500 <a>{rounds}<b>{new string('d', 2000)}");
         var content = Encoding.ASCII.GetBytes($"at 501, later <a>{rounds}round 500 <b>{new string('d', 2000)} and a model");
 
-        Assert.InRange(ContentDifference.Make(known, content, Marks)!.Length, 1, 100);
-        Assert.Null(ContentDifference.Make("abc"u8, new byte[5000], Marks));
+        Assert.InRange(ContentDifference.Make(known, content, s_marks)!.Length, 1, 100);
+        Assert.Null(ContentDifference.Make("abc"u8, new byte[5000], s_marks));
     }
 }

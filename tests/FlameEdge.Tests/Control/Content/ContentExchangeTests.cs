@@ -11,27 +11,27 @@ namespace FlameEdge.Tests.Control.Content;
 [Collection(VirtualClock.Alone)]
 public class ContentExchangeTests
 {
-    private static readonly JobId Job = new("demo");
-    private static readonly AgentId Controllers = new("controller");
-    private static readonly AgentId Reader = new("reader");
-    private static readonly byte[] Model = Encoding.UTF8.GetBytes("a model");
+    private static readonly JobId s_job = new("demo");
+    private static readonly AgentId s_controllers = new("controller");
+    private static readonly AgentId s_reader = new("reader");
+    private static readonly byte[] s_model = Encoding.UTF8.GetBytes("a model");
 
-    private readonly VirtualClock clock = new();
+    private readonly VirtualClock _clock = new();
 
-    private readonly MemoryChannelBackend backend = new(new MemoryHub());
+    private readonly MemoryChannelBackend _backend = new(new MemoryHub());
 
     [Fact]
     public async Task Who_asks_before_it_is_known_is_answered_as_soon_as_it_is()
     {
-        await using var keeper = await OpenAsync(ContentEndpoint.OfController(Job, Controllers, [], 1), Model);
-        await using var reader = await OpenAsync(ContentEndpoint.OfAgent(Job, Reader, Controllers, 1), null);
+        await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [], 1), s_model);
+        await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
 
-        var fetched = reader.FetchAsync(ContentEndpoint.Controller, ContentExchange.HashOf(Model), TimeSpan.FromSeconds(4), CancellationToken.None);
-        clock.Pass(TimeSpan.FromMilliseconds(100));
+        var fetched = reader.FetchAsync(ContentEndpoint.Controller, ContentExchange.HashOf(s_model), TimeSpan.FromSeconds(4), CancellationToken.None);
+        _clock.Pass(TimeSpan.FromMilliseconds(100));
         Assert.False(fetched.IsCompleted);
-        await keeper.Placed!.PlaceAsync(new Dictionary<WorkerId, AgentId> { [ContentEndpoint.WorkerOf(Reader)] = Reader }, CancellationToken.None);
+        await keeper.Placed!.PlaceAsync(new Dictionary<WorkerId, AgentId> { [ContentEndpoint.WorkerOf(s_reader)] = s_reader }, CancellationToken.None);
 
-        Assert.Equal(Model, await fetched);
+        Assert.Equal(s_model, await fetched);
     }
 
     [Theory]
@@ -41,15 +41,15 @@ public class ContentExchangeTests
     public async Task Content_arrives_whole_whether_its_difference_or_all_of_it_travels(bool canDiffer, bool isWrong)
     {
         var known = Encoding.UTF8.GetBytes(new string('r', 1000));
-        byte[] content = [.. known, .. Model];
+        byte[] content = [.. known, .. s_model];
         var made = new List<string>();
         Func<string, string, byte[]?>? differences = !canDiffer ? null : (_, asked) =>
         {
             made.Add(asked);
             return ContentDifference.Make(isWrong ? known[1..] : known, content);
         };
-        await using var keeper = await OpenAsync(ContentEndpoint.OfController(Job, Controllers, [Reader], 1), content, differences);
-        await using var reader = await OpenAsync(ContentEndpoint.OfAgent(Job, Reader, Controllers, 1), null);
+        await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1), content, differences);
+        await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
 
         var fetched = await reader.FetchAsync(ContentEndpoint.Controller, ContentExchange.HashOf(content), new(ContentExchange.HashOf(known), new(known)), TimeSpan.FromSeconds(4), CancellationToken.None);
 
@@ -59,7 +59,7 @@ public class ContentExchangeTests
 
     private async Task<ContentExchange> OpenAsync(ChannelEndpoint end, byte[]? content, Func<string, string, byte[]?>? differences = null)
     {
-        var exchange = new ContentExchange(await backend.OpenAsync(end, CancellationToken.None), clock,
+        var exchange = new ContentExchange(await _backend.OpenAsync(end, CancellationToken.None), _clock,
             (_, _) => new(content is null ? null : (ReadOnlyMemory<byte>?)content)) { Differences = differences };
         await exchange.JoinAsync(CancellationToken.None);
         return exchange;

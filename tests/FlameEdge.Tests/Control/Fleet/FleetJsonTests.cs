@@ -18,10 +18,10 @@ public sealed class FleetJsonTests
         "notify":[{"isWell":false,"text":"why","time":"1970-01-01T00:00:00+00:00","waiting":2}]
         """;
 
-    private static readonly WebhookReport Webhook = new() { IsWell = false, Text = "why", Time = DateTimeOffset.UnixEpoch, Waiting = 2 };
-    private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal) { ["site"] = "north" };
+    private static readonly WebhookReport s_webhook = new() { IsWell = false, Text = "why", Time = DateTimeOffset.UnixEpoch, Waiting = 2 };
+    private static readonly Dictionary<string, string> s_labels = new(StringComparer.Ordinal) { ["site"] = "north" };
 
-    private static readonly Dictionary<string, TelemetryFigures> Collected = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, TelemetryFigures> s_collected = new(StringComparer.Ordinal)
     {
         ["motor"] = new() { Messages = 9, Rows = new Dictionary<string, int> { ["ok"] = 2 }, Dropped = new Dictionary<string, long> { ["malformed speed"] = 1 } },
     };
@@ -40,11 +40,11 @@ public sealed class FleetJsonTests
                     MemoryBytes = 1, StorageBytes = 2, Threads = 3, LargestBatch = 4, LargestPacketBytes = 5, WindowBytes = 6, DailyBytes = 7, IsMetered = true, Power = "solar",
                     LeastBatteryPercent = 8, TrainingWindows = ["22:00-06:00"], TemperatureLimitCelsius = 80, Workers = 9,
                 },
-                Datasets = [new("rows", 10, Labels), new("bare")], DatasetCount = 2, Labels = Labels, Telemetry = Collected, Uses = ["j"],
+                Datasets = [new("rows", 10, s_labels), new("bare")], DatasetCount = 2, Labels = s_labels, Telemetry = s_collected, Uses = ["j"],
                 LostState = "rows", StateFault = "full", Log = [new(DateTimeOffset.UnixEpoch, "late")],
                 Unlabelled = ["fan"],
                 IsCluster = true,
-                Notify = [Webhook],
+                Notify = [s_webhook],
             },
             """{"agent":"gw1","incarnation":3,"session":"s","version":"v","profile":"pi","isCluster":true"""
                 + ""","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6"""
@@ -96,7 +96,7 @@ public sealed class FleetJsonTests
             new AgentMetrics
             {
                 Agent = "gw1", Incarnation = 3, BytesToday = 4, MemoryBytes = 5, Processor = 0.5, TemperatureCelsius = 40.5,
-                Workers = new Dictionary<string, int> { ["running"] = 1 }, Telemetry = Collected,
+                Workers = new Dictionary<string, int> { ["running"] = 1 }, Telemetry = s_collected,
                 Devices = new Dictionary<string, int> { ["alarm"] = 2 }, Alarms = new Dictionary<string, int> { ["silent"] = 2 },
                 Windows = new Dictionary<string, long> { ["motor"] = 7 }, QueueDrops = new Dictionary<string, long> { ["notices"] = 6 },
             },
@@ -117,7 +117,7 @@ public sealed class FleetJsonTests
             new JobDocument
             {
                 Job = "j", Generation = "g", Revision = 1, Text = JsonDocument.Parse("""{"job":"j"}""").RootElement, Files = new Dictionary<string, string> { ["m.onnx"] = Hash },
-                Workers = [new("w_0", "gw1", "rows", Labels, 1), new("top_0", "gw2", null, Labels, 2)], OnBoard = new Dictionary<string, string> { ["rows"] = "room" }, Start = Hash,
+                Workers = [new("w_0", "gw1", "rows", s_labels, 1), new("top_0", "gw2", null, s_labels, 2)], OnBoard = new Dictionary<string, string> { ["rows"] = "room" }, Start = Hash,
             },
             """{"job":"j","generation":"g","revision":1,"text":{"job":"j"},"workers":[{"id":"w_0","agent":"gw1","dataset":"rows","groups":{"site":"north"},"attempt":1},{"id":"top_0","agent":"gw2","dataset":null,"groups":{"site":"north"},"attempt":2}],"files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12"}""",
             """{"job":"j","generation":"g","revision":1,"text":{},"workers":[]}"""
@@ -168,7 +168,7 @@ public sealed class FleetJsonTests
             FleetJson.Default.ControllerBirth,
             new ControllerBirth
             {
-                Controller = "c", Epoch = 2, Session = "s", Standby = true, Copy = "h", Version = "v", Notify = [Webhook],
+                Controller = "c", Epoch = 2, Session = "s", Standby = true, Copy = "h", Version = "v", Notify = [s_webhook],
             },
             """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v",""" + WebhookJson + "}",
             """{"controller":"c","epoch":2,"session":"s"}"""

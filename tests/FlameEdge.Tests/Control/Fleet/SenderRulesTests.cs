@@ -12,7 +12,7 @@ public class SenderRulesTests
 {
     private const string Birth = """{"agent":"NAME","incarnation":1,"version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}""";
 
-    private static readonly SenderRules Rules = new() { Controllers = ["boss", "boss-2"], Operators = ["desk"] };
+    private static readonly SenderRules s_rules = new() { Controllers = ["boss", "boss-2"], Operators = ["desk"] };
 
     [Theory]
     [InlineData("a", BulletinKind.Birth, """{"controller":"a","epoch":5,"session":"a"}""")]
@@ -145,7 +145,7 @@ var ignored = fleet.Core.Intake.Ignored.Total;
     private static ScriptedFleet Running(SenderRules? rules = null)
     {
         var fleet = new ScriptedFleet(new() { Name = "boss", Session = "s0" });
-        fleet.Core.Rules = () => rules ?? Rules;
+        fleet.Core.Rules = () => rules ?? s_rules;
         fleet.Up(ScriptedFleet.Birth("a", "d-0")).Up(ScriptedFleet.Birth("b", "d-1"));
         fleet.Wish("demo", ScriptedFleet.Job(), from: "desk");
         fleet.Review();

@@ -10,24 +10,24 @@ namespace FlameEdge.Tests.Control.Gates;
 /// <summary>A device made of files, a worker that asks, and a clock that is set by hand.</summary>
 public abstract class GateBench : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder _folder = new();
     private protected readonly FakeTimeProvider clock = new(new DateTimeOffset(2026, 3, 14, 12, 0, 0, TimeSpan.Zero));
     private protected readonly List<(JobId, WorkerId)> running = [];
     private protected readonly MemoryStateStore state = new();
     private protected long bytes;
 
-    private protected GateSources Sources => new() { StateFolder = folder["state"], SysFolder = folder["sys"], ProcFolder = folder["proc"], Running = () => running };
+    private protected GateSources Sources => new() { StateFolder = _folder["state"], SysFolder = _folder["sys"], ProcFolder = _folder["proc"], Running = () => running };
 
     public void Dispose()
     {
-        folder.Dispose();
+        _folder.Dispose();
         GC.SuppressFinalize(this);
     }
 
     private protected void Put(string path, string text)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(folder[path])!); // not null: it is below the folder
-        File.WriteAllText(folder[path], text + "\n");
+        Directory.CreateDirectory(Path.GetDirectoryName(_folder[path])!); // not null: it is below the folder
+        File.WriteAllText(_folder[path], text + "\n");
     }
 
     private protected static JobPlan Plan(NeedsSpec? needs = null, TrainingSpec? training = null)

@@ -15,10 +15,10 @@ namespace FlameEdge.Tests.Control.Jobs;
 /// <summary>A controller as it runs, in memory and with short times; agents are what the test posts for them.</summary>
 internal sealed class ControllerBench : IAsyncDisposable
 {
-    private static readonly TimeSpan Bound = Eventually.Limit;
-    private readonly List<IAsyncDisposable> served = [];
-    private CancellationTokenSource stopping = new();
-    private int sessions;
+    private static readonly TimeSpan s_bound = Eventually.Limit;
+    private readonly List<IAsyncDisposable> _served = [];
+    private CancellationTokenSource _stopping = new();
+    private int _sessions;
 
     public MemoryBulletin Board { get; } = new(isRecording: true);
 
@@ -34,23 +34,23 @@ internal sealed class ControllerBench : IAsyncDisposable
     /// <summary>Starts a run of the controller with what is stored.</summary>
     public void Start()
     {
-        stopping = new();
+        _stopping = new();
         var options = new ControllerOptions
         {
-            Session = $"s{sessions++}",
+            Session = $"s{_sessions++}",
             Settling = TimeSpan.FromMilliseconds(30),
             StopGrace = TimeSpan.FromMilliseconds(300),
         };
         Controller = new Controller(Board, new MemoryChannelBackend(Hub), State, options, TimeProvider.System, NullLogger<Controller>.Instance);
-        Running = Controller.RunAsync(stopping.Token);
+        Running = Controller.RunAsync(_stopping.Token);
     }
 
     /// <summary>Ends it; whatever it was about to do stays undone.</summary>
     public async Task StopAsync()
     {
-        await stopping.CancelAsync();
-        await Running.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default).WaitAsync(Bound);
-        stopping.Dispose();
+        await _stopping.CancelAsync();
+        await Running.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default).WaitAsync(s_bound);
+        _stopping.Dispose();
     }
 
     /// <summary>An agent comes up, says what it has and reports that it runs whatever it is given.</summary>
@@ -83,7 +83,7 @@ internal sealed class ControllerBench : IAsyncDisposable
         var known = new ConcurrentDictionary<string, byte[]>(contents.Select(content => KeyValuePair.Create(ContentExchange.HashOf(content), content)));
         var exchange = new ContentExchange(channel, TimeProvider.System, (hash, _) => new(known.TryGetValue(hash, out var found) ? (ReadOnlyMemory<byte>?)found : null));
         await exchange.JoinAsync(CancellationToken.None);
-        served.Add(exchange);
+        _served.Add(exchange);
         return exchange;
     }
 
@@ -105,7 +105,7 @@ internal sealed class ControllerBench : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var exchange in served)
+        foreach (var exchange in _served)
         {
             await exchange.DisposeAsync();
         }

@@ -12,29 +12,29 @@ namespace FlameEdge.Tests.Control.Jobs;
 /// <summary>The controller with its channels, its store and its clock.</summary>
 public class ControllerTests
 {
-    private static readonly byte[] Model = Encoding.ASCII.GetBytes("a model's bytes");
+    private static readonly byte[] s_model = Encoding.ASCII.GetBytes("a model's bytes");
 
     [Fact]
     public async Task A_jobs_files_are_fetched_from_the_operator_kept_and_handed_to_agents()
     {
         await using var bench = await StartedAsync();
-        await bench.MeetAsync("op", contents: Model);
-        await bench.WishAsync(WithFile(ContentExchange.HashOf(Model)));
+        await bench.MeetAsync("op", contents: s_model);
+        await bench.WishAsync(WithFile(ContentExchange.HashOf(s_model)));
         await bench.UntilAsync(() => bench.Status()?.State == JobPhase.Deploying, "the job is not deployed");
 
         var agent = await bench.MeetAsync("a");
         var document = FleetJson.Read(await FetchAsync(agent, bench.TaskOf("a")!.Jobs[0].Document), FleetJson.Default.JobDocument)!;
-        Assert.Equal(Model, await FetchAsync(agent, document.Files["files/model.onnx"]));
+        Assert.Equal(s_model, await FetchAsync(agent, document.Files["files/model.onnx"]));
     }
 
     [Fact]
     public async Task A_file_that_cannot_be_stored_refuses_the_job_with_the_reason()
     {
         await using var bench = await StartedAsync();
-        await bench.MeetAsync("op", contents: Model);
+        await bench.MeetAsync("op", contents: s_model);
         bench.State.Disk.RefusesBlobs = true;
 
-        await bench.WishAsync(WithFile(ContentExchange.HashOf(Model)));
+        await bench.WishAsync(WithFile(ContentExchange.HashOf(s_model)));
 
         await bench.UntilAsync(() => bench.Status()?.State == JobPhase.Refused, "the job is not refused");
         Assert.Contains(FullDiskStore.Why, bench.Status()!.Refusal, StringComparison.Ordinal);
@@ -44,14 +44,14 @@ public class ControllerTests
     public async Task A_file_that_the_operator_does_not_have_refuses_the_job_and_nothing_is_deployed()
     {
         await using var bench = await StartedAsync();
-        await bench.MeetAsync("op", contents: Model);
+        await bench.MeetAsync("op", contents: s_model);
         await bench.WishAsync(WithFile(new string('0', 64)));
         await bench.UntilAsync(() => bench.Status()?.State == JobPhase.Refused, "the job is not refused");
         Assert.Equal("r1", bench.Status()!.Request);
         Assert.NotNull(bench.Status()!.Refusal);
         Assert.Empty(bench.TaskOf("a")?.Jobs ?? []);
 
-        await bench.WishAsync(WithFile(ContentExchange.HashOf(Model), request: "r2"));
+        await bench.WishAsync(WithFile(ContentExchange.HashOf(s_model), request: "r2"));
         await bench.UntilAsync(() => bench.Status()?.State == JobPhase.Deploying, "the job is not taken with a file that is there");
         Assert.Null(bench.Status()!.Refusal);
     }
@@ -133,8 +133,8 @@ var before = bench.Controller!.Dropped;
     public async Task Who_wants_to_read_is_met_and_gets_what_the_controller_keeps_whether_it_asks_first_or_comes_first()
     {
         await using var bench = await StartedAsync();
-        await bench.MeetAsync("op", contents: Model);
-        await bench.WishAsync(WithFile(ContentExchange.HashOf(Model)));
+        await bench.MeetAsync("op", contents: s_model);
+        await bench.WishAsync(WithFile(ContentExchange.HashOf(s_model)));
         await bench.UntilAsync(() => bench.Status()?.State == JobPhase.Deploying, "the job is not deployed");
 
         await bench.WishAsync("""{"state":"read"}""", from: "first");
@@ -142,8 +142,8 @@ var before = bench.Controller!.Dropped;
         var second = await bench.MeetAsync("second");
         await bench.WishAsync("""{"state":"read"}""", from: "second");
 
-        Assert.Equal(Model, await FetchAsync(first, ContentExchange.HashOf(Model)));
-        Assert.Equal(Model, await FetchAsync(second, ContentExchange.HashOf(Model)));
+        Assert.Equal(s_model, await FetchAsync(first, ContentExchange.HashOf(s_model)));
+        Assert.Equal(s_model, await FetchAsync(second, ContentExchange.HashOf(s_model)));
     }
 
     [Fact]

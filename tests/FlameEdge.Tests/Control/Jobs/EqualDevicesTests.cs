@@ -7,13 +7,13 @@ namespace FlameEdge.Tests.Control.Jobs;
 /// <summary>Fleets in which every device calls its data by the same name.</summary>
 public class EqualDevicesTests
 {
-    private static readonly string Job = ScriptedFleet.Job(datasets: """[{"name":"rooms","onBoard":"room"}]""");
+    private static readonly string s_job = ScriptedFleet.Job(datasets: """[{"name":"rooms","onBoard":"room"}]""");
 
     [Fact]
     public void Each_device_has_a_dataset_of_its_own_under_the_same_name()
     {
         var fleet = Fleet("kitchen-1", "kitchen-2", "kitchen-3");
-        fleet.Wish("demo", Job);
+        fleet.Wish("demo", s_job);
         fleet.Review();
 
         Assert.Equal([("room", "kitchen-1"), ("room-kitchen-2", "kitchen-2"), ("room-kitchen-3", "kitchen-3")], Trainers(fleet));
@@ -25,7 +25,7 @@ public class EqualDevicesTests
     public void Names_do_not_change_when_devices_come_and_go_and_none_is_given_twice()
     {
         var fleet = Fleet("b", "c");
-        fleet.Wish("demo", Job);
+        fleet.Wish("demo", s_job);
         fleet.Review();
         fleet.Up(Birth("a"));
         fleet.Review();
@@ -45,7 +45,7 @@ public class EqualDevicesTests
     {
         var device = new string('d', 34);
         var fleet = Fleet("a", $"{device}-1", $"{device}-2");
-        fleet.Wish("demo", Job);
+        fleet.Wish("demo", s_job);
         fleet.Review();
         var names = Trainers(fleet).Select(trainer => trainer.Dataset).ToList();
         Assert.Equal(3, names.Distinct().Count());
@@ -65,21 +65,21 @@ public class EqualDevicesTests
     public void An_agent_of_the_first_release_gets_the_plain_name_and_a_second_one_is_left_out_with_a_reason()
     {
         var fleet = Fleet("a").Up(Birth("y") with { Supports = [] }).Up(Birth("z") with { Supports = [] });
-        fleet.Wish("demo", Job);
+        fleet.Wish("demo", s_job);
         fleet.Review();
         Assert.Equal([("room", "y"), ("room-a", "a")], Trainers(fleet));
         Assert.Equal("z runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset", fleet.Status().Reason);
         AgentBirth[] births = [Birth("a"), Birth("y") with { Supports = [] }, Birth("z") with { Supports = [] }];
-        Assert.Equal(fleet.Status().Reason, PatternFilling.Warning(JsonDocument.Parse(Job).RootElement, births));
-        Assert.Null(PatternFilling.Warning(JsonDocument.Parse(Job).RootElement, births[..2]));
-        Assert.Equal(2, PatternFilling.Fill(JsonDocument.Parse(Job).RootElement, births)!.Datasets.Count);
+        Assert.Equal(fleet.Status().Reason, PatternFilling.Warning(JsonDocument.Parse(s_job).RootElement, births));
+        Assert.Null(PatternFilling.Warning(JsonDocument.Parse(s_job).RootElement, births[..2]));
+        Assert.Equal(2, PatternFilling.Fill(JsonDocument.Parse(s_job).RootElement, births)!.Datasets.Count);
     }
 
     [Fact]
     public void Data_of_a_lost_device_does_not_move_to_another_that_has_data_of_the_same_name()
     {
         var fleet = Fleet("a", "b", "c");
-        fleet.Wish("demo", Job);
+        fleet.Wish("demo", s_job);
         fleet.Review();
         foreach (var agent in new[] { "a", "b", "c" })
         {

@@ -7,7 +7,7 @@ namespace FlameEdge.Tests.Control.Jobs;
 public class ModelTrialTests
 {
     private const string Canary = """{"lease":"10s","repeat":"1d","canary":1}""";
-    private static readonly string[] Users = ["u1", "u2", "u3"];
+    private static readonly string[] s_users = ["u1", "u2", "u3"];
 
     [Fact]
     public void A_canary_tries_a_model_before_the_others_and_the_run_that_is_due_waits_for_its_verdict()
@@ -15,7 +15,7 @@ public class ModelTrialTests
         var job = WithAcceptedModel();
         job.Complete(2);
         job.Make(12);
-        Assert.Equal([Hash(12), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(12), Hash(11), Hash(11)], job.Offered(s_users));
         Assert.Equal((Name(11), Name(12), "u1"), (job.Status.Model, job.Status.Trial!.Model, job.Status.Trial.Agents.Single()));
 
         job.Say("u1", $$$"""{"model":"{{{Name(11)}}}","trial":{"model":"{{{Name(12)}}}","until":"2026-01-09T08:00:00Z"}}""");
@@ -25,7 +25,7 @@ public class ModelTrialTests
 
         job.Fleet.Restart();
         job.Take("u1", 12);
-        Assert.Equal([Hash(12), Hash(12), Hash(12)], job.Offered(Users));
+        Assert.Equal([Hash(12), Hash(12), Hash(12)], job.Offered(s_users));
         job.Fleet.Review();
         Assert.Equal((3, Hash(2)), (job.Status.Run, job.Document.Start));
     }
@@ -38,7 +38,7 @@ public class ModelTrialTests
         job.Make(12);
 
         job.Refuse("u1", 12, kept: 11);
-        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
         Assert.Contains("no longer recognizes 'worn'", job.Status.RefusedModel, StringComparison.Ordinal);
 
         job.Fleet.Pass(Day);
@@ -54,9 +54,9 @@ public class ModelTrialTests
 
         job.Fleet.Lose("u1");
         job.Fleet.Pass(1800);
-        Assert.Equal([Hash(12), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(12), Hash(11), Hash(11)], job.Offered(s_users));
         job.Fleet.Pass(1800);
-        Assert.Equal([Hash(11), Hash(12), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(12), Hash(11)], job.Offered(s_users));
 
         // What the first one says does not count any more.
         job.Take("u1", 12);
@@ -68,10 +68,10 @@ public class ModelTrialTests
     [Fact]
     public void Without_a_canary_more_than_half_of_the_users_decide()
     {
-        var job = new RepeatingJob(users: Users);
+        var job = new RepeatingJob(users: s_users);
         job.Complete(1);
         job.Make(11);
-        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
 
         job.Take("u1", 11);
         Assert.Null(job.Status.Model);
@@ -86,13 +86,13 @@ public class ModelTrialTests
         Assert.NotNull(job.Status.Trial);
         job.Refuse("u3", 12, kept: 11);
         Assert.Equal((Name(11), null), (job.Status.Model, job.Status.Trial));
-        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
     }
 
     [Fact]
     public void Agents_that_stay_away_hold_up_the_job_for_a_week_at_most()
     {
-        var job = new RepeatingJob(users: Users);
+        var job = new RepeatingJob(users: s_users);
         job.Complete(1);
         job.Make(11);
 
@@ -112,36 +112,36 @@ public class ModelTrialTests
         job.Fleet.Pass(Day);
         job.Complete(3);
         job.Make(13);
-        Assert.Equal([Hash(13), Hash(12), Hash(12)], job.Offered(Users));
+        Assert.Equal([Hash(13), Hash(12), Hash(12)], job.Offered(s_users));
 
         job.Fleet.Wish("demo", """{"state":"previous"}""");
         job.Fleet.Review();
-        Assert.Equal([Hash(12), Hash(12), Hash(12)], job.Offered(Users));
+        Assert.Equal([Hash(12), Hash(12), Hash(12)], job.Offered(s_users));
 
         job.Fleet.Wish("demo", """{"state":"previous"}""");
         job.Fleet.Review();
-        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
         job.Fleet.Pass(Day);
         Assert.Equal(Hash(1), job.Document.Start);
 
         // Learned once more, it is not tried again.
         job.Complete(4);
         job.Make(12);
-        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
         Assert.Null(job.Status.Trial);
     }
 
     [Fact]
     public void Trial_and_canary_serve_a_job_that_runs_once_too()
     {
-        var job = new RepeatingJob("""{"canary":2}""", Users);
+        var job = new RepeatingJob("""{"canary":2}""", s_users);
         job.Complete(1);
         job.Make(11);
-        Assert.Equal([Hash(11), Hash(11), null], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), null], job.Offered(s_users));
 
         job.Take("u1", 11);
         job.Take("u2", 11);
-        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
         Assert.Equal((null, null, JobPhase.Completed), (job.Status.Run, job.Status.NextRun, job.Status.State));
     }
 
@@ -167,12 +167,12 @@ public class ModelTrialTests
     // The first model is used at once by whoever is offered it.
     private static RepeatingJob WithAcceptedModel()
     {
-        var job = new RepeatingJob(Canary, Users);
+        var job = new RepeatingJob(Canary, s_users);
         job.Complete(1);
         job.Make(11);
-        Assert.Equal([Hash(11), null, null], job.Offered(Users));
+        Assert.Equal([Hash(11), null, null], job.Offered(s_users));
         job.Take("u1", 11);
-        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(Users));
+        Assert.Equal([Hash(11), Hash(11), Hash(11)], job.Offered(s_users));
         job.Fleet.Pass(Day);
         Assert.Equal(2, job.Status.Run);
         return job;

@@ -14,10 +14,10 @@ namespace FlameEdge.Tests.Control.Jobs;
 internal sealed class ScriptedFleet
 {
     public static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
-    private readonly MemoryStateStore state = new();
-    private readonly Dictionary<string, AliveNote> alive = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, AgentBirth> births = new(StringComparer.Ordinal);
-    private int sessions;
+    private readonly MemoryStateStore _state = new();
+    private readonly Dictionary<string, AliveNote> _alive = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, AgentBirth> _births = new(StringComparer.Ordinal);
+    private int _sessions;
 
     public ScriptedFleet(ControllerOptions? options = null)
     {
@@ -73,26 +73,26 @@ internal sealed class ScriptedFleet
 
     public ScriptedFleet Up(AgentBirth birth)
     {
-        births[birth.Agent] = birth;
-        alive[birth.Agent] = new AliveNote($"session{sessions++}", 1, AliveNote.Online);
-        Post(birth.Agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(alive[birth.Agent], PresenceJson.Default.AliveNote));
+        _births[birth.Agent] = birth;
+        _alive[birth.Agent] = new AliveNote($"session{_sessions++}", 1, AliveNote.Online);
+        Post(birth.Agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(_alive[birth.Agent], PresenceJson.Default.AliveNote));
         Post(birth.Agent, BulletinKind.Birth, FleetJson.Write(birth, FleetJson.Default.AgentBirth));
         return this;
     }
 
-    public void Up(string agent) => Up(births[agent]);
+    public void Up(string agent) => Up(_births[agent]);
 
     public void Lose(string agent)
     {
-        alive[agent] = alive[agent] with { State = AliveNote.Lost };
-        Post(agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(alive[agent], PresenceJson.Default.AliveNote));
+        _alive[agent] = _alive[agent] with { State = AliveNote.Lost };
+        Post(agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(_alive[agent], PresenceJson.Default.AliveNote));
     }
 
     /// <summary>The controller connects anew, and the broker repeats the life signs.</summary>
     public void Reconnect()
     {
         Core.Fleet.Reconnected(Clock);
-        foreach (var (agent, note) in alive)
+        foreach (var (agent, note) in _alive)
         {
             Post(agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.AliveNote));
         }
@@ -118,7 +118,7 @@ internal sealed class ScriptedFleet
     public ScriptedFleet Review()
     {
         Last = Core.Review(Now);
-        state.CommitAsync(Last.Changes, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
+        _state.CommitAsync(Last.Changes, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
         foreach (var (hash, content) in Last.Content)
         {
             Content[hash] = content;
@@ -140,7 +140,7 @@ internal sealed class ScriptedFleet
     public ScriptedFleet Pass(double seconds, bool isEchoing = true)
     {
         Clock += TimeSpan.FromSeconds(seconds);
-        foreach (var agent in alive.Keys.Where(agent => !Silent.Contains(agent)))
+        foreach (var agent in _alive.Keys.Where(agent => !Silent.Contains(agent)))
         {
             Core.Fleet.Heard(agent, Clock);
         }
@@ -159,22 +159,22 @@ internal sealed class ScriptedFleet
     /// <param name="after">How long nobody was there.</param>
     public void Restart(TimeSpan? after = null)
     {
-        Options = new() { Session = $"s{sessions++}" };
+        Options = new() { Session = $"s{_sessions++}" };
         Core = new(Options);
         Clock += after ?? TimeSpan.FromSeconds(2);
 
         // In memory: it is done already.
-        var jobs = state.ListAsync(ControllerCore.Jobs, CancellationToken.None).AsTask().GetAwaiter().GetResult();
+        var jobs = _state.ListAsync(ControllerCore.Jobs, CancellationToken.None).AsTask().GetAwaiter().GetResult();
         Core.Load(Read(ControllerCore.Self), jobs.Select(entry => entry.Value), Content);
         foreach (var (topic, json) in Board.ToList())
         {
             Core.Intake.Take(new(topic, json), Now);
         }
 
-        foreach (var (agent, birth) in births)
+        foreach (var (agent, birth) in _births)
         {
             Post(agent, BulletinKind.Birth, FleetJson.Write(birth, FleetJson.Default.AgentBirth));
-            Post(agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(alive[agent], PresenceJson.Default.AliveNote));
+            Post(agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(_alive[agent], PresenceJson.Default.AliveNote));
         }
 
         Core.Claim();
@@ -187,7 +187,7 @@ internal sealed class ScriptedFleet
 
     public JobStatus Status(string job = "demo") => FleetJson.Read(Board[BulletinTopic.OfJob(new JobId(job), new AgentId(Options.Name), BulletinKind.State)], FleetJson.Default.JobStatus)!;
 
-    private byte[]? Read(string key) => state.ReadAsync(ControllerCore.Self, key, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
+    private byte[]? Read(string key) => _state.ReadAsync(ControllerCore.Self, key, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
 
     private void Keep(BulletinTopic topic, byte[]? json)
     {

@@ -16,76 +16,76 @@ namespace FlameEdge.Tests.Control.Month;
 /// <summary>A device with its disk: its agent can be switched off at any moment, and on again.</summary>
 internal sealed class Device(string name, SimulatedFleet month, Device? disk = null) : IDisposable
 {
-    private readonly MemoryStateStore state = disk?.state ?? new();
-    private readonly AgentBench.MemoryFolders folders = disk?.folders ?? new();
-    private readonly TemporaryFolder data = disk?.data ?? new();
-    private readonly AgentId id = new(name);
-    private CancellationTokenSource stopping = new();
-    private Task running = Task.CompletedTask;
-    private AgentBench.Contact? contact;
-    private Line? line;
-    private FleetAgent? agent;
-    private int sessions;
+    private readonly MemoryStateStore _state = disk?._state ?? new();
+    private readonly AgentBench.MemoryFolders _folders = disk?._folders ?? new();
+    private readonly TemporaryFolder _data = disk?._data ?? new();
+    private readonly AgentId _id = new(name);
+    private CancellationTokenSource _stopping = new();
+    private Task _running = Task.CompletedTask;
+    private AgentBench.Contact? _contact;
+    private Line? _line;
+    private FleetAgent? _agent;
+    private int _sessions;
 
     public string Name => name;
 
-    public bool IsOn => agent is not null;
+    public bool IsOn => _agent is not null;
 
     /// <summary>True where it is on, and the broker there.</summary>
-    public bool IsConnected => line is { IsCut: false } && IsOn;
+    public bool IsConnected => _line is { IsCut: false } && IsOn;
 
     /// <summary>True where it learns.</summary>
-    public bool IsWorking => agent?.State.Work.Any(work => work.Phase == WorkPhase.Running) == true;
+    public bool IsWorking => _agent?.State.Work.Any(work => work.Phase == WorkPhase.Running) == true;
 
     /// <summary>Notices of figures that it has sent since it was switched on.</summary>
-    public int Beats => line?.Beats ?? 0;
+    public int Beats => _line?.Beats ?? 0;
 
     public void SwitchOn()
     {
-        stopping = new();
-        contact = new(month.Clock);
-        line = new(month.Board);
-        month.Board.Alive(id, new AliveNote($"session-{++sessions}", 1, AliveNote.Online));
-        agent = new FleetAgent(new FleetAgentSetup
+        _stopping = new();
+        _contact = new(month.Clock);
+        _line = new(month.Board);
+        month.Board.Alive(_id, new AliveNote($"session-{++_sessions}", 1, AliveNote.Online));
+        _agent = new FleetAgent(new FleetAgentSetup
         {
             Facts = Facts(),
-            Bulletin = line,
-            Contact = contact,
+            Bulletin = _line,
+            Contact = _contact,
             OpenBackends = () => [new SharedMemory(month.Hub)],
-            State = state,
-            Folders = folders,
+            State = _state,
+            Folders = _folders,
             Roles = StandardRoles.Catalog().Add("hourly-trainer", context => new HourlyTrainer(context)),
             Engines = [new SoftmaxEngine()],
             LoadAsync = (_, _) => Task.FromResult(TestJobs.Rows(new DatasetId(name))),
-            DataFolder = data.Path,
+            DataFolder = _data.Path,
             ResultsOf = (_, _) => month.Observer,
             Time = month.Clock,
         });
-        running = agent.RunAsync(stopping.Token);
+        _running = _agent.RunAsync(_stopping.Token);
     }
 
     /// <summary>Its power is cut.</summary>
     public async Task SwitchOffAsync()
     {
-        line!.IsCut = true; // It was on.
-        await stopping.CancelAsync();
-        await running;
-        agent!.Dispose();
-        agent = null;
-        month.Board.Alive(id, new AliveNote($"session-{sessions}", 1, AliveNote.Lost));
+        _line!.IsCut = true; // It was on.
+        await _stopping.CancelAsync();
+        await _running;
+        _agent!.Dispose();
+        _agent = null;
+        month.Board.Alive(_id, new AliveNote($"session-{_sessions}", 1, AliveNote.Lost));
     }
 
     /// <summary>The broker is gone, or back.</summary>
     public void Cut(bool isCut)
     {
-        line!.IsCut = isCut; // It is on.
-        (isCut ? (Action)contact!.Break : contact!.Mend)();
+        _line!.IsCut = isCut; // It is on.
+        (isCut ? (Action)_contact!.Break : _contact!.Mend)();
     }
 
     public void Dispose()
     {
-        data.Dispose();
-        folders.Dispose();
+        _data.Dispose();
+        _folders.Dispose();
     }
 
     private AgentFacts Facts() => new()

@@ -6,28 +6,28 @@ namespace FlameEdge.Tests.Control.Month;
 internal sealed class Diary(SimulatedFleet month)
 {
     // Plus the steps in which the clock goes on.
-    private static readonly TimeSpan Notice = TimeSpan.FromSeconds(60);
-    private readonly PriorityQueue<Func<Task>, TimeSpan> events = new();
-    private readonly Dictionary<string, TimeSpan> gone = [];
-    private readonly Dictionary<string, TimeSpan> back = [];
-    private readonly HashSet<string> ended = [];
-    private readonly List<(TimeSpan At, int There)> attendance = [];
+    private static readonly TimeSpan s_notice = TimeSpan.FromSeconds(60);
+    private readonly PriorityQueue<Func<Task>, TimeSpan> _events = new();
+    private readonly Dictionary<string, TimeSpan> _gone = [];
+    private readonly Dictionary<string, TimeSpan> _back = [];
+    private readonly HashSet<string> _ended = [];
+    private readonly List<(TimeSpan At, int There)> _attendance = [];
 
-    public void At(TimeSpan time, Func<Task> happens) => events.Enqueue(happens, time);
+    public void At(TimeSpan time, Func<Task> happens) => _events.Enqueue(happens, time);
 
     /// <summary>A device is away for a while, unless it is already.</summary>
     public void Away(string name, TimeSpan from, TimeSpan length) => At(from, async () =>
     {
-        if (!gone.ContainsKey(name) && !ended.Contains(name))
+        if (!_gone.ContainsKey(name) && !_ended.Contains(name))
         {
             await Find(name).SwitchOffAsync();
-            gone[name] = month.Now;
+            _gone[name] = month.Now;
             At(month.Now + length, () =>
             {
-                if (gone.Remove(name))
+                if (_gone.Remove(name))
                 {
                     Find(name).SwitchOn();
-                    back[name] = month.Now;
+                    _back[name] = month.Now;
                 }
 
                 return Task.CompletedTask;
@@ -45,8 +45,8 @@ internal sealed class Diary(SimulatedFleet month)
     /// <summary>A device that never returns.</summary>
     public async Task<Device> EndAsync(string name)
     {
-        ended.Add(name);
-        if (!gone.Remove(name))
+        _ended.Add(name);
+        if (!_gone.Remove(name))
         {
             await Find(name).SwitchOffAsync();
         }
@@ -59,9 +59,9 @@ internal sealed class Diary(SimulatedFleet month)
     {
         while (month.Status is not { State: JobPhase.Completed } && month.Now < longest)
         {
-            while (events.TryPeek(out var happens, out var time) && time <= month.Now)
+            while (_events.TryPeek(out var happens, out var time) && time <= month.Now)
             {
-                events.Dequeue();
+                _events.Dequeue();
                 await happens();
             }
 
@@ -75,7 +75,7 @@ internal sealed class Diary(SimulatedFleet month)
     {
         var ends = month.Rounds.Select(round => round.At).ToList();
         var since = TimeSpan.Zero;
-        foreach (var (at, there) in attendance)
+        foreach (var (at, there) in _attendance)
         {
             if (there < 6)
 {
@@ -89,7 +89,7 @@ since = at;
 
     private void Look()
     {
-        attendance.Add((month.Now, month.Devices.Count(device => device.IsOn)));
+        _attendance.Add((month.Now, month.Devices.Count(device => device.IsOn)));
         if (month.Status is not { State: JobPhase.Running or JobPhase.Waiting } status)
         {
             Assert.True(month.Status?.State is not JobPhase.Failed, $"the job failed at {month.Now}: {month.Status?.Reason}");
@@ -97,15 +97,15 @@ since = at;
         }
 
         var missing = status.Missing?.Select(worker => worker.Agent).ToHashSet() ?? [];
-        foreach (var (name, since) in gone.Where(absence => month.Now - absence.Value >= Notice && status.MissingCount <= 10))
+        foreach (var (name, since) in _gone.Where(absence => month.Now - absence.Value >= s_notice && status.MissingCount <= 10))
         {
             Assert.True(missing.Contains(name), $"{name} is away since {since}, and the job's state does not say so at {month.Now}");
         }
 
-        foreach (var (name, since) in back.Where(arrival => month.Now - arrival.Value >= Notice).ToList())
+        foreach (var (name, since) in _back.Where(arrival => month.Now - arrival.Value >= s_notice).ToList())
         {
-            Assert.True(gone.ContainsKey(name) || ended.Contains(name) || !missing.Contains(name), $"{name} is back since {since}, and the job's state misses it at {month.Now}");
-            back.Remove(name);
+            Assert.True(_gone.ContainsKey(name) || _ended.Contains(name) || !missing.Contains(name), $"{name} is back since {since}, and the job's state misses it at {month.Now}");
+            _back.Remove(name);
         }
     }
 

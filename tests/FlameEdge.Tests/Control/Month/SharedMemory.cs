@@ -6,11 +6,11 @@ namespace FlameEdge.Tests.Control.Month;
 /// <summary>Channels within this process under the name of those of a broker, which a controller asks for.</summary>
 internal sealed class SharedMemory(MemoryHub hub) : IChannelBackend
 {
-    private readonly MemoryChannelBackend inner = new(hub);
+    private readonly MemoryChannelBackend _inner = new(hub);
 
     public string Name => "mqtt";
 
-    public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) => inner.OpenAsync(endpoint, cancellationToken);
+    public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) => _inner.OpenAsync(endpoint, cancellationToken);
 
-    public ValueTask DisposeAsync() => inner.DisposeAsync();
+    public ValueTask DisposeAsync() => _inner.DisposeAsync();
 }

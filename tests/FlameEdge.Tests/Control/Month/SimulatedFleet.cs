@@ -17,21 +17,21 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     /// <summary>Shorter than the time after which an agent without figures counts as lost.</summary>
     public static readonly TimeSpan Step = TimeSpan.FromSeconds(20);
 
-    private static readonly AgentId Controller = new("controller");
-    private readonly MemoryStateStore state = new();
-    private readonly CancellationTokenSource watching = new();
-    private readonly Dictionary<string, int> beats = [];
-    private readonly Task watch;
-    private CancellationTokenSource stopping = new();
-    private Task controlling = Task.CompletedTask;
-    private volatile JobStatus? status;
-    private int sessions;
+    private static readonly AgentId s_controller = new("controller");
+    private readonly MemoryStateStore _state = new();
+    private readonly CancellationTokenSource _watching = new();
+    private readonly Dictionary<string, int> _beats = [];
+    private readonly Task _watch;
+    private CancellationTokenSource _stopping = new();
+    private Task _controlling = Task.CompletedTask;
+    private volatile JobStatus? _status;
+    private int _sessions;
 
     public SimulatedFleet()
     {
         Board = new(Clock);
         Observer = new() { OnRound = round => Rounds.Add((Now, round)) };
-        watch = WatchAsync();
+        _watch = WatchAsync();
     }
 
     public VirtualClock Clock { get; } = new(new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero));
@@ -51,19 +51,19 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     public TimeSpan Now => Clock.Elapsed;
 
     /// <summary>How the controller last said the job stands.</summary>
-    public JobStatus? Status => status;
+    public JobStatus? Status => _status;
 
     public void StartController()
     {
-        stopping = new();
-        var options = new ControllerOptions { Session = $"s{sessions++}" };
-        controlling = new Controller(Board, new SharedMemory(Hub), state, options, Clock, NullLogger<Controller>.Instance).RunAsync(stopping.Token);
+        _stopping = new();
+        var options = new ControllerOptions { Session = $"s{_sessions++}" };
+        _controlling = new Controller(Board, new SharedMemory(Hub), _state, options, Clock, NullLogger<Controller>.Instance).RunAsync(_stopping.Token);
     }
 
     public async Task StopControllerAsync()
     {
-        await stopping.CancelAsync();
-        await controlling.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+        await _stopping.CancelAsync();
+        await _controlling.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
     }
 
     public Device Add(string name, Device? disk = null)
@@ -75,7 +75,7 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     }
 
     /// <summary>What a person does with a tool.</summary>
-    public Task ConfigureAsync(string json) => Board.PostAsync(BulletinTopic.OfFleet(Controller, BulletinKind.Config), Encoding.UTF8.GetBytes(json), CancellationToken.None);
+    public Task ConfigureAsync(string json) => Board.PostAsync(BulletinTopic.OfFleet(s_controller, BulletinKind.Config), Encoding.UTF8.GetBytes(json), CancellationToken.None);
 
     public Task SubmitAsync(string job, string json) => Board.PostAsync(BulletinTopic.OfJob(new JobId(job), new AgentId("desk"), BulletinKind.Desired), Encoding.UTF8.GetBytes(json), CancellationToken.None);
 
@@ -86,13 +86,13 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         {
             foreach (var device in Devices)
             {
-                beats[device.Name] = device.Beats;
+                _beats[device.Name] = device.Beats;
             }
 
             Clock.Advance(left < Step ? left : Step);
 
             // After a whole step each connected agent sends its figures.
-            Clock.SettlePool(() => left < Step || !Devices.Exists(device => device.IsConnected && device.Beats == beats[device.Name]));
+            Clock.SettlePool(() => left < Step || !Devices.Exists(device => device.IsConnected && device.Beats == _beats[device.Name]));
         }
     }
 
@@ -124,22 +124,22 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         }
 
         await StopControllerAsync();
-        await watching.CancelAsync();
-        await watch;
+        await _watching.CancelAsync();
+        await _watch;
         Devices.ForEach(device => device.Dispose());
-        await state.DisposeAsync();
+        await _state.DisposeAsync();
     }
 
     private async Task WatchAsync()
     {
         try
         {
-            await foreach (var notice in Board.WatchAsync(BulletinTopic.OfJob(new JobId("rooms"), Controller, BulletinKind.State), watching.Token))
+            await foreach (var notice in Board.WatchAsync(BulletinTopic.OfJob(new JobId("rooms"), s_controller, BulletinKind.State), _watching.Token))
             {
-                status = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus);
+                _status = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus);
             }
         }
-        catch (OperationCanceledException) when (watching.IsCancellationRequested)
+        catch (OperationCanceledException) when (_watching.IsCancellationRequested)
         {
             // Over.
         }

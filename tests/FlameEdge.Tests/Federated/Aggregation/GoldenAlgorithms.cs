@@ -9,9 +9,9 @@ namespace FlameEdge.Tests.Federated.Aggregation;
 /// <summary>The independent traces of algorithms in the reference data, enumerated by topic: a file that is added there is run here.</summary>
 internal static class GoldenAlgorithms
 {
-    private static readonly ConcurrentDictionary<string, JsonElement> Read = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, JsonElement> s_read = new(StringComparer.Ordinal);
 
-    private static readonly Lazy<List<string>> Files = new(() => SharedData.IsAbsent
+    private static readonly Lazy<List<string>> s_files = new(() => SharedData.IsAbsent
         ? []
         : [.. Directory.GetFiles(SharedData.Path("golden", "algorithms"), "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal)]);
 
@@ -19,7 +19,7 @@ internal static class GoldenAlgorithms
     public static TheoryData<string, int> Cases(string topic, string list = "cases")
     {
         var data = new TheoryData<string, int>();
-        foreach (var file in Files.Value.Where(file => Open(file).GetProperty("topic").GetString() == topic))
+        foreach (var file in s_files.Value.Where(file => Open(file).GetProperty("topic").GetString() == topic))
         {
             for (var i = 0; i < Open(file).GetProperty(list).GetArrayLength(); i++)
             {
@@ -37,7 +37,7 @@ internal static class GoldenAlgorithms
 
     /// <summary>One row per file of the topic.</summary>
     public static TheoryData<string> FilesOf(string topic) =>
-        SharedData.IsAbsent ? [SharedData.Absent] : [.. Files.Value.Where(file => Open(file).GetProperty("topic").GetString() == topic).Select(file => Path.GetRelativePath(SharedData.Path("golden", "algorithms"), file))];
+        SharedData.IsAbsent ? [SharedData.Absent] : [.. s_files.Value.Where(file => Open(file).GetProperty("topic").GetString() == topic).Select(file => Path.GetRelativePath(SharedData.Path("golden", "algorithms"), file))];
 
     /// <summary>The file of a row; skips the test where the data is absent, and fails where a topic has lost its files.</summary>
     public static JsonElement File(string name)
@@ -85,5 +85,5 @@ internal static class GoldenAlgorithms
     private static double ToDouble(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? double.Parse(value.GetString()!, CultureInfo.InvariantCulture) : value.GetDouble();
 
-    private static JsonElement Open(string path) => Read.GetOrAdd(path, file => JsonDocument.Parse(System.IO.File.ReadAllBytes(file)).RootElement);
+    private static JsonElement Open(string path) => s_read.GetOrAdd(path, file => JsonDocument.Parse(System.IO.File.ReadAllBytes(file)).RootElement);
 }

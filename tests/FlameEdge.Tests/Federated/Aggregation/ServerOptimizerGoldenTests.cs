@@ -8,7 +8,7 @@ namespace FlameEdge.Tests.Federated.Aggregation;
 [Trait("Category", "Golden")]
 public class ServerOptimizerGoldenTests
 {
-    private static readonly Dictionary<string, string> StateNames = new(StringComparer.Ordinal) { ["momentum"] = "momentum", ["m"] = "m", ["v"] = "v" };
+    private static readonly Dictionary<string, string> s_stateNames = new(StringComparer.Ordinal) { ["momentum"] = "momentum", ["m"] = "m", ["v"] = "v" };
 
     public static TheoryData<string, int> ServerCases => Cases("optimizers/server");
 
@@ -37,9 +37,9 @@ var trace = Case(name, index);
 
             AssertClose(expected.Doubles("aggregated_delta"), mean.Mean);
             AssertClose(expected.Doubles("x"), model);
-            var states = expected.EnumerateObject().Where(property => StateNames.ContainsKey(property.Name)).ToList();
+            var states = expected.EnumerateObject().Where(property => s_stateNames.ContainsKey(property.Name)).ToList();
             Assert.Equal(states.Count, optimizer.State.Count);
-            Assert.All(states, state => AssertClose(state.Value.Doubles(), optimizer.State.Single(vector => vector.Name == StateNames[state.Name]).Values.Span));
+            Assert.All(states, state => AssertClose(state.Value.Doubles(), optimizer.State.Single(vector => vector.Name == s_stateNames[state.Name]).Values.Span));
         }
     }
 

@@ -7,7 +7,7 @@ namespace FlameEdge.Tests.Federated.Aggregation;
 public class ServerOptimizerTests
 {
     // A buffer between trained tensors, longer than a tile of the adaptive rules.
-    private static readonly ParameterLayout Layout = ParameterLayout.Of(
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of(
         [("first", [1500], ParameterKind.Trainable), ("running", [7], ParameterKind.Buffer), ("last", [5], ParameterKind.Trainable)]);
 
     public static TheoryData<string> Names => [.. ServerOptimizers.Names];
@@ -16,10 +16,10 @@ public class ServerOptimizerTests
     [MemberData(nameof(Names))]
     public void Copied_state_goes_on_bit_for_bit(string name)
     {
-        var kept = ServerOptimizers.Make(name, Layout);
+        var kept = ServerOptimizers.Make(name, s_layout);
 var model = Random(0);
         Run(kept, model, 1, 4);
-        var restored = ServerOptimizers.Make(name, Layout);
+        var restored = ServerOptimizers.Make(name, s_layout);
 var copy = model.ToArray();
         foreach (var (from, to) in kept.State.Zip(restored.State))
         {
@@ -37,7 +37,7 @@ var copy = model.ToArray();
     [MemberData(nameof(Names))]
     public void Buffers_are_averaged_plainly(string name)
     {
-        var optimizer = ServerOptimizers.Make(name, Layout);
+        var optimizer = ServerOptimizers.Make(name, s_layout);
 var model = Random(0);
         var expected = model.AsSpan(1500, 7).ToArray();
 
@@ -56,9 +56,9 @@ var model = Random(0);
     [MemberData(nameof(Names))]
     public void Neighbours_of_a_buffer_and_of_a_tile_edge_step_like_any_value(string name)
     {
-        var optimizer = ServerOptimizers.Make(name, Layout);
-var model = new float[Layout.Length];
-        var mean = new float[Layout.Length];
+        var optimizer = ServerOptimizers.Make(name, s_layout);
+var model = new float[s_layout.Length];
+        var mean = new float[s_layout.Length];
         Array.Fill(mean, 0.25f);
 
         for (var round = 0; round < 3; round++)
@@ -74,7 +74,7 @@ var model = new float[Layout.Length];
     [MemberData(nameof(Names))]
     public void A_mean_that_is_not_finite_changes_nothing(string name)
     {
-        var optimizer = ServerOptimizers.Make(name, Layout);
+        var optimizer = ServerOptimizers.Make(name, s_layout);
 var model = Random(0);
         Run(optimizer, model, 1, 2);
         var before = Bits(model);
@@ -91,10 +91,10 @@ var state = optimizer.State.Select(vector => Bits(vector.Values.Span)).ToList();
     [Fact]
     public void A_buffer_restored_halfway_goes_on_bit_for_bit()
     {
-        var kept = new FedBuff(Layout, new FedAvgM(Layout), 3);
+        var kept = new FedBuff(s_layout, new FedAvgM(s_layout), 3);
 var model = Random(0);
         Fold(kept, model, 0, 5);
-        var restored = new FedBuff(Layout, new FedAvgM(Layout), 3);
+        var restored = new FedBuff(s_layout, new FedAvgM(s_layout), 3);
 var copy = model.ToArray();
         foreach (var (from, to) in kept.State.Zip(restored.State))
         {
@@ -112,15 +112,15 @@ var copy = model.ToArray();
     [Fact]
     public void The_staleness_factor_spares_the_buffers_of_a_model()
     {
-        var buffer = new FedBuff(Layout, new FedAvg(Layout), 1);
-var model = new float[Layout.Length];
-        var change = new float[Layout.Length];
+        var buffer = new FedBuff(s_layout, new FedAvg(s_layout), 1);
+var model = new float[s_layout.Length];
+        var change = new float[s_layout.Length];
         Array.Fill(change, 1);
         Assert.Equal(UpdateFold.Full, buffer.Fold(change, 0));
         buffer.Step(model);
         for (var step = 0; step < 2; step++)
         {
-            buffer.Fold(new float[Layout.Length], buffer.Version);
+            buffer.Fold(new float[s_layout.Length], buffer.Version);
             buffer.Step(model);
         }
 
@@ -132,15 +132,15 @@ var model = new float[Layout.Length];
 
     [Fact]
     public void A_layout_that_names_no_tensors_is_refused() =>
-        Assert.Throws<ArgumentException>(() => new FedAdam(ParameterLayout.Opaque(Layout.Signature, Layout.Length)));
+        Assert.Throws<ArgumentException>(() => new FedAdam(ParameterLayout.Opaque(s_layout.Signature, s_layout.Length)));
 
     [Fact]
     public void Settings_out_of_range_are_refused()
     {
-        Assert.Throws<ArgumentOutOfRangeException>(() => new FedAvg(Layout, eta: 0));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new FedAvgM(Layout, beta: 1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new FedAdam(Layout, tau: 0));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new FedYogi(Layout, initialV: double.NaN));
+        Assert.Throws<ArgumentOutOfRangeException>(() => new FedAvg(s_layout, eta: 0));
+        Assert.Throws<ArgumentOutOfRangeException>(() => new FedAvgM(s_layout, beta: 1));
+        Assert.Throws<ArgumentOutOfRangeException>(() => new FedAdam(s_layout, tau: 0));
+        Assert.Throws<ArgumentOutOfRangeException>(() => new FedYogi(s_layout, initialV: double.NaN));
     }
 
     private static void Run(ServerOptimizer optimizer, float[] model, int from, int to)
@@ -165,7 +165,7 @@ var model = new float[Layout.Length];
     private static float[] Random(ulong seed)
     {
         var random = new PortableRandom(seed);
-        return [.. Enumerable.Range(0, Layout.Length).Select(_ => (float)random.Uniform(-1, 1))];
+        return [.. Enumerable.Range(0, s_layout.Length).Select(_ => (float)random.Uniform(-1, 1))];
     }
 
     private static int[] Bits(ReadOnlySpan<float> values) => [.. values.ToArray().Select(BitConverter.SingleToInt32Bits)];

@@ -16,8 +16,8 @@ namespace FlameEdge.Tests.Federated.Agreement;
 public sealed class CommonScaleTests : TemporaryFiles
 {
     private const int Devices = 3;
-    private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5f, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5f, Steps = 3, BatchSize = null };
 
     private readonly VirtualClock _clock = new();
     private readonly List<string> _faults = [];
@@ -28,7 +28,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     [InlineData("ring")]
     public async Task Devices_that_see_their_own_file_only_learn_as_one_program_does(string topology)
     {
-        var plan = Plan(topology switch { "flat" => TestJobs.Flat(Devices, Rounds, Training), "tree" => TestJobs.Tree(Devices, 2, Rounds, Training), _ => TestJobs.Ring(Devices, Rounds, Training) });
+        var plan = Plan(topology switch { "flat" => TestJobs.Flat(Devices, s_rounds, s_training), "tree" => TestJobs.Tree(Devices, 2, s_rounds, s_training), _ => TestJobs.Ring(Devices, s_rounds, s_training) });
         var together = await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
 
         var apart = await RunApartAsync(plan, worker => new OwnFile(worker.Dataset));
@@ -43,7 +43,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     [InlineData("ring")]
     public async Task Devices_whose_own_settings_ask_for_a_common_scale_get_one(string topology)
     {
-        var plan = Plan(topology == "flat" ? TestJobs.Flat(Devices, Rounds, Training) : TestJobs.Ring(Devices, Rounds, Training));
+        var plan = Plan(topology == "flat" ? TestJobs.Flat(Devices, s_rounds, s_training) : TestJobs.Ring(Devices, s_rounds, s_training));
         var together = await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
         var named = plan.Job.Datasets.ToDictionary(pair => pair.Key, pair => pair.Key == TestJobs.Test ? pair.Value with { Standardize = new() { Kind = "pooled" } } : new DatasetSpec { Id = pair.Key });
 
@@ -55,7 +55,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     [Fact]
     public async Task Processes_that_see_all_files_keep_the_bits_of_one_program()
     {
-        var plan = Plan(TestJobs.Flat(Devices, Rounds, Training));
+        var plan = Plan(TestJobs.Flat(Devices, s_rounds, s_training));
         var together = await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
 
         var apart = await RunApartAsync(plan, _ => new FileDatasets(new()));
@@ -68,7 +68,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     [InlineData(0.2)]
     public async Task Generated_data_have_the_scale_of_all_sites_in_every_process(double holdOut)
     {
-        var plan = TestJobs.Flat(Devices, Rounds, Training);
+        var plan = TestJobs.Flat(Devices, s_rounds, s_training);
         SourceSpec[] sites = [.. Enumerable.Range(0, Devices).Select(site => new SourceSpec { Format = "vibration", Generator = new Dictionary<string, double> { ["site"] = site, ["sites"] = Devices, ["windows"] = 40 } })];
         var datasets = sites.Index().ToDictionary(pair => TestJobs.Data(pair.Index), pair => new DatasetSpec { Id = TestJobs.Data(pair.Index), Source = pair.Item, Standardize = new() { Kind = "pooled", Pool = sites }, HoldOut = holdOut });
         datasets[TestJobs.Test] = new() { Id = TestJobs.Test, Source = sites[0], Standardize = new() { Kind = "pooled", Pool = sites } };
@@ -83,7 +83,7 @@ public sealed class CommonScaleTests : TemporaryFiles
     [Fact]
     public async Task A_dataset_that_pools_other_files_keeps_figures_of_its_own()
     {
-        var plan = Plan(TestJobs.Flat(Devices, Rounds, Training));
+        var plan = Plan(TestJobs.Flat(Devices, s_rounds, s_training));
         var scale = new CommonScale(plan, new FileDatasets(new()));
 var files = new FileDatasets(new());
 var test = plan.Job.Datasets[TestJobs.Test];
@@ -101,7 +101,7 @@ var test = plan.Job.Datasets[TestJobs.Test];
     [Fact]
     public async Task With_secure_aggregation_no_sums_travel_and_the_remedy_is_named()
     {
-        var plan = Plan(TestJobs.Flat(Devices, Rounds with { Patience = TimeSpan.FromSeconds(1) }, Training));
+        var plan = Plan(TestJobs.Flat(Devices, s_rounds with { Patience = TimeSpan.FromSeconds(1) }, s_training));
         plan = new(plan.Job with { SecureAggregation = new() }, plan.Workers);
 
         var error = await Assert.ThrowsAsync<DatasetException>(() => RunApartAsync(plan, worker => new OwnFile(worker.Dataset)));
@@ -112,7 +112,7 @@ var test = plan.Job.Datasets[TestJobs.Test];
     [Fact]
     public async Task Trees_get_that_remedy_also_without_evaluation_data_and_with_a_line_of_units()
     {
-        var plan = Plan(TestJobs.Flat(Devices, Rounds with { Patience = TimeSpan.FromSeconds(1) }, Training));
+        var plan = Plan(TestJobs.Flat(Devices, s_rounds with { Patience = TimeSpan.FromSeconds(1) }, s_training));
         var trees = new ModelSpec { Kind = "trees", Input = [2], Classes = 2 };
         plan = new(plan.Job with { SecureAggregation = new(), Model = trees, Evaluation = null }, plan.Workers);
         foreach (var path in plan.Job.Datasets.Values.Select(dataset => dataset.Source!.Paths[0]))

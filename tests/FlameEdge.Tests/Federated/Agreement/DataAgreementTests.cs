@@ -12,18 +12,18 @@ namespace FlameEdge.Tests.Federated.Agreement;
 [Collection(VirtualClock.Alone)]
 public class DataAgreementTests
 {
-    private static readonly RoundSpec Rounds = new() { Count = 15, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5f, Steps = 5, BatchSize = null };
-    private static readonly string[] All = ["hot", "ok", "worn"];
+    private static readonly RoundSpec s_rounds = new() { Count = 15, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5f, Steps = 5, BatchSize = null };
+    private static readonly string[] s_all = ["hot", "ok", "worn"];
 
     private readonly VirtualClock _clock = new();
 
-    private static readonly Dictionary<string, JobPlan> Plans = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, JobPlan> s_plans = new(StringComparer.Ordinal)
     {
-        ["flat"] = TestJobs.Flat(4, Rounds, Training),
-        ["tree"] = TestJobs.Tree(4, 2, Rounds, Training),
-        ["ring"] = TestJobs.Ring(4, Rounds, Training),
-        ["hybrid"] = TestJobs.Hybrid(4, 2, Rounds, Training),
+        ["flat"] = TestJobs.Flat(4, s_rounds, s_training),
+        ["tree"] = TestJobs.Tree(4, 2, s_rounds, s_training),
+        ["ring"] = TestJobs.Ring(4, s_rounds, s_training),
+        ["hybrid"] = TestJobs.Hybrid(4, 2, s_rounds, s_training),
     };
 
     [Theory]
@@ -33,13 +33,13 @@ public class DataAgreementTests
     [InlineData("hybrid")]
     public async Task Devices_that_met_different_classes_learn_one_model(string topology)
     {
-        var plan = Plans[topology];
+        var plan = s_plans[topology];
         var files = Files(["ok", "worn"], ["hot", "ok"], ["Worn", "hot"], ["ok"]);
 
         var observers = await RunApartAsync(plan, files);
 
         Assert.Equal(5, files.Used.Count);
-        Assert.All(files.Used.Values, classes => Assert.Equal(All, classes));
+        Assert.All(files.Used.Values, classes => Assert.Equal(s_all, classes));
         Assert.Equal(1, observers[0].Rounds[^1].Accuracy);
     }
 
@@ -52,7 +52,7 @@ public class DataAgreementTests
         await RunApartAsync(plan, files);
 
         Assert.Equal(["d-0", "d-1"], files.Used.Keys.Order(StringComparer.Ordinal));
-        Assert.All(files.Used.Values, classes => Assert.Equal(All, classes));
+        Assert.All(files.Used.Values, classes => Assert.Equal(s_all, classes));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public class DataAgreementTests
     [Fact]
     public async Task Separate_processes_and_one_program_come_to_the_same_bits()
     {
-        var plan = TestJobs.Flat(3, Rounds, Training);
+        var plan = TestJobs.Flat(3, s_rounds, s_training);
         string[][] states = [["ok", "worn"], ["hot", "ok"], ["hot", "worn"]];
 
         var apart = await RunApartAsync(plan, Files(states));
@@ -82,7 +82,7 @@ public class DataAgreementTests
     [Fact]
     public async Task A_device_whose_labels_are_of_another_kind_is_refused_by_name()
     {
-        var plan = TestJobs.Flat(3, Rounds with { Quorum = 2, Deadline = TimeSpan.FromSeconds(2) }, Training);
+        var plan = TestJobs.Flat(3, s_rounds with { Quorum = 2, Deadline = TimeSpan.FromSeconds(2) }, s_training);
         var files = Files(["hot", "ok", "worn"], ["0", "1"], ["hot", "ok", "worn"]);
 
         var error = await Assert.ThrowsAsync<DatasetException>(() => RunApartAsync(plan, files));
@@ -93,12 +93,12 @@ public class DataAgreementTests
     [Fact]
     public async Task In_one_program_a_device_without_its_file_is_absent_with_the_reason()
     {
-        var plan = TestJobs.Flat(3, Rounds with { Quorum = 2 }, Training);
-        var files = new DeviceFiles(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = All, [TestJobs.Data(1)] = All, [TestJobs.Test] = All });
+        var plan = TestJobs.Flat(3, s_rounds with { Quorum = 2 }, s_training);
+        var files = new DeviceFiles(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = s_all, [TestJobs.Data(1)] = s_all, [TestJobs.Test] = s_all });
 
         var observer = await new InMemoryJob(plan) { Datasets = files }.RunAsync();
 
-        Assert.Equal(Rounds.Count, observer.Rounds.Count);
+        Assert.Equal(s_rounds.Count, observer.Rounds.Count);
         Assert.All(observer.Rounds, round =>
         {
             var verdict = round.Verdicts.Single(verdict => verdict.Worker == "trainer_2");
@@ -110,8 +110,8 @@ public class DataAgreementTests
     [Fact]
     public async Task With_a_quorum_of_all_a_missing_file_ends_the_run_before_its_first_round()
     {
-        var files = new DeviceFiles(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = All, [TestJobs.Test] = All });
-        var job = new InMemoryJob(TestJobs.Flat(2, Rounds, Training)) { Datasets = files };
+        var files = new DeviceFiles(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = s_all, [TestJobs.Test] = s_all });
+        var job = new InMemoryJob(TestJobs.Flat(2, s_rounds, s_training)) { Datasets = files };
 
         var error = await Assert.ThrowsAsync<DatasetException>(() => job.RunAsync());
 
@@ -122,7 +122,7 @@ public class DataAgreementTests
     [Fact]
     public async Task A_device_that_comes_late_learns_what_the_others_agreed_on()
     {
-        var plan = TestJobs.Flat(3, Rounds with { Count = 300, Quorum = 2, Deadline = TimeSpan.FromMilliseconds(300) }, Training);
+        var plan = TestJobs.Flat(3, s_rounds with { Count = 300, Quorum = 2, Deadline = TimeSpan.FromMilliseconds(300) }, s_training);
         var hub = new MemoryHub();
 var files = Files(["hot", "ok"], ["ok", "worn"], ["ok"]);
 var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -133,7 +133,7 @@ var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchr
 
         await _clock.RunAsync(Task.WhenAll([.. runs, late]));
 
-        Assert.Equal(All, files.Used["d-2"]);
+        Assert.Equal(s_all, files.Used["d-2"]);
         Assert.Contains(top.Observer.Rounds, round => round.Verdicts.Single(verdict => verdict.Worker == "trainer_2").Verdict == Verdict.Counted);
 
         async Task ComeLateAsync()
@@ -148,34 +148,34 @@ var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchr
     [InlineData(1)]
     public async Task A_worker_of_an_earlier_version_takes_part_with_its_own_numbering(int earlier)
     {
-        var plan = TestJobs.Flat(2, Rounds, Training);
+        var plan = TestJobs.Flat(2, s_rounds, s_training);
         var hub = new MemoryHub();
-var files = Files(All, All);
+var files = Files(s_all, s_all);
         var old = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[earlier].Id], Load = spec => files.LoadAsync(spec, null, default).Result.Rows };
         old.Time = _clock;
 
         await Task.WhenAll([old.RunAsync(), .. plan.Workers.Where((_, index) => index != earlier).Select(worker => Process(plan, hub, files, worker).RunAsync())]);
 
         Assert.Equal(3, files.Used.Count);
-        Assert.All(files.Used.Values, classes => Assert.Equal(All, classes));
+        Assert.All(files.Used.Values, classes => Assert.Equal(s_all, classes));
     }
 
     [Fact]
     public async Task A_resumed_run_keeps_the_classes_it_began_with()
     {
         var state = new MemoryStateStore();
-        var plan = TestJobs.Flat(2, Rounds with { Count = 2 }, Training);
+        var plan = TestJobs.Flat(2, s_rounds with { Count = 2 }, s_training);
         await new InMemoryJob(plan) { State = state, Datasets = Files(["hot", "ok"], ["ok"]) }.RunAsync();
 
         // Read anew, these files would make a model of two classes.
         var fewer = new DeviceFiles(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = ["hot", "ok"], [TestJobs.Data(1)] = ["ok"], [TestJobs.Test] = ["ok"] });
-        await new InMemoryJob(TestJobs.Flat(2, Rounds with { Count = 4 }, Training)) { State = state, Datasets = fewer }.RunAsync();
+        await new InMemoryJob(TestJobs.Flat(2, s_rounds with { Count = 4 }, s_training)) { State = state, Datasets = fewer }.RunAsync();
 
-        Assert.All(fewer.Used.Values, classes => Assert.Equal(All, classes));
+        Assert.All(fewer.Used.Values, classes => Assert.Equal(s_all, classes));
     }
 
     private static DeviceFiles Files(params string[][] states) =>
-        new(states.Select((names, index) => (Id: TestJobs.Data(index), Names: names)).Append((Id: TestJobs.Test, Names: All)).ToDictionary(file => file.Id, file => file.Names));
+        new(states.Select((names, index) => (Id: TestJobs.Data(index), Names: names)).Append((Id: TestJobs.Test, Names: s_all)).ToDictionary(file => file.Id, file => file.Names));
 
     private async Task<RecordingObserver[]> RunApartAsync(JobPlan plan, DeviceFiles files)
     {

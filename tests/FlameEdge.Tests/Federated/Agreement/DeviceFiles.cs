@@ -12,7 +12,7 @@ internal sealed class DeviceFiles(IReadOnlyDictionary<DatasetId, string[]> state
     private const int RowsPerState = 10;
 
     // What a sensor shows in each state, whatever number the class has.
-    private static readonly Dictionary<string, float> Readings = new(StringComparer.OrdinalIgnoreCase) { ["hot"] = 2, ["ok"] = 0, ["worn"] = -2, ["0"] = 0, ["1"] = 2 };
+    private static readonly Dictionary<string, float> s_readings = new(StringComparer.OrdinalIgnoreCase) { ["hot"] = 2, ["ok"] = 0, ["worn"] = -2, ["0"] = 0, ["1"] = 2 };
 
     /// <summary>The classes each dataset was loaded with.</summary>
     public ConcurrentDictionary<string, IReadOnlyList<string>> Used { get; } = new(StringComparer.Ordinal);
@@ -37,7 +37,7 @@ internal sealed class DeviceFiles(IReadOnlyDictionary<DatasetId, string[]> state
         Used[dataset.Id.Value] = classes;
         string[] rows = [.. Enumerable.Range(0, RowsPerState).SelectMany(_ => states[dataset.Id])];
         int[] labels = [.. rows.Select(name => Enumerable.Range(0, classes.Count).First(index => classes[index].Equals(name, StringComparison.OrdinalIgnoreCase)))];
-        return Task.FromResult(new DescribedRows(new Dataset(dataset.Id.Value, [1], classes.Count, Array.ConvertAll(rows, name => Readings[name]), labels), []));
+        return Task.FromResult(new DescribedRows(new Dataset(dataset.Id.Value, [1], classes.Count, Array.ConvertAll(rows, name => s_readings[name]), labels), []));
     }
 
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) => Task.FromResult(description);

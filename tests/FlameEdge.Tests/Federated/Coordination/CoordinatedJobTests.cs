@@ -14,16 +14,16 @@ namespace FlameEdge.Tests.Federated.Coordination;
 [Collection(VirtualClock.Alone)]
 public class CoordinatedJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
 
     private readonly VirtualClock _clock = new();
 
     [Fact]
     public async Task Every_trainer_counts_once_and_the_model_is_that_of_the_flat_job()
     {
-        var flat = await new InMemoryJob(TestJobs.Flat(6, Rounds, Training)).RunAsync();
-        var coordinated = await new InMemoryJob(CoordinatedJobs.Plan(6, 3, Rounds, Training)).RunAsync(TestContext.Current.CancellationToken);
+        var flat = await new InMemoryJob(TestJobs.Flat(6, s_rounds, s_training)).RunAsync();
+        var coordinated = await new InMemoryJob(CoordinatedJobs.Plan(6, 3, s_rounds, s_training)).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal("completed", coordinated.End!.State);
         foreach (var (a, b) in flat.Rounds.Zip(coordinated.Rounds))
@@ -40,7 +40,7 @@ public class CoordinatedJobTests
     [Fact]
     public async Task An_aggregator_on_a_slow_link_is_left_out_and_rounds_become_short()
     {
-        var job = new InMemoryJob(CoordinatedJobs.Plan(6, 2, Rounds with { Count = 5 }, Training))
+        var job = new InMemoryJob(CoordinatedJobs.Plan(6, 2, s_rounds with { Count = 5 }, s_training))
         {
             Around = inner => new SlowLinks(
                 inner, _clock, (to, kind) => TimeSpan.FromMilliseconds(to.Value == "middle_1" && kind == MessageKind.Update ? 300 : 0)),
@@ -63,7 +63,7 @@ public class CoordinatedJobTests
     [Fact]
     public async Task The_same_is_counted_again_in_a_replay()
     {
-        var plan = CoordinatedJobs.Plan(5, 2, Rounds, Training);
+        var plan = CoordinatedJobs.Plan(5, 2, s_rounds, s_training);
         var first = await new InMemoryJob(plan).RunAsync();
         var result = new JobResult { Job = "test-job", Title = "test job", State = "completed", Runtime = "test", Workers = 9, Model = first.Rounds[^1].Model, Rounds = first.Rounds };
 
@@ -75,7 +75,7 @@ public class CoordinatedJobTests
     [Fact]
     public async Task A_coordinator_that_dies_for_good_holds_nobody_up()
     {
-        var plan = CoordinatedJobs.Plan(4, 2, Rounds with { Count = 6, Deadline = TimeSpan.FromSeconds(12) }, Training);
+        var plan = CoordinatedJobs.Plan(4, 2, s_rounds with { Count = 6, Deadline = TimeSpan.FromSeconds(12) }, s_training);
         using var death = new CancellationTokenSource();
         var observer = new RecordingObserver { OnRound = round => _ = round.Round == 2 ? death.CancelAsync() : null };
         var hub = new MemoryHub();
@@ -96,7 +96,7 @@ public class CoordinatedJobTests
     [InlineData(false)]
     public async Task A_coordinator_that_comes_back_goes_on_from_its_last_plan_or_without_its_disk_with_one_of_a_new_number(bool hasItsDisk)
     {
-        var plan = CoordinatedJobs.Plan(4, 2, Rounds with { Count = 8 }, Training);
+        var plan = CoordinatedJobs.Plan(4, 2, s_rounds with { Count = 8 }, s_training);
         var hub = new MemoryHub();
 var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
@@ -141,7 +141,7 @@ state = new MemoryStateStore();
     [Fact]
     public async Task Without_a_coordinator_the_job_says_whom_it_lacks()
     {
-        var plan = CoordinatedJobs.Plan(2, 2, Rounds with { Patience = TimeSpan.FromMilliseconds(400) }, Training);
+        var plan = CoordinatedJobs.Plan(2, 2, s_rounds with { Patience = TimeSpan.FromMilliseconds(400) }, s_training);
 
         var error = await Assert.ThrowsAsync<Diagnostics.JobFailedException>(
             () => new InMemoryJob(plan) { Workers = Others(plan) }.RunAsync(_clock));

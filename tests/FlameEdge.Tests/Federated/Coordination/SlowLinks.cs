@@ -12,7 +12,7 @@ internal sealed class SlowLinks(
     Func<WorkerId, MessageKind, TimeSpan> delayOf,
     Func<WorkerId, PeerCard, TimeSpan>? joinDelayOf = null) : IChannelBackend
 {
-    private readonly ConcurrentDictionary<WorkerId, SemaphoreSlim> links = new();
+    private readonly ConcurrentDictionary<WorkerId, SemaphoreSlim> _links = new();
 
     public string Name => inner.Name;
 
@@ -42,7 +42,7 @@ internal sealed class SlowLinks(
         {
             if (backend.DelayOf(to, message.Kind) is { Ticks: > 0 } delay)
             {
-                var link = backend.links.GetOrAdd(to, _ => new SemaphoreSlim(1));
+                var link = backend._links.GetOrAdd(to, _ => new SemaphoreSlim(1));
                 await link.WaitAsync(cancellationToken);
                 try
                 {

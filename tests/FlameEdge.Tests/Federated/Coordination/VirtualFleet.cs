@@ -9,9 +9,9 @@ namespace FlameEdge.Tests.Federated.Coordination;
 /// </summary>
 internal sealed class VirtualFleet(int aggregators, int trainers)
 {
-    private readonly Planner planner = new(new CoordinationSettings());
-    private Dictionary<string, double?> seconds = [];
-    private Dictionary<string, CoordinationMessage> measured = [];
+    private readonly Planner _planner = new(new CoordinationSettings());
+    private Dictionary<string, double?> _seconds = [];
+    private Dictionary<string, CoordinationMessage> _measured = [];
 
     public CoordinatorState State { get; private set; } = new() { Run = "run" };
 
@@ -30,14 +30,14 @@ internal sealed class VirtualFleet(int aggregators, int trainers)
     public double Round()
     {
         List<WorkerId> hosts = [.. Names("m", aggregators)], guests = [.. Names("t", trainers)];
-        foreach (var name in Uncounted.Where(seconds.ContainsKey))
+        foreach (var name in Uncounted.Where(_seconds.ContainsKey))
         {
-            seconds[name] = null;
+            _seconds[name] = null;
         }
 
-        State = planner.Decide(planner.Learn(State, seconds, measured), State.Round + 1, [new(hosts, guests)], hosts.Concat(guests).Where(worker => !Away.Contains(worker.Value)).ToHashSet());
-        seconds = [];
-measured = [];
+        State = _planner.Decide(_planner.Learn(State, _seconds, _measured), State.Round + 1, [new(hosts, guests)], hosts.Concat(guests).Where(worker => !Away.Contains(worker.Value)).ToHashSet());
+        _seconds = [];
+_measured = [];
         foreach (var (name, members) in State.Assignment)
         {
             List<MeasuredUpdate> updates = [];
@@ -49,11 +49,11 @@ measured = [];
                 updates.Add(new(member, end, trained, 1000));
             }
 
-            seconds[name] = end;
-            measured[name] = new() { Step = CoordinationMessage.Measured, Run = "run", Round = State.Round, Number = State.Plan, Took = end, Updates = updates };
+            _seconds[name] = end;
+            _measured[name] = new() { Step = CoordinationMessage.Measured, Run = "run", Round = State.Round, Number = State.Plan, Took = end, Updates = updates };
         }
 
-        return seconds.Values.Max() ?? 0;
+        return _seconds.Values.Max() ?? 0;
     }
 
     private static IEnumerable<WorkerId> Names(string role, int count) => Enumerable.Range(0, count).Select(at => new WorkerId($"{role}_{at}"));

@@ -10,15 +10,15 @@ namespace FlameEdge.Tests.Federated.Fairness;
 /// <summary>Whole jobs of two clients, each with rows of one group only: neither could tell a bias by itself.</summary>
 public class FairJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 4, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 12, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly OptimizerSpec Fair = new() { Kind = OptimizerSpec.FedGft, Fairness = new() { Fair = FairnessSpec.Parity, Feature = "group", Gamma = 6 } };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 4, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 12, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly OptimizerSpec s_fair = new() { Kind = OptimizerSpec.FedGft, Fairness = new() { Fair = FairnessSpec.Parity, Feature = "group", Gamma = 6 } };
 
     [Fact]
     public async Task The_global_model_is_as_much_less_biased_as_a_simulation_written_apart_says()
     {
-        var plain = await Job(TestJobs.Flat(2, Rounds, Training), new()).RunAsync(TestContext.Current.CancellationToken);
-        var fair = await Job(TestJobs.Flat(2, Rounds, Training), Fair).RunAsync(TestContext.Current.CancellationToken);
+        var plain = await Job(TestJobs.Flat(2, s_rounds, s_training), new()).RunAsync(TestContext.Current.CancellationToken);
+        var fair = await Job(TestJobs.Flat(2, s_rounds, s_training), s_fair).RunAsync(TestContext.Current.CancellationToken);
 
         var before = BiasOf(plain);
 var after = BiasOf(fair);
@@ -30,8 +30,8 @@ var after = BiasOf(fair);
     [Fact]
     public async Task Without_strength_it_is_the_plain_mean()
     {
-        var plain = await Job(TestJobs.Flat(2, Rounds, Training), new()).RunAsync(TestContext.Current.CancellationToken);
-        var none = await Job(TestJobs.Flat(2, Rounds, Training), Fair with { Fairness = Fair.Fairness! with { Gamma = 0 } }).RunAsync(TestContext.Current.CancellationToken);
+        var plain = await Job(TestJobs.Flat(2, s_rounds, s_training), new()).RunAsync(TestContext.Current.CancellationToken);
+        var none = await Job(TestJobs.Flat(2, s_rounds, s_training), s_fair with { Fairness = s_fair.Fairness! with { Gamma = 0 } }).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.All(plain.End!.Model.Values.ToArray().Zip(none.End!.Model.Values.ToArray()), pair => Assert.Equal(pair.First, pair.Second, 1e-5f));
     }
@@ -40,9 +40,9 @@ var after = BiasOf(fair);
     public async Task A_job_that_was_stopped_goes_on_with_the_same_bits()
     {
         var state = new MemoryStateStore();
-        var whole = await Job(TestJobs.Flat(2, Rounds, Training), Fair).RunAsync(TestContext.Current.CancellationToken);
-        await Job(TestJobs.Flat(2, Rounds with { Count = 5 }, Training), Fair, state).RunAsync(TestContext.Current.CancellationToken);
-        var rest = await Job(TestJobs.Flat(2, Rounds, Training), Fair, state).RunAsync(TestContext.Current.CancellationToken);
+        var whole = await Job(TestJobs.Flat(2, s_rounds, s_training), s_fair).RunAsync(TestContext.Current.CancellationToken);
+        await Job(TestJobs.Flat(2, s_rounds with { Count = 5 }, s_training), s_fair, state).RunAsync(TestContext.Current.CancellationToken);
+        var rest = await Job(TestJobs.Flat(2, s_rounds, s_training), s_fair, state).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(whole.End!.Model.ContentHash(), rest.End!.Model.ContentHash());
     }
@@ -50,8 +50,8 @@ var after = BiasOf(fair);
     [Fact]
     public async Task In_a_tree_the_bias_is_still_that_of_all_clients()
     {
-        var flat = await Job(TestJobs.Flat(2, Rounds, Training), Fair).RunAsync(TestContext.Current.CancellationToken);
-        var tree = await Job(TestJobs.Tree(2, 2, Rounds, Training), Fair).RunAsync(TestContext.Current.CancellationToken);
+        var flat = await Job(TestJobs.Flat(2, s_rounds, s_training), s_fair).RunAsync(TestContext.Current.CancellationToken);
+        var tree = await Job(TestJobs.Tree(2, 2, s_rounds, s_training), s_fair).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.All(flat.End!.Model.Values.ToArray().Zip(tree.End!.Model.Values.ToArray()), pair => Assert.Equal(pair.First, pair.Second, 1e-4f));
     }
@@ -59,9 +59,9 @@ var after = BiasOf(fair);
     [Fact]
     public async Task Masked_terms_make_the_same_sum()
     {
-        var plan = TestJobs.Flat(2, Rounds with { Count = 4 }, Training);
-        var open = await Job(plan, Fair).RunAsync(TestContext.Current.CancellationToken);
-        var masked = await Job(new(plan.Job with { SecureAggregation = new() }, plan.Workers), Fair).RunAsync(TestContext.Current.CancellationToken);
+        var plan = TestJobs.Flat(2, s_rounds with { Count = 4 }, s_training);
+        var open = await Job(plan, s_fair).RunAsync(TestContext.Current.CancellationToken);
+        var masked = await Job(new(plan.Job with { SecureAggregation = new() }, plan.Workers), s_fair).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.All(open.End!.Model.Values.ToArray().Zip(masked.End!.Model.Values.ToArray()), pair => Assert.Equal(pair.First, pair.Second, 1e-4f));
     }

@@ -11,9 +11,9 @@ namespace FlameEdge.Tests.Federated.Fairness;
 public class FairTrainingTests
 {
     private const float Nudge = 1e-2f;
-    private static readonly Dataset Data = TestJobs.Rows(TestJobs.Data(0));
-    private static readonly float[] Logits = [.. Enumerable.Range(0, 2 * Data.Count).Select(i => MathF.Sin(i))];
-    private static readonly TrainingSpec Training = new() { BatchSize = null };
+    private static readonly Dataset s_data = TestJobs.Rows(TestJobs.Data(0));
+    private static readonly float[] s_logits = [.. Enumerable.Range(0, 2 * s_data.Count).Select(i => MathF.Sin(i))];
+    private static readonly TrainingSpec s_training = new() { BatchSize = null };
 
     public static TheoryData<string, string> Kinds => new MatrixTheoryData<string, string>([FairnessSpec.Parity, FairnessSpec.Opportunity, FairnessSpec.Calibration], [FairnessSpec.Squared, FairnessSpec.Absolute]);
 
@@ -23,12 +23,12 @@ public class FairTrainingTests
     {
         var spec = Of(fair) with { Gamma = 4, Penalty = penalty };
         using var trainer = Open();
-        using var training = new FairTraining(spec, trainer, Data, 0, Training);
-        var gradient = new float[Logits.Length];
+        using var training = new FairTraining(spec, trainer, s_data, 0, s_training);
+        var gradient = new float[s_logits.Length];
 
-        training.Slopes(TermsOf(fair, Logits), [.. Enumerable.Range(0, Data.Count)], Logits, gradient);
+        training.Slopes(TermsOf(fair, s_logits), [.. Enumerable.Range(0, s_data.Count)], s_logits, gradient);
 
-        for (var i = 0; i < Logits.Length; i++)
+        for (var i = 0; i < s_logits.Length; i++)
         {
             var slope = (Objective(spec, i, Nudge) - Objective(spec, i, -Nudge)) / (2 * (double)Nudge);
             Assert.Equal(slope, gradient[i], 2e-6);
@@ -40,17 +40,17 @@ public class FairTrainingTests
     {
         var spec = Of(FairnessSpec.Parity) with { Gamma = 4 };
         using var trainer = Open();
-        using var training = new FairTraining(spec, trainer, Data, 0, Training);
-        var known = TermsOf(FairnessSpec.Parity, Logits);
-        var all = new float[Logits.Length];
+        using var training = new FairTraining(spec, trainer, s_data, 0, s_training);
+        var known = TermsOf(FairnessSpec.Parity, s_logits);
+        var all = new float[s_logits.Length];
 var one = new float[20];
-var two = new float[Logits.Length - 20];
+var two = new float[s_logits.Length - 20];
 
-        training.Slopes(known, [.. Enumerable.Range(0, Data.Count)], Logits, all);
-        training.Slopes(known, [.. Enumerable.Range(0, 10)], Logits.AsSpan(0, 20), one);
-        training.Slopes(known, [.. Enumerable.Range(10, Data.Count - 10)], Logits.AsSpan(20), two);
+        training.Slopes(known, [.. Enumerable.Range(0, s_data.Count)], s_logits, all);
+        training.Slopes(known, [.. Enumerable.Range(0, 10)], s_logits.AsSpan(0, 20), one);
+        training.Slopes(known, [.. Enumerable.Range(10, s_data.Count - 10)], s_logits.AsSpan(20), two);
 
-        var summed = one.Select(value => value * 10f / Data.Count).Concat(two.Select(value => value * (Data.Count - 10f) / Data.Count));
+        var summed = one.Select(value => value * 10f / s_data.Count).Concat(two.Select(value => value * (s_data.Count - 10f) / s_data.Count));
         Assert.All(all.Zip(summed), pair => Assert.Equal(pair.First, pair.Second, 1e-7f));
     }
 
@@ -59,9 +59,9 @@ var two = new float[Logits.Length - 20];
     {
         using var plain = Open();
         using var trainer = Open();
-        using var training = new FairTraining(Of(FairnessSpec.Parity), trainer, Data, 0, Training);
+        using var training = new FairTraining(Of(FairnessSpec.Parity), trainer, s_data, 0, s_training);
 
-        var expected = plain.Train(Data, 1, CancellationToken.None);
+        var expected = plain.Train(s_data, 1, CancellationToken.None);
 var result = training.Train(default, 1, CancellationToken.None);
 
         Assert.Equal((expected.Samples, expected.Steps), (result.Samples, result.Steps));
@@ -83,16 +83,16 @@ var result = training.Train(default, 1, CancellationToken.None);
     [Fact]
     public void An_engine_without_passes_and_a_class_that_is_none_are_refused()
     {
-        using var plain = new SoftmaxEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, Training);
+        using var plain = new SoftmaxEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, s_training);
         using var trainer = Open();
 
-        Assert.Contains("the engine cannot", Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity), plain, Data, 0, Training)).Message, StringComparison.Ordinal);
-        Assert.Contains("positive is 2", Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity) with { Positive = 2 }, trainer, Data, 0, Training)).Message, StringComparison.Ordinal);
+        Assert.Contains("the engine cannot", Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity), plain, s_data, 0, s_training)).Message, StringComparison.Ordinal);
+        Assert.Contains("positive is 2", Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity) with { Positive = 2 }, trainer, s_data, 0, s_training)).Message, StringComparison.Ordinal);
     }
 
     private static FairnessSpec Of(string fair) => new() { Fair = fair, Feature = "x", Above = 0 };
 
-    private static ITrainer Open() => new SteppingEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, Training);
+    private static ITrainer Open() => new SteppingEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, s_training);
 
     private static float[] Values(ITrainer trainer)
     {
@@ -103,17 +103,17 @@ var result = training.Train(default, 1, CancellationToken.None);
 
     private static FairnessTerms TermsOf(string fair, float[] logits) => FairnessTerms.Of(
         fair,
-        [.. Enumerable.Range(0, Data.Count).Select(row => 1 / (1 + Math.Exp(logits[2 * row] - (double)logits[(2 * row) + 1])))],
-        [.. Data.Labels.ToArray().Select(label => label == 1)],
-        [.. Enumerable.Range(0, Data.Count).Select(row => Data.Features.Span[2 * row] > 0)]);
+        [.. Enumerable.Range(0, s_data.Count).Select(row => 1 / (1 + Math.Exp(logits[2 * row] - (double)logits[(2 * row) + 1])))],
+        [.. s_data.Labels.ToArray().Select(label => label == 1)],
+        [.. Enumerable.Range(0, s_data.Count).Select(row => s_data.Features.Span[2 * row] > 0)]);
 
     // γ/2 B² or γ |B| beside the mean cross-entropy, of all rows.
     private static double Objective(FairnessSpec spec, int index, float by)
     {
-        float[] logits = [.. Logits];
+        float[] logits = [.. s_logits];
         logits[index] += by;
         var bias = TermsOf(spec.Fair, logits).Bias;
-        var loss = Enumerable.Range(0, Data.Count).Average(row => Scoring.CrossEntropy(logits.AsSpan(2 * row, 2), Data.Labels.Span[row]));
+        var loss = Enumerable.Range(0, s_data.Count).Average(row => Scoring.CrossEntropy(logits.AsSpan(2 * row, 2), s_data.Labels.Span[row]));
         return loss + (spec.Gamma!.Value * (spec.Penalty == FairnessSpec.Squared ? bias * bias / 2 : Math.Abs(bias)));
     }
 }

@@ -7,9 +7,9 @@ namespace FlameEdge.Tests.Federated.Fairness;
 public class FairnessTermsTests
 {
     private const double Nudge = 1e-6;
-    private static readonly double[] Scores = [0.8, 0.6, 0.1, 0.5, 0.3, 0.4];
-    private static readonly bool[] Positive = [true, false, true, true, false, true];
-    private static readonly bool[] Group = [true, true, true, false, false, false];
+    private static readonly double[] s_scores = [0.8, 0.6, 0.1, 0.5, 0.3, 0.4];
+    private static readonly bool[] s_positive = [true, false, true, true, false, true];
+    private static readonly bool[] s_group = [true, true, true, false, false, false];
 
     public static TheoryData<string> Measures => [FairnessSpec.Parity, FairnessSpec.Opportunity, FairnessSpec.Calibration];
 
@@ -19,7 +19,7 @@ public class FairnessTermsTests
     [InlineData(FairnessSpec.Calibration, 0.9, 1.5, 0.9, 1.2, -0.15)]
     public void Terms_and_bias_worked_by_hand(string fair, double a, double b, double c, double d, double bias)
     {
-        var terms = FairnessTerms.Of(fair, Scores, Positive, Group);
+        var terms = FairnessTerms.Of(fair, s_scores, s_positive, s_group);
 
         Assert.Equal(a, 6 * terms.A, 1e-12);
         Assert.Equal(b, 6 * terms.B, 1e-12);
@@ -32,19 +32,19 @@ public class FairnessTermsTests
     [MemberData(nameof(Measures))]
     public void The_slope_of_a_score_is_that_of_finite_differences(string fair)
     {
-        var terms = FairnessTerms.Of(fair, Scores, Positive, Group);
-        for (var row = 0; row < Scores.Length; row++)
+        var terms = FairnessTerms.Of(fair, s_scores, s_positive, s_group);
+        for (var row = 0; row < s_scores.Length; row++)
         {
             var moved = (Bias(row, Nudge) - Bias(row, -Nudge)) / (2 * Nudge);
 
-            Assert.Equal(Scores.Length * moved, terms.SlopeOf(fair, Positive[row], Group[row]), 1e-6);
+            Assert.Equal(s_scores.Length * moved, terms.SlopeOf(fair, s_positive[row], s_group[row]), 1e-6);
         }
 
         double Bias(int row, double by)
         {
-            double[] scores = [.. Scores];
+            double[] scores = [.. s_scores];
             scores[row] += by;
-            return FairnessTerms.Of(fair, scores, Positive, Group).Bias;
+            return FairnessTerms.Of(fair, scores, s_positive, s_group).Bias;
         }
     }
 
@@ -53,9 +53,9 @@ public class FairnessTermsTests
     public void The_mean_of_clients_terms_by_their_rows_is_that_of_all_rows(string fair)
     {
         // The second client has no row of the group, and could tell no bias of its own.
-        var one = FairnessTerms.Of(fair, Scores.AsSpan(0, 4), Positive.AsSpan(0, 4), Group.AsSpan(0, 4));
-var two = FairnessTerms.Of(fair, Scores.AsSpan(4), Positive.AsSpan(4), Group.AsSpan(4));
-        var all = FairnessTerms.Of(fair, Scores, Positive, Group);
+        var one = FairnessTerms.Of(fair, s_scores.AsSpan(0, 4), s_positive.AsSpan(0, 4), s_group.AsSpan(0, 4));
+var two = FairnessTerms.Of(fair, s_scores.AsSpan(4), s_positive.AsSpan(4), s_group.AsSpan(4));
+        var all = FairnessTerms.Of(fair, s_scores, s_positive, s_group);
 
         Assert.Equal(0, two.Bias);
         Assert.Equal(all.A, ((4 * one.A) + (2 * two.A)) / 6, 1e-12);

@@ -10,7 +10,7 @@ namespace FlameEdge.Tests.Federated.Hybrid;
 
 public class GroupSnapshotTests
 {
-    private static readonly ParameterLayout Layout = ParameterLayout.Of([("weight", [2, 2], ParameterKind.Trainable)]);
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of([("weight", [2, 2], ParameterKind.Trainable)]);
 
     [Fact]
     public void A_model_and_a_part_arrive_as_they_were()
@@ -18,7 +18,7 @@ public class GroupSnapshotTests
         var values = Values();
         foreach (var holding in new[] { Model(values), Part(values) })
         {
-            var (read, of) = GroupSnapshot.Read(GroupSnapshot.Write(holding with { Blob = "mine" }, values), Layout);
+            var (read, of) = GroupSnapshot.Read(GroupSnapshot.Write(holding with { Blob = "mine" }, values), s_layout);
 
             Assert.Equal(holding with { Report = null }, read with { Report = null });
             Assert.Equal(holding.Report, read.Report);
@@ -33,14 +33,14 @@ public class GroupSnapshotTests
         for (var length = 0; length < whole.Length; length++)
         {
             var cut = whole[..length];
-            Assert.Throws<PayloadException>(() => GroupSnapshot.Read(new(cut), Layout));
+            Assert.Throws<PayloadException>(() => GroupSnapshot.Read(new(cut), s_layout));
         }
 
         for (var at = 0; at < whole.Length; at++)
         {
             var altered = whole.ToArray();
             altered[at] ^= 0xFF;
-            Assert.Throws<PayloadException>(() => GroupSnapshot.Read(new(altered), Layout));
+            Assert.Throws<PayloadException>(() => GroupSnapshot.Read(new(altered), s_layout));
         }
     }
 
@@ -50,14 +50,14 @@ public class GroupSnapshotTests
         var values = Values();
         var other = ParameterLayout.Of([("weight", [4], ParameterKind.Trainable)]);
 
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Model(values), new(other)), Layout));
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Model(values), new(Layout)), Layout));
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Report = null }, values), Layout));
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Base = "another" } }, values), Layout));
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Samples = 0 } }, values), Layout));
+        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Model(values), new(other)), s_layout));
+        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Model(values), new(s_layout)), s_layout));
+        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Report = null }, values), s_layout));
+        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Base = "another" } }, values), s_layout));
+        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Samples = 0 } }, values), s_layout));
     }
 
-    private static ParameterSet Values() => new(Layout, [1, -2, 0.5f, 3]);
+    private static ParameterSet Values() => new(s_layout, [1, -2, 0.5f, 3]);
 
     private static GroupMemberState Model(ParameterSet values)
     {

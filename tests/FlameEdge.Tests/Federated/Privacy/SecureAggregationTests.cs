@@ -8,7 +8,7 @@ public class SecureAggregationTests
 {
     private const string Context = "job-1 run-1 round-7";
     private const int Length = 50;
-    private static readonly MaskedRing Ring = new(64, 24);
+    private static readonly MaskedRing s_ring = new(64, 24);
 
     [Theory]
     [InlineData(0, 0, 0)]
@@ -21,7 +21,7 @@ public class SecureAggregationTests
         // Ten members, threshold 7; values are multiples of 2⁻²⁴, hence exact in the ring.
         var clients = Clients(10, 7);
         var partners = Share([.. clients.Skip(beforeSharing)]);
-        var sum = new SecureSum(Ring, Length, partners.Select(client => client.Member), 7, Context);
+        var sum = new SecureSum(s_ring, Length, partners.Select(client => client.Member), 7, Context);
         byte[] indices = [.. partners.Select(client => client.Member.Index)];
         var expected = new double[Length];
         foreach (var client in partners.Skip(beforeUpload))
@@ -82,7 +82,7 @@ public class SecureAggregationTests
     {
         var clients = Clients(4, 3);
         byte[] indices = [.. Share(clients).Select(client => client.Member.Index)];
-        var sum = new SecureSum(Ring, Length, clients.Select(client => client.Member), 3, Context);
+        var sum = new SecureSum(s_ring, Length, clients.Select(client => client.Member), 3, Context);
         foreach (var client in clients.Take(3))
         {
             sum.Add(client.Member.Index, client.Mask(Values(1), indices));
@@ -140,7 +140,7 @@ public class SecureAggregationTests
         Assert.Throws<PayloadException>(() => AgreementKey.Recover(new byte[64]));
     }
 
-    private static List<SecureClient> Clients(int count, int threshold) => [.. Enumerable.Range(1, count).Select(index => new SecureClient((byte)index, Ring, threshold, Context))];
+    private static List<SecureClient> Clients(int count, int threshold) => [.. Enumerable.Range(1, count).Select(index => new SecureClient((byte)index, s_ring, threshold, Context))];
 
     private static List<SecureClient> Share(List<SecureClient> clients)
     {

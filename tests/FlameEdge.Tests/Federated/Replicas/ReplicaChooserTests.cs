@@ -16,39 +16,39 @@ namespace FlameEdge.Tests.Federated.Replicas;
 [Collection(VirtualClock.Alone)]
 public sealed class ReplicaChooserTests : IAsyncLifetime
 {
-    private static readonly WorkerId Trainer = new("trainer_0");
-    private readonly JobPlan plan = ReplicatedJobs.Plan(1, 2, new RoundSpec { Count = 1 }, new TrainingSpec());
-    private readonly MemoryChannelBackend backend = new(new MemoryHub());
-    private readonly MemoryStateStore state = new();
-    private readonly Dictionary<WorkerId, ChannelInbox> inboxes = [];
-    private readonly Dictionary<WorkerId, ReplicaMembers> shares = [];
-    private readonly VirtualClock clock = new();
-    private ReplicaChooser? chooser;
+    private static readonly WorkerId s_trainer = new("trainer_0");
+    private readonly JobPlan _plan = ReplicatedJobs.Plan(1, 2, new RoundSpec { Count = 1 }, new TrainingSpec());
+    private readonly MemoryChannelBackend _backend = new(new MemoryHub());
+    private readonly MemoryStateStore _state = new();
+    private readonly Dictionary<WorkerId, ChannelInbox> _inboxes = [];
+    private readonly Dictionary<WorkerId, ReplicaMembers> _shares = [];
+    private readonly VirtualClock _clock = new();
+    private ReplicaChooser? _chooser;
 
     public async ValueTask InitializeAsync()
     {
         foreach (var id in new[] { ReplicatedJobs.Middle(0), ReplicatedJobs.Middle(1) })
         {
             var context = await ContextAsync(id);
-            inboxes[id] = new ChannelInbox(context.Channels[new("param")], clock);
-            shares[id] = ReplicaMembers.For(context, inboxes[id])!;
-            await shares[id].OpenAsync(CancellationToken.None);
+            _inboxes[id] = new ChannelInbox(context.Channels[new("param")], _clock);
+            _shares[id] = ReplicaMembers.For(context, _inboxes[id])!;
+            await _shares[id].OpenAsync(CancellationToken.None);
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (chooser is not null)
+        if (_chooser is not null)
         {
-            await chooser.DisposeAsync();
+            await _chooser.DisposeAsync();
         }
 
-        foreach (var inbox in inboxes.Values)
+        foreach (var inbox in _inboxes.Values)
         {
             await inbox.DisposeAsync();
         }
 
-        await backend.DisposeAsync();
+        await _backend.DisposeAsync();
     }
 
     [Theory]
@@ -58,35 +58,35 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
     {
         await StartAsync();
         var (first, other) = await SettledAsync();
-        Assert.True(shares[first].Has(Trainer, Round(3)));
-        Assert.False(shares[other].Has(Trainer, Round(3)));
+        Assert.True(_shares[first].Has(s_trainer, Round(3)));
+        Assert.False(_shares[other].Has(s_trainer, Round(3)));
 
-        chooser!.Work();
-        var (to, changes) = chooser.Bind("run", 3, first);
-        await state.CommitAsync([.. changes], TestContext.Current.CancellationToken);
+        _chooser!.Work();
+        var (to, changes) = _chooser.Bind("run", 3, first);
+        await _state.CommitAsync([.. changes], TestContext.Current.CancellationToken);
         if (isTrainerKilledToo)
         {
-            await chooser.DisposeAsync();
-            await inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
+            await _chooser.DisposeAsync();
+            await _inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
             await StartAsync();
         }
         else
         {
-            await inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
-            chooser.Review();
+            await _inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
+            _chooser.Review();
         }
 
         await HeardAsync(other, card => card.Replica?.With == other.Value);
         Assert.Equal(first, to);
-        Assert.Equal(first, chooser.HolderOf("run", 3));
-        Assert.False(shares[other].Has(Trainer, Round(3)));
-        Assert.True(shares[other].Has(Trainer, Round(4)));
+        Assert.Equal(first, _chooser.HolderOf("run", 3));
+        Assert.False(_shares[other].Has(s_trainer, Round(3)));
+        Assert.True(_shares[other].Has(s_trainer, Round(4)));
 
         // Another model of the same round is nothing to the trainer either.
         var asked = new[] { Round(3), Round(3), Round(3) with { Ticket = 1 }, Round(3) with { Ticket = 2 }, Round(4) };
-        Assert.Equal([1, 1, 2, 4, null], asked.Select(terms => shares[other].PatienceBehind(terms) / ReplicaMembers.Moment));
-        Assert.Equal(first, chooser.Bind("run", 3, other).To);
-        Assert.Equal(other, chooser.Bind("run", 4, other).To);
+        Assert.Equal([1, 1, 2, 4, null], asked.Select(terms => _shares[other].PatienceBehind(terms) / ReplicaMembers.Moment));
+        Assert.Equal(first, _chooser.Bind("run", 3, other).To);
+        Assert.Equal(other, _chooser.Bind("run", 4, other).To);
     }
 
     [Fact]
@@ -94,14 +94,14 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
     {
         await StartAsync();
         var (first, other) = await SettledAsync();
-        chooser!.Work();
+        _chooser!.Work();
 
-        await inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
-        chooser.Review();
+        await _inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
+        _chooser.Review();
         await HeardAsync(other, card => card.Replica?.With == other.Value);
 
-        Assert.True(shares[other].Has(Trainer, Round(3)));
-        Assert.Equal(other, chooser.Bind("run", 3, first).To);
+        Assert.True(_shares[other].Has(s_trainer, Round(3)));
+        Assert.Equal(other, _chooser.Bind("run", 3, first).To);
     }
 
     [Fact]
@@ -109,47 +109,47 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
     {
         await StartAsync();
         var (first, other) = await SettledAsync();
-        await inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
-        chooser!.Review();
+        await _inboxes[first].Source.LeaveAsync(TestContext.Current.CancellationToken);
+        _chooser!.Review();
         await HeardAsync(other, card => card.Replica?.With == other.Value);
-        chooser.Work();
-        await shares[first].OpenAsync(TestContext.Current.CancellationToken);
+        _chooser.Work();
+        await _shares[first].OpenAsync(TestContext.Current.CancellationToken);
         await HeardAsync(first, card => card.Replica?.With == other.Value);
 
         Assert.InRange(await TimeOfAsync(3, []), ReplicaMembers.Moment * 0.9, TimeSpan.MaxValue);
         Assert.InRange(await TimeOfAsync(4, []), TimeSpan.Zero, ReplicaMembers.Moment * 0.5);
-        chooser.Rest();
+        _chooser.Rest();
         await HeardAsync(first, card => card.Replica?.With == first.Value);
-        Assert.InRange(await TimeOfAsync(5, [Trainer]), TimeSpan.Zero, ReplicaMembers.Moment * 0.5);
+        Assert.InRange(await TimeOfAsync(5, [s_trainer]), TimeSpan.Zero, ReplicaMembers.Moment * 0.5);
 
         async Task<TimeSpan> TimeOfAsync(int round, IEnumerable<WorkerId> members)
         {
-            var start = clock.Elapsed;
-            var choosing = shares[first].MembersAsync(Round(round), [Trainer], _ => { }, TestContext.Current.CancellationToken);
-            Assert.Equal(members, await clock.RunAsync(choosing));
-            return clock.Elapsed - start;
+            var start = _clock.Elapsed;
+            var choosing = _shares[first].MembersAsync(Round(round), [s_trainer], _ => { }, TestContext.Current.CancellationToken);
+            Assert.Equal(members, await _clock.RunAsync(choosing));
+            return _clock.Elapsed - start;
         }
     }
 
     private async Task StartAsync()
     {
-        var context = await ContextAsync(Trainer);
+        var context = await ContextAsync(s_trainer);
         var channel = context.Channels[new("param")];
-        chooser = ReplicaChooser.For(context, channel)!;
-        await chooser.JoinAsync(new PeerCard(40), TestContext.Current.CancellationToken);
+        _chooser = ReplicaChooser.For(context, channel)!;
+        await _chooser.JoinAsync(new PeerCard(40), TestContext.Current.CancellationToken);
     }
 
     // The replica that is best for the trainer, and the other one, once both have heard of it.
     private async Task<(WorkerId First, WorkerId Other)> SettledAsync()
     {
-        var first = Rendezvous.Of(Trainer, inboxes.Keys)!.Value; // Not null: there are two.
-        chooser!.Review();
-        foreach (var replica in inboxes.Keys)
+        var first = Rendezvous.Of(s_trainer, _inboxes.Keys)!.Value; // Not null: there are two.
+        _chooser!.Review();
+        foreach (var replica in _inboxes.Keys)
         {
             await HeardAsync(replica, card => card.Replica?.With == first.Value);
         }
 
-        return (first, inboxes.Keys.Single(replica => replica != first));
+        return (first, _inboxes.Keys.Single(replica => replica != first));
     }
 
     // Reads what a replica has heard until the trainer's card is as it must be.
@@ -158,19 +158,19 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
         using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(20));
         while (true)
         {
-            if (inboxes[replica].Present.TryGetValue(Trainer, out var peer) && peer.Card.Replica is not null && isIt?.Invoke(peer.Card) != false)
+            if (_inboxes[replica].Present.TryGetValue(s_trainer, out var peer) && peer.Card.Replica is not null && isIt?.Invoke(peer.Card) != false)
             {
                 return peer.Card;
             }
 
-            await inboxes[replica].NextAsync(TimeSpan.FromSeconds(20), bound.Token);
+            await _inboxes[replica].NextAsync(TimeSpan.FromSeconds(20), bound.Token);
         }
     }
 
     private static RoundTerms Round(int number) => new("run", number, "base", SumStep.For(100, 1));
 
-    private long incarnation;
+    private long _incarnation;
 
     private Task<RoleContext> ContextAsync(WorkerId id) =>
-        LoneWorker.ContextAsync(backend, plan, id, new(id == Trainer ? "middle" : "trainer"), state, ++incarnation, clock);
+        LoneWorker.ContextAsync(_backend, _plan, id, new(id == s_trainer ? "middle" : "trainer"), _state, ++_incarnation, _clock);
 }

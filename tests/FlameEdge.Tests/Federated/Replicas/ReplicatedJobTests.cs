@@ -13,17 +13,17 @@ namespace FlameEdge.Tests.Federated.Replicas;
 [Collection(VirtualClock.Alone)]
 public class ReplicatedJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly WorkerId Second = ReplicatedJobs.Middle(1);
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly WorkerId s_second = ReplicatedJobs.Middle(1);
 
     private readonly VirtualClock _clock = new();
 
     [Fact]
     public async Task Every_trainer_counts_once_by_the_replica_of_its_choice_and_the_model_is_that_of_the_flat_job()
     {
-        var flat = await new InMemoryJob(TestJobs.Flat(12, Rounds, Training)).RunAsync(TestContext.Current.CancellationToken);
-        var shared = await new InMemoryJob(ReplicatedJobs.Plan(12, 3, Rounds, Training)).RunAsync(_clock);
+        var flat = await new InMemoryJob(TestJobs.Flat(12, s_rounds, s_training)).RunAsync(TestContext.Current.CancellationToken);
+        var shared = await new InMemoryJob(ReplicatedJobs.Plan(12, 3, s_rounds, s_training)).RunAsync(_clock);
 
         Assert.Equal("completed", shared.End!.State);
         Assert.All(flat.Rounds.Zip(shared.Rounds), pair => Assert.Equal(pair.First.Loss!.Value, pair.Second.Loss!.Value, 1e-6));
@@ -44,8 +44,8 @@ public class ReplicatedJobTests
     [InlineData(Programs.AsynchronousAggregator, Programs.AsynchronousAggregator)]
     public async Task A_replica_that_nobody_chose_holds_nobody_up(string top, string middle)
     {
-        var plan = ReplicatedJobs.Plan(1, 2, Rounds with { Count = 3 }, Training, top, middle);
-        var chosen = Rendezvous.Of(new("trainer_0"), [ReplicatedJobs.Middle(0), Second])!.Value.Value;
+        var plan = ReplicatedJobs.Plan(1, 2, s_rounds with { Count = 3 }, s_training, top, middle);
+        var chosen = Rendezvous.Of(new("trainer_0"), [ReplicatedJobs.Middle(0), s_second])!.Value.Value;
 
         var observer = await new InMemoryJob(plan).RunAsync(_clock);
 
@@ -65,7 +65,7 @@ public class ReplicatedJobTests
     [InlineData(Programs.AsynchronousAggregator, Programs.AsynchronousAggregator)]
     public async Task The_trainers_of_a_replica_that_dies_go_to_the_others_and_come_back_with_it(string top, string middle)
     {
-        var plan = ReplicatedJobs.Plan(8, 2, Rounds with { Count = 60 }, Training, top, middle);
+        var plan = ReplicatedJobs.Plan(8, 2, s_rounds with { Count = 60 }, s_training, top, middle);
         var hub = new MemoryHub();
 var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
@@ -83,7 +83,7 @@ var backIn = 0;
                     died.Task.Wait(Eventually.Limit);
                 }
 
-                if (backIn == 0 && round.Round > 6 && Counted(round).Exists(verdict => verdict.Via == Second.Value))
+                if (backIn == 0 && round.Round > 6 && Counted(round).Exists(verdict => verdict.Via == s_second.Value))
 {
 backIn = round.Round;
 }
@@ -94,9 +94,9 @@ backIn = round.Round;
                 }
             },
         };
-        var first = new InMemoryJob(plan) { Workers = [Second], Hub = hub, State = state, Time = _clock }.RunAsync(death.Token);
-        var others = new InMemoryJob(plan) { Workers = ReplicatedJobs.Others(plan, Second), Hub = hub, Observer = observer, Time = _clock };
-        var again = new InMemoryJob(plan) { Workers = [Second], Hub = hub, State = state, Time = _clock, Around = NoticingJoin(back) };
+        var first = new InMemoryJob(plan) { Workers = [s_second], Hub = hub, State = state, Time = _clock }.RunAsync(death.Token);
+        var others = new InMemoryJob(plan) { Workers = ReplicatedJobs.Others(plan, s_second), Hub = hub, Observer = observer, Time = _clock };
+        var again = new InMemoryJob(plan) { Workers = [s_second], Hub = hub, State = state, Time = _clock, Around = NoticingJoin(back) };
 
         await _clock.RunAsync(Task.WhenAll(others.RunAsync(TestContext.Current.CancellationToken), RestartAsync()));
 
@@ -114,7 +114,7 @@ backIn = round.Round;
 
         // A round that is under way while it dies or comes back may miss those who change.
         Assert.All(observer.Rounds.Where(round => round.Round is not (4 or 5) && Math.Abs(round.Round - backIn) > 1), round => Assert.Equal(8, Counted(round).Count));
-        Assert.All(observer.Rounds.Where(round => round.Round is 5 or 6), round => Assert.All(Counted(round), verdict => Assert.NotEqual(Second.Value, verdict.Via)));
+        Assert.All(observer.Rounds.Where(round => round.Round is 5 or 6), round => Assert.All(Counted(round), verdict => Assert.NotEqual(s_second.Value, verdict.Via)));
         Assert.Equal(Places(observer.Rounds[1]), Places(observer.Rounds[^1]));
 
         async Task RestartAsync()
@@ -131,19 +131,19 @@ backIn = round.Round;
     [Fact]
     public async Task Trainers_that_are_slow_to_change_to_a_replica_that_comes_later_are_counted_in_the_first_round()
     {
-        var job = new InMemoryJob(ReplicatedJobs.Plan(12, 2, Rounds, Training))
+        var job = new InMemoryJob(ReplicatedJobs.Plan(12, 2, s_rounds, s_training))
         {
             Around = inner => new SlowLinks(
                 inner,
                 _clock,
                 static (_, _) => default,
-                static (worker, card) => TimeSpan.FromMilliseconds(card.Replica?.With != Second.Value ? 0 : worker == Second ? 200 : 300)),
+                static (worker, card) => TimeSpan.FromMilliseconds(card.Replica?.With != s_second.Value ? 0 : worker == s_second ? 200 : 300)),
         };
 
         var observer = await job.RunAsync(_clock);
 
         Assert.All(observer.Rounds, round => Assert.Equal(12, Counted(round).Count));
-        Assert.NotInRange(Counted(observer.Rounds[0]).Count(verdict => verdict.Via == Second.Value), 0, 0);
+        Assert.NotInRange(Counted(observer.Rounds[0]).Count(verdict => verdict.Via == s_second.Value), 0, 0);
         Assert.InRange(observer.Rounds.Sum(round => round.Seconds), 0, 5);
     }
 
@@ -152,8 +152,8 @@ backIn = round.Round;
     [InlineData(Programs.AsynchronousAggregator)]
     public async Task A_replica_goes_on_to_the_next_model_for_a_trainer_that_gave_its_update_to_another(string middle)
     {
-        var plan = ReplicatedJobs.Plan(1, 2, Rounds with { Count = 3 }, Training, Programs.AsynchronousAggregator, middle);
-        var chosen = Rendezvous.Of(new("trainer_0"), [ReplicatedJobs.Middle(0), Second])!.Value;
+        var plan = ReplicatedJobs.Plan(1, 2, s_rounds with { Count = 3 }, s_training, Programs.AsynchronousAggregator, middle);
+        var chosen = Rendezvous.Of(new("trainer_0"), [ReplicatedJobs.Middle(0), s_second])!.Value;
         var job = new InMemoryJob(plan)
         {
             // The one it would choose comes while it is at work with the other, and has the same model.
@@ -174,7 +174,7 @@ backIn = round.Round;
     [Fact]
     public async Task The_same_is_counted_again_in_a_replay()
     {
-        var plan = ReplicatedJobs.Plan(6, 2, Rounds, Training);
+        var plan = ReplicatedJobs.Plan(6, 2, s_rounds, s_training);
         var first = await new InMemoryJob(plan).RunAsync(TestContext.Current.CancellationToken);
         var result = new JobResult { Job = "test-job", Title = "test job", State = "completed", Runtime = "test", Workers = 9, Model = first.Rounds[^1].Model, Rounds = first.Rounds };
 

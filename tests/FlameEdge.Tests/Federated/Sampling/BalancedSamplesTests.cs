@@ -9,16 +9,16 @@ namespace FlameEdge.Tests.Federated.Sampling;
 public sealed class BalancedSamplesTests : IDisposable
 {
     private const int Count = 40;
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Epochs = 2, BatchSize = 4 };
-    private readonly Dataset data = TestJobs.Rows(TestJobs.Data(0), Count);
-    private readonly List<Dataset> trained = [];
-    private readonly ITrainer trainer;
+    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Epochs = 2, BatchSize = 4 };
+    private readonly Dataset _data = TestJobs.Rows(TestJobs.Data(0), Count);
+    private readonly List<Dataset> _trained = [];
+    private readonly ITrainer _trainer;
 
     public BalancedSamplesTests()
     {
-        trainer = new SoftmaxEngine { OnRows = (rows, _) => trained.Add(rows) }.Open(new ModelSpec { Kind = "softmax" }, [2], 2, Training);
-        trainer.Load([1, -1, 0.5f, -0.5f, 0.1f, -0.1f]);
+        _trainer = new SoftmaxEngine { OnRows = (rows, _) => _trained.Add(rows) }.Open(new ModelSpec { Kind = "softmax" }, [2], 2, s_training);
+        _trainer.Load([1, -1, 0.5f, -0.5f, 0.1f, -0.1f]);
     }
 
     [Fact]
@@ -26,7 +26,7 @@ public sealed class BalancedSamplesTests : IDisposable
     {
         using var samples = Open();
 
-        var result = samples.Train(trainer, 100, TimeSpan.FromMilliseconds(1), 1, CancellationToken.None);
+        var result = samples.Train(_trainer, 100, TimeSpan.FromMilliseconds(1), 1, CancellationToken.None);
 
         Assert.Equal(Count, result.Samples);
         Assert.Equal(Count, samples.Report!.SelectedCount);
@@ -48,10 +48,10 @@ public sealed class BalancedSamplesTests : IDisposable
         Learn(samples);
         samples.Tell(onTheWay);
         var before = Losses(samples).ToArray();
-        trainer.Load([2, -2, 1, -1, 0, 0]);
+        _trainer.Load([2, -2, 1, -1, 0, 0]);
 
         // 1 s took 40 rows twice, so half a second takes 20; whoever has no time left trains a batch of 4. No row reaches the threshold.
-        var result = samples.Train(trainer, 100, Second / 2, 2, CancellationToken.None);
+        var result = samples.Train(_trainer, 100, s_second / 2, 2, CancellationToken.None);
 
         Assert.Equal(expected, result.Samples);
         Assert.Equal(expected, Losses(samples).Zip(before).Count(pair => pair.First != pair.Second));
@@ -65,10 +65,10 @@ public sealed class BalancedSamplesTests : IDisposable
         Learn(samples);
         var threshold = Losses(samples).Order().ElementAt(15);
 
-        var result = samples.Train(trainer, threshold, Second / 10, 2, CancellationToken.None);
+        var result = samples.Train(_trainer, threshold, s_second / 10, 2, CancellationToken.None);
 
         Assert.Equal(Count - 15, result.Samples);
-        Assert.All(Enumerable.Range(0, trained[^1].Count), row => Assert.InRange(Scoring.Loss(Training, Scores(trained[^1], row), trained[^1].Labels.Span[row]), threshold - 1e-5, 100));
+        Assert.All(Enumerable.Range(0, _trained[^1].Count), row => Assert.InRange(Scoring.Loss(s_training, Scores(_trained[^1], row), _trained[^1].Labels.Span[row]), threshold - 1e-5, 100));
     }
 
     [Fact]
@@ -76,11 +76,11 @@ public sealed class BalancedSamplesTests : IDisposable
     {
         using var samples = Open();
         Learn(samples);
-        samples.Train(trainer, 100, Second / 2, 2, CancellationToken.None);
-        samples.Took(2 * Second, isWhole: false);
+        samples.Train(_trainer, 100, s_second / 2, 2, CancellationToken.None);
+        samples.Took(2 * s_second, isWhole: false);
 
         // 20 rows twice took over 2 s: half a second takes at most 5.
-        Assert.Equal(5, samples.Train(trainer, 100, Second / 2, 3, CancellationToken.None).Samples);
+        Assert.Equal(5, samples.Train(_trainer, 100, s_second / 2, 3, CancellationToken.None).Samples);
     }
 
     [Fact]
@@ -96,25 +96,25 @@ public sealed class BalancedSamplesTests : IDisposable
 
         // Ten hard rows, and ten drawn of the others; what is carried is rounded to float32, so the time is not cut close.
         var threshold = Losses(samples).Order().ElementAt(30);
-        samples.Train(trainer, threshold, 0.51 * Second, 2, CancellationToken.None);
-        again.Train(trainer, threshold, 0.51 * Second, 2, CancellationToken.None);
+        samples.Train(_trainer, threshold, 0.51 * s_second, 2, CancellationToken.None);
+        again.Train(_trainer, threshold, 0.51 * s_second, 2, CancellationToken.None);
 
-        Assert.Equal(20, trained[^1].Count);
-        Assert.Equal(trained[^2].Features.ToArray(), trained[^1].Features.ToArray());
+        Assert.Equal(20, _trained[^1].Count);
+        Assert.Equal(_trained[^2].Features.ToArray(), _trained[^1].Features.ToArray());
     }
 
     [Fact]
     public void Losses_that_are_not_finite_are_not_told()
     {
         using var samples = Open();
-        trainer.Load([float.NaN, 0, 0, 0, 0, 0]);
+        _trainer.Load([float.NaN, 0, 0, 0, 0, 0]);
 
-        samples.Train(trainer, 0, null, 1, CancellationToken.None);
+        samples.Train(_trainer, 0, null, 1, CancellationToken.None);
 
         Assert.Null(samples.Report);
     }
 
-    public void Dispose() => trainer.Dispose();
+    public void Dispose() => _trainer.Dispose();
 
     private static float[] Losses(BalancedSamples samples) => samples.State[0].Values.ToArray();
 
@@ -124,13 +124,13 @@ public sealed class BalancedSamplesTests : IDisposable
         return [(x[0] * 1) + (x[1] * 0.5f) + 0.1f, (x[0] * -1) + (x[1] * -0.5f) - 0.1f];
     }
 
-    private BalancedSamples Open() => new(new SamplerSpec(), trainer, data, Training);
+    private BalancedSamples Open() => new(new SamplerSpec(), _trainer, _data, s_training);
 
     // The first round: all rows twice, in a second.
     private void Learn(BalancedSamples samples)
     {
-        samples.Train(trainer, 0, null, 1, CancellationToken.None);
-        samples.Took(Second, isWhole: true);
-        trainer.Load([1, -1, 0.5f, -0.5f, 0.1f, -0.1f]);
+        samples.Train(_trainer, 0, null, 1, CancellationToken.None);
+        samples.Took(s_second, isWhole: true);
+        _trainer.Load([1, -1, 0.5f, -0.5f, 0.1f, -0.1f]);
     }
 }

@@ -17,17 +17,17 @@ namespace FlameEdge.Tests.Federated.Sampling;
 public class SampledJobTests
 {
     private const int Rows = 40;
-    private static readonly WorkerId Top = new("aggregator_0");
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Epochs = 2, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly WorkerId s_top = new("aggregator_0");
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Epochs = 2, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
 
-    private readonly VirtualClock clock = new();
-    private readonly ConcurrentQueue<(int Round, ModelHead Head)> seen = [];
+    private readonly VirtualClock _clock = new();
+    private readonly ConcurrentQueue<(int Round, ModelHead Head)> _seen = [];
 
     [Fact]
     public async Task A_round_with_its_quorum_ends_at_the_deadline_that_most_clients_meet()
     {
-        var observer = await Job(Flat(3, Steady, Rounds with { Quorum = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(clock);
+        var observer = await Job(Flat(3, Steady, s_rounds with { Quorum = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(_clock);
 
         Assert.All(observer.Rounds[0].Verdicts, verdict => Assert.Equal(Verdict.Counted, verdict.Verdict));
         Assert.All(observer.Rounds.Skip(1), round =>
@@ -41,17 +41,17 @@ public class SampledJobTests
     [Fact]
     public async Task Without_a_quorum_a_round_waits_beyond_that_deadline()
     {
-        var observer = await Job(Flat(3, Steady, Rounds with { Count = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(clock);
+        var observer = await Job(Flat(3, Steady, s_rounds with { Count = 2 }), SlowLast(TimeSpan.FromMilliseconds(20))).RunAsync(_clock);
 
         Assert.Equal(6, observer.Rounds.Sum(round => round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)));
-        Assert.InRange(seen.Last().Head.PaceSeconds!.Value, 0, 0.79);
+        Assert.InRange(_seen.Last().Head.PaceSeconds!.Value, 0, 0.79);
     }
 
     [Fact]
     public async Task As_rounds_gain_less_a_slow_client_learns_from_its_hard_rows_only()
     {
         var sampler = new SamplerSpec { Window = 1, LossStep = 1, DeadlineStep = 0 };
-        var observer = await Job(Flat(3, sampler, Rounds with { Count = 8 }), SlowLast(TimeSpan.FromMilliseconds(5))).RunAsync(clock);
+        var observer = await Job(Flat(3, sampler, s_rounds with { Count = 8 }), SlowLast(TimeSpan.FromMilliseconds(5))).RunAsync(_clock);
 
         var rows = observer.Rounds.Select(round => round.Verdicts.Single(verdict => verdict.Worker == "trainer_2").Samples).ToList();
         Assert.Equal([Rows, Rows], rows[..2]);
@@ -64,14 +64,14 @@ public class SampledJobTests
     {
         var state = new MemoryStateStore();
 var sampler = new SamplerSpec { Window = 1, LossStep = 0.25 };
-        await Job(Flat(3, sampler, Rounds), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(clock);
-        var kept = await StateOf(state, Top);
+        await Job(Flat(3, sampler, s_rounds), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(_clock);
+        var kept = await StateOf(state, s_top);
         Assert.Equal((3, 3), (kept!.Round, kept.Speeds.Count));
-        seen.Clear();
+        _seen.Clear();
 
-        await Job(Flat(3, sampler, Rounds with { Count = 4 }), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(clock);
+        await Job(Flat(3, sampler, s_rounds with { Count = 4 }), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(_clock);
 
-        var (round, head) = seen.First();
+        var (round, head) = _seen.First();
         Assert.Equal(4, round);
         Assert.True(kept.Control.Low > 0);
         Assert.Equal(kept.Control.Low + ((kept.Control.High - kept.Control.Low) * kept.Control.LossRatio), head.LossThreshold);
@@ -83,24 +83,24 @@ var sampler = new SamplerSpec { Window = 1, LossStep = 0.25 };
     {
         var first = new MemoryStateStore();
 var second = new MemoryStateStore();
-        await Job(Flat(2, Steady, Rounds), new(), first).RunAsync(TestContext.Current.CancellationToken);
+        await Job(Flat(2, Steady, s_rounds), new(), first).RunAsync(TestContext.Current.CancellationToken);
 
-        var snapshot = await RunSnapshot.TakeAsync(first, Top, CancellationToken.None);
-        await RunSnapshot.PutAsync(second, Top, snapshot, CancellationToken.None);
+        var snapshot = await RunSnapshot.TakeAsync(first, s_top, CancellationToken.None);
+        await RunSnapshot.PutAsync(second, s_top, snapshot, CancellationToken.None);
 
-        Assert.Equal(await first.ReadAsync(SamplerPace.Collection, Top.Value, CancellationToken.None), await second.ReadAsync(SamplerPace.Collection, Top.Value, CancellationToken.None));
-        Assert.Equal(3, (await StateOf(second, Top))!.Round);
+        Assert.Equal(await first.ReadAsync(SamplerPace.Collection, s_top.Value, CancellationToken.None), await second.ReadAsync(SamplerPace.Collection, s_top.Value, CancellationToken.None));
+        Assert.Equal(3, (await StateOf(second, s_top))!.Round);
     }
 
     [Fact]
     public async Task In_a_tree_each_aggregator_steers_the_clients_below_it()
     {
         var state = new MemoryStateStore();
-var plan = TestJobs.Tree(4, 2, Rounds, Training);
+var plan = TestJobs.Tree(4, 2, s_rounds, s_training);
         var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal("completed", observer.End!.State);
-        Assert.Null(await StateOf(state, Top));
+        Assert.Null(await StateOf(state, s_top));
         foreach (var middle in new[] { 0, 1 })
         {
             var kept = await StateOf(state, new($"middle_{middle}"));
@@ -112,7 +112,7 @@ var plan = TestJobs.Tree(4, 2, Rounds, Training);
     public async Task Replicas_steer_the_clients_that_chose_them()
     {
         var state = new MemoryStateStore();
-var plan = ReplicatedJobs.Plan(4, 2, Rounds, Training);
+var plan = ReplicatedJobs.Plan(4, 2, s_rounds, s_training);
         var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal("completed", observer.End!.State);
@@ -124,10 +124,10 @@ var plan = ReplicatedJobs.Plan(4, 2, Rounds, Training);
     [Fact]
     public async Task A_replay_is_refused()
     {
-        var former = await Job(Flat(2, Steady, Rounds), new()).RunAsync(TestContext.Current.CancellationToken);
+        var former = await Job(Flat(2, Steady, s_rounds), new()).RunAsync(TestContext.Current.CancellationToken);
         var script = new ReplayScript(new() { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 3, Model = "m", Rounds = former.Rounds });
 
-        var error = await Assert.ThrowsAsync<TopologyException>(() => Job(Flat(2, Steady, Rounds), new(), replay: script).RunAsync(TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<TopologyException>(() => Job(Flat(2, Steady, s_rounds), new(), replay: script).RunAsync(TestContext.Current.CancellationToken));
 
         Assert.Contains("a job with a sampler cannot be replayed", error.Message, StringComparison.Ordinal);
     }
@@ -135,8 +135,8 @@ var plan = ReplicatedJobs.Plan(4, 2, Rounds, Training);
     [Fact]
     public async Task Heads_of_a_job_without_a_sampler_are_what_they_were()
     {
-        await Job(Flat(2, null, Rounds with { Count = 1 }), new()).RunAsync(TestContext.Current.CancellationToken);
-        var json = Encoding.UTF8.GetString(FederatedJson.Write(seen.First().Head, FederatedJson.Default.ModelHead));
+        await Job(Flat(2, null, s_rounds with { Count = 1 }), new()).RunAsync(TestContext.Current.CancellationToken);
+        var json = Encoding.UTF8.GetString(FederatedJson.Write(_seen.First().Head, FederatedJson.Default.ModelHead));
         Assert.DoesNotContain("lossThreshold", json, StringComparison.Ordinal);
         Assert.DoesNotContain("paceSeconds", json, StringComparison.Ordinal);
 
@@ -157,15 +157,15 @@ var plan = ReplicatedJobs.Plan(4, 2, Rounds, Training);
     // The last client takes that long for a row, the others half a millisecond.
     private SoftmaxEngine SlowLast(TimeSpan perRow) => new()
     {
-        OnRows = (data, token) => clock.Compute(data.Count * (data.Name == "d-2" ? perRow : TimeSpan.FromMilliseconds(0.5)), token),
+        OnRows = (data, token) => _clock.Compute(data.Count * (data.Name == "d-2" ? perRow : TimeSpan.FromMilliseconds(0.5)), token),
     };
 
     private static JobPlan Flat(int trainers, SamplerSpec? sampler, RoundSpec rounds)
     {
-        var plan = TestJobs.Flat(trainers, rounds, Training);
+        var plan = TestJobs.Flat(trainers, rounds, s_training);
         return new(plan.Job with { Sampler = sampler }, plan.Workers);
     }
 
     private InMemoryJob Job(JobPlan plan, SoftmaxEngine engine, MemoryStateStore? state = null, ReplayScript? replay = null) =>
-        new(plan) { Engine = engine, State = state ?? new(), Replay = replay, Around = inner => new SeenModels(inner, seen) };
+        new(plan) { Engine = engine, State = state ?? new(), Replay = replay, Around = inner => new SeenModels(inner, _seen) };
 }

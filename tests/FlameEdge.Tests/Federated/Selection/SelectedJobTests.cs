@@ -11,8 +11,8 @@ namespace FlameEdge.Tests.Federated.Selection;
 [Collection(VirtualClock.Alone)]
 public class SelectedJobTests
 {
-    private static readonly TrainingSpec Training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec Rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
 
     private readonly VirtualClock _clock = new();
 
@@ -53,7 +53,7 @@ var two = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
     {
         var whole = await Job(6, Of(kind, 2)).RunAsync();
         var state = new MemoryStateStore();
-        var first = await Job(6, Of(kind, 2), state: state, rounds: Rounds with { Count = 2 }).RunAsync();
+        var first = await Job(6, Of(kind, 2), state: state, rounds: s_rounds with { Count = 2 }).RunAsync();
         var second = await Job(6, Of(kind, 2), state: state).RunAsync();
 
         Assert.Equal(whole.Rounds.Select(Chosen), first.Rounds.Concat(second.Rounds).Select(Chosen));
@@ -103,7 +103,7 @@ var two = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
                 }
             },
         };
-        var observer = await Job(4, new() { Kind = SelectorSpec.Random, Count = 2, OverSelect = 2 }, engine, rounds: Rounds with { Count = 2 }).RunAsync();
+        var observer = await Job(4, new() { Kind = SelectorSpec.Random, Count = 2, OverSelect = 2 }, engine, rounds: s_rounds with { Count = 2 }).RunAsync();
 
         Assert.All(observer.Rounds, round =>
         {
@@ -131,7 +131,7 @@ var two = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
     {
         var engine = new SoftmaxEngine { OnTrain = (data, token) => _clock.Compute(TimeSpan.FromSeconds(data == "d-1" ? 0.7 : 0), token) };
         var observer = await Job(3, new() { Kind = SelectorSpec.Deadline, Count = 2, Within = TimeSpan.FromSeconds(0.5) }, engine,
-            rounds: Rounds with { Count = 6 }).RunAsync(_clock);
+            rounds: s_rounds with { Count = 6 }).RunAsync(_clock);
 
         Assert.InRange(observer.Rounds.Count(round => round.Verdicts[1].Verdict == Verdict.Counted), 1, 1);
     }
@@ -141,7 +141,7 @@ var two = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
     [InlineData("global")]
     public async Task Groups_and_members_of_groups_can_be_chosen(string channel)
     {
-        var plan = TestJobs.Tree(6, 3, Rounds, Training);
+        var plan = TestJobs.Tree(6, 3, s_rounds, s_training);
         var channels = plan.Job.Graph.Channels.Select(spec => spec.Name.Value == channel ? spec with { Selector = Of(SelectorSpec.Oort, 1) } : spec);
         var observer = await new InMemoryJob(new(plan.Job with { Graph = plan.Job.Graph with { Channels = [.. channels] } }, plan.Workers)).RunAsync(TestContext.Current.CancellationToken);
 
@@ -159,7 +159,7 @@ var two = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
     public async Task The_quorum_is_of_the_chosen()
     {
         var engine = new SoftmaxEngine { OnTrained = (data, values) => values[0] = data is "d-0" or "d-1" or "d-2" ? float.NaN : values[0] };
-        var observer = await Job(4, Of(SelectorSpec.Random, 2), engine, rounds: Rounds with { Count = 4, Quorum = null, QuorumShare = 0.5, MaxFailures = 10 }).RunAsync();
+        var observer = await Job(4, Of(SelectorSpec.Random, 2), engine, rounds: s_rounds with { Count = 4, Quorum = null, QuorumShare = 0.5, MaxFailures = 10 }).RunAsync();
 
         Assert.All(observer.Rounds, round => Assert.Equal(
             round.Verdicts.Any(verdict => verdict.Verdict == Verdict.Counted) ? RoundOutcome.Completed : RoundOutcome.NoQuorum,
@@ -173,12 +173,12 @@ var two = await Job(6, Of(SelectorSpec.Oort, 2)).RunAsync();
 
     private static JobPlan Plan(int trainers, SelectorSpec selector, RoundSpec rounds)
     {
-        var plan = TestJobs.Flat(trainers, rounds, Training);
+        var plan = TestJobs.Flat(trainers, rounds, s_training);
         return new(plan.Job with { Graph = plan.Job.Graph with { Channels = [.. plan.Job.Graph.Channels.Select(channel => channel with { Selector = selector })] } }, plan.Workers);
     }
 
     private static InMemoryJob Job(int trainers, SelectorSpec selector, SoftmaxEngine? engine = null, MemoryStateStore? state = null, RoundSpec? rounds = null, RecordingObserver? replay = null) =>
-        new(Plan(trainers, selector, rounds ?? Rounds))
+        new(Plan(trainers, selector, rounds ?? s_rounds))
         {
             Engine = engine ?? new(),
             State = state ?? new(),

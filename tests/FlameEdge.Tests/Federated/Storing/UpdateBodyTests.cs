@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Federated.Storing;
 /// <summary>Small updates are stored in their rows, large ones in files.</summary>
 public sealed class UpdateBodyTests : IAsyncDisposable
 {
-    private static readonly WorkerId Owner = new("middle_0");
+    private static readonly WorkerId s_owner = new("middle_0");
     private readonly MemoryStateStore _state = new();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -26,17 +26,17 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     public async Task An_aggregator_reads_the_bytes_that_it_has_stored(int length, int files)
     {
         var body = Body(length);
-        var store = new UpdateStore(_state, Owner);
+        var store = new UpdateStore(_state, s_owner);
         var update = new StoredUpdate { Member = "trainer_0", Round = 1, Run = "run", Base = "base", Samples = 4, Blob = string.Empty };
 
         update = await store.AddAsync(update, new(body), Stop);
         await store.CommitAsync(Stop);
-        await BlobSweep.RunAsync(_state, Owner, Stop);
+        await BlobSweep.RunAsync(_state, s_owner, Stop);
 
         using var opened = await store.OpenAsync(update, Stop);
         Assert.Equal(body, opened?.Bytes.ToArray());
         Assert.Equal(body, Assert.Single(await LoadAsync()));
-        Assert.Equal(files, (await _state.BlobsOf(Owner).ListAsync(Stop)).Count);
+        Assert.Equal(files, (await _state.BlobsOf(s_owner).ListAsync(Stop)).Count);
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     public async Task An_outbox_has_the_bytes_of_its_last_update_and_no_file_of_the_one_before(int length, int files)
     {
         var body = Body(length);
-        var outbox = new Outbox(_state, Owner);
+        var outbox = new Outbox(_state, s_owner);
         var head = new UpdateHead { Run = "run", Base = "base", Samples = 4 };
         await outbox.SaveAsync(1, head, new(Body(20_000)), null, null, [], Stop);
 
@@ -54,7 +54,7 @@ public sealed class UpdateBodyTests : IAsyncDisposable
 
         var request = new RoundTerms("run", 2, "base", SumStep.For(100, 10)).Head(TimeSpan.Zero, null, default);
         Assert.Equal(body, (await outbox.FindAsync(request, 2, Stop))?.Body.ToArray());
-        Assert.Equal(files, (await _state.BlobsOf(Owner).ListAsync(Stop)).Count);
+        Assert.Equal(files, (await _state.BlobsOf(s_owner).ListAsync(Stop)).Count);
     }
 
     [Fact]
@@ -63,15 +63,15 @@ public sealed class UpdateBodyTests : IAsyncDisposable
         using var folder = new TemporaryFolder();
         await using var state = new StateWithFiles(_state, new(folder.Path));
         var head = new UpdateHead { Run = "run", Base = "base", Samples = 4 };
-        var outbox = new Outbox(state, Owner);
-        foreach (var (round, writer) in new[] { outbox, outbox, new Outbox(state, Owner), outbox }.Index())
+        var outbox = new Outbox(state, s_owner);
+        foreach (var (round, writer) in new[] { outbox, outbox, new Outbox(state, s_owner), outbox }.Index())
         {
             var body = Body(20_000 + round);
 
             var entry = await writer.SaveAsync(round, head, new(body), null, null, [], Stop);
 
-            Assert.Equal([entry.Blob], await state.BlobsOf(Owner).ListAsync(Stop));
-            Assert.Equal(body, await state.BlobsOf(Owner).ReadAsync(entry.Blob, Stop));
+            Assert.Equal([entry.Blob], await state.BlobsOf(s_owner).ListAsync(Stop));
+            Assert.Equal(body, await state.BlobsOf(s_owner).ReadAsync(entry.Blob, Stop));
         }
     }
 
@@ -79,11 +79,11 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     public async Task A_small_update_that_a_released_version_has_put_into_a_file_is_read()
     {
         var body = Body(100);
-        var blob = await _state.BlobsOf(Owner).PutAsync(new(body), Stop);
+        var blob = await _state.BlobsOf(s_owner).PutAsync(new(body), Stop);
         var row = $$"""{"member":"trainer_0","round":1,"run":"run","base":"base","samples":4,"blob":"{{blob}}"}""";
         await _state.CommitAsync([new("updates", "middle_0.trainer_0", Encoding.UTF8.GetBytes(row))], Stop);
 
-        await BlobSweep.RunAsync(_state, Owner, Stop);
+        await BlobSweep.RunAsync(_state, s_owner, Stop);
 
         Assert.Equal(body, Assert.Single(await LoadAsync()));
     }
@@ -98,7 +98,7 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     private async Task<List<byte[]>> LoadAsync()
     {
         var bodies = new List<byte[]>();
-        await new UpdateStore(_state, Owner).LoadAsync(_ => true, (_, body) => bodies.Add(body.ToArray()), Stop);
+        await new UpdateStore(_state, s_owner).LoadAsync(_ => true, (_, body) => bodies.Add(body.ToArray()), Stop);
         return bodies;
     }
 

@@ -21,12 +21,12 @@ internal sealed class AgentBench : IAsyncDisposable
 {
     public const string Generation = "0123456789ab";
     public static readonly AgentId Edge = new("edge");
-    private static readonly AgentId Controller = new("controller");
-    private readonly Dictionary<string, byte[]> contents = new(StringComparer.Ordinal);
-    private readonly List<IAsyncDisposable> served = [];
-    private CancellationTokenSource stopping = new();
-    private Task running = Task.CompletedTask;
-    private Severable? severed;
+    private static readonly AgentId s_controller = new("controller");
+    private readonly Dictionary<string, byte[]> _contents = new(StringComparer.Ordinal);
+    private readonly List<IAsyncDisposable> _served = [];
+    private CancellationTokenSource _stopping = new();
+    private Task _running = Task.CompletedTask;
+    private Severable? _severed;
 
     public VirtualClock Time { get; } = new();
 
@@ -79,11 +79,11 @@ internal sealed class AgentBench : IAsyncDisposable
     /// <summary>Starts the agent and waits until it has said so.</summary>
     public async Task StartAsync()
     {
-        stopping = new CancellationTokenSource();
+        _stopping = new CancellationTokenSource();
         Agent = new FleetAgent(new FleetAgentSetup
         {
             Facts = Facts,
-            Bulletin = severed = new Severable(Board),
+            Bulletin = _severed = new Severable(Board),
             Contact = Link,
             OpenBackends = () => [new MemoryChannelBackend(Hub)],
             State = State,
@@ -100,22 +100,22 @@ internal sealed class AgentBench : IAsyncDisposable
             Time = Time,
             IsStopWanted = () => IsStopWanted,
         });
-        running = Agent.RunAsync(stopping.Token);
+        _running = Agent.RunAsync(_stopping.Token);
         await UntilAsync(() => Said() is { State: not AgentCondition.Init }, "the agent has not come up");
     }
 
     /// <summary>Stops it with a good-bye.</summary>
     public async Task StopAsync()
     {
-        await stopping.CancelAsync();
-        await UntilAsync(() => running.IsCompleted, "the agent does not stop");
+        await _stopping.CancelAsync();
+        await UntilAsync(() => _running.IsCompleted, "the agent does not stop");
         Agent?.Dispose();
     }
 
     /// <summary>Ends it without a word, as a power cut would.</summary>
     public Task KillAsync()
     {
-        severed!.IsCut = true; // It was started.
+        _severed!.IsCut = true; // It was started.
         return StopAsync();
     }
 
@@ -139,18 +139,18 @@ internal sealed class AgentBench : IAsyncDisposable
         };
         var bytes = FleetJson.Write(document, FleetJson.Default.JobDocument);
         var hash = ContentExchange.HashOf(bytes);
-        contents[hash] = bytes;
-        var channel = await new MemoryChannelBackend(Hub).OpenAsync(ContentEndpoint.OfController(new(job), Controller, [Edge], 1), CancellationToken.None);
-        var exchange = new ContentExchange(channel, TimeProvider.System, (wanted, _) => new(contents.TryGetValue(wanted, out var found) ? (ReadOnlyMemory<byte>?)found : null));
+        _contents[hash] = bytes;
+        var channel = await new MemoryChannelBackend(Hub).OpenAsync(ContentEndpoint.OfController(new(job), s_controller, [Edge], 1), CancellationToken.None);
+        var exchange = new ContentExchange(channel, TimeProvider.System, (wanted, _) => new(_contents.TryGetValue(wanted, out var found) ? (ReadOnlyMemory<byte>?)found : null));
         await exchange.JoinAsync(CancellationToken.None);
-        served.Add(exchange);
+        _served.Add(exchange);
         return hash;
     }
 
     /// <summary>Offers the device models of jobs, by their SHA-256.</summary>
     public Task OfferAsync(IReadOnlyDictionary<string, string> models) => Board.PostAsync(
         BulletinTopic.OfFleet(Edge, BulletinKind.Task),
-        FleetJson.Write(new AgentTask { Epoch = 1, Revision = 1, Controller = Controller.Value, Models = models }, FleetJson.Default.AgentTask),
+        FleetJson.Write(new AgentTask { Epoch = 1, Revision = 1, Controller = s_controller.Value, Models = models }, FleetJson.Default.AgentTask),
         CancellationToken.None);
 
     public static TaskJob Job(string document, int attempt = 1, DesiredWork desired = DesiredWork.Run, string job = "study", params string[] workers) => new()
@@ -167,7 +167,7 @@ internal sealed class AgentBench : IAsyncDisposable
 
     public Task TaskAsync(long revision, params TaskJob[] jobs) => TaskAsync(1, revision, jobs);
 
-    public Task TaskAsync(long epoch, long revision, params TaskJob[] jobs) => TaskAsync(Controller.Value, epoch, revision, jobs);
+    public Task TaskAsync(long epoch, long revision, params TaskJob[] jobs) => TaskAsync(s_controller.Value, epoch, revision, jobs);
 
     public Task TaskAsync(string controller, long epoch, long revision, params TaskJob[] jobs) => Board.PostAsync(
         BulletinTopic.OfFleet(Edge, BulletinKind.Task),
@@ -188,7 +188,7 @@ internal sealed class AgentBench : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await StopAsync();
-        foreach (var exchange in served)
+        foreach (var exchange in _served)
         {
             await exchange.DisposeAsync();
         }
@@ -214,11 +214,11 @@ internal sealed class AgentBench : IAsyncDisposable
     /// <summary>A broker that answers, or not.</summary>
     public sealed class Contact(TimeProvider time) : IContact
     {
-        private long? silentSince;
+        private long? _silentSince;
 
-        public bool IsConnected => silentSince is null;
+        public bool IsConnected => _silentSince is null;
 
-        public TimeSpan Silence => silentSince is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero;
+        public TimeSpan Silence => _silentSince is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero;
 
         public ConnectionLoss? LastLoss { get; set; }
 
@@ -226,31 +226,31 @@ internal sealed class AgentBench : IAsyncDisposable
 
         public string? Obstacle { get; set; }
 
-        public void Break() => silentSince = time.GetTimestamp();
+        public void Break() => _silentSince = time.GetTimestamp();
 
-        public void Mend() => silentSince = null;
+        public void Mend() => _silentSince = null;
     }
 
     /// <summary>State stores that outlive the agent, as a disk does.</summary>
     public sealed class MemoryFolders : IJobFolders, IDisposable
     {
-        private readonly Dictionary<JobKey, MemoryStateStore> stores = [];
-        private readonly TemporaryFolder files = new();
+        private readonly Dictionary<JobKey, MemoryStateStore> _stores = [];
+        private readonly TemporaryFolder _files = new();
 
         public List<JobKey> Deleted { get; } = [];
 
-        public IReadOnlyList<JobKey> List() => [.. stores.Keys];
+        public IReadOnlyList<JobKey> List() => [.. _stores.Keys];
 
-        public IStateStore Open(JobKey job) => stores.TryGetValue(job, out var store) ? store : stores[job] = new();
+        public IStateStore Open(JobKey job) => _stores.TryGetValue(job, out var store) ? store : _stores[job] = new();
 
-        public string FileOf(JobKey job, string name) => files[name];
+        public string FileOf(JobKey job, string name) => _files[name];
 
         public void Delete(JobKey job)
         {
             Deleted.Add(job);
-            stores.Remove(job);
+            _stores.Remove(job);
         }
 
-        public void Dispose() => files.Dispose();
+        public void Dispose() => _files.Dispose();
     }
 }

@@ -15,34 +15,34 @@ namespace FlameEdge.Tests.Hosting.Agents;
 /// <summary>What an aggregator's agent offers the controller while the job runs.</summary>
 public sealed class CheckpointHandoverTests
 {
-    private static readonly WorkerId Top = new("aggregator_0");
-    private readonly Channel<CheckpointNote> notes = Channel.CreateUnbounded<CheckpointNote>();
-    private readonly MemoryStateStore state = new();
-    private readonly FakeTimeProvider time = new();
-    private readonly byte[] model = new byte[400];
+    private static readonly WorkerId s_top = new("aggregator_0");
+    private readonly Channel<CheckpointNote> _notes = Channel.CreateUnbounded<CheckpointNote>();
+    private readonly MemoryStateStore _state = new();
+    private readonly FakeTimeProvider _time = new();
+    private readonly byte[] _model = new byte[400];
 
     [Fact]
     public async Task A_later_snapshot_costs_what_was_added_and_comes_after_ten_seconds()
     {
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        var handover = new CheckpointHandover(state, Top, (note, token) => notes.Writer.WriteAsync(note, token).AsTask(), time);
+        var handover = new CheckpointHandover(_state, s_top, (note, token) => _notes.Writer.WriteAsync(note, token).AsTask(), _time);
         for (var round = 1; round <= 300; round++)
         {
             await CommitAsync(round);
         }
 
-        handover.RoundEnded(Top, Result(300));
+        handover.RoundEnded(s_top, Result(300));
         var running = handover.RunAsync(stopping.Token);
         var first = await NoteAsync();
         var known = handover.Find(first.Hash)!.Value.ToArray(); // Offered just now.
 
         await CommitAsync(301);
-        handover.RoundEnded(Top, Result(301));
-        time.Advance(TimeSpan.FromSeconds(9));
-        Assert.False(notes.Reader.TryRead(out _));
-        while (!notes.Reader.TryPeek(out _))
+        handover.RoundEnded(s_top, Result(301));
+        _time.Advance(TimeSpan.FromSeconds(9));
+        Assert.False(_notes.Reader.TryRead(out _));
+        while (!_notes.Reader.TryPeek(out _))
         {
-            time.Advance(TimeSpan.FromSeconds(1));
+            _time.Advance(TimeSpan.FromSeconds(1));
             await Task.Yield();
         }
 
@@ -57,13 +57,13 @@ public sealed class CheckpointHandoverTests
         await running;
     }
 
-    private async Task<CheckpointNote> NoteAsync() => await notes.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(Eventually.Limit);
+    private async Task<CheckpointNote> NoteAsync() => await _notes.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(Eventually.Limit);
 
     private async Task CommitAsync(int round)
     {
-        model[round % model.Length]++;
-        var blob = await state.BlobsOf(Top).PutAsync(new(model.ToArray()), TestContext.Current.CancellationToken);
-        await new Checkpoints(state, Top).SaveAsync(new Checkpoint { Run = "run", Round = round, Blob = blob, Samples = [] }, Result(round), [], TestContext.Current.CancellationToken);
+        _model[round % _model.Length]++;
+        var blob = await _state.BlobsOf(s_top).PutAsync(new(_model.ToArray()), TestContext.Current.CancellationToken);
+        await new Checkpoints(_state, s_top).SaveAsync(new Checkpoint { Run = "run", Round = round, Blob = blob, Samples = [] }, Result(round), [], TestContext.Current.CancellationToken);
     }
 
     private static RoundResult Result(int round) => new() { Round = round, Outcome = RoundOutcome.Completed, Base = "before", Model = "after", Verdicts = [], Accuracy = 1.0 / round };

@@ -9,7 +9,7 @@ namespace FlameEdge.Tests.Live.Answers;
 /// <summary>What people say a device showed, from any MQTT client, for a moment or for a whole period.</summary>
 public sealed class AnswerTests
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     [Theory]
     [InlineData("""{"from":"2026-03-02T01:00:00Z","to":"2026-03-02T01:30:00Z","class":"bearing"}""")]
@@ -19,7 +19,7 @@ public sealed class AnswerTests
         var played = await HoursAsync(3);
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", text));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
 
         var rows = await RowsOf(played).LearnedAsync(CancellationToken.None);
         Assert.Equal(Enumerable.Range(60, 31).Select(static minute => ((float)minute, "bearing")), rows.Select(static row => (row.Values[0], row.Class)));
@@ -32,15 +32,15 @@ public sealed class AnswerTests
         var played = await HoursAsync(1);
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", "\"bearing\""));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
         Assert.Equal([(60f, "bearing")], (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class)));
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-02T00:59:00Z","class":"healthy"}"""));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
         Assert.Equal([(59f, "healthy"), (60f, "healthy")], (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class)));
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-02T00:00:00Z","class":"usual"}"""));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
         Assert.Empty(await RowsOf(played).LearnedAsync(CancellationToken.None));
     }
 
@@ -51,7 +51,7 @@ public sealed class AnswerTests
 
         Assert.Null(played.Monitor.Requests.Answer(
             "press-1", """{"from":"2026-02-02T00:00:00Z","to":"2026-02-03T00:00:00Z","class":"healthy"}"""));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
 
         Assert.Contains("nothing is known of the device at that time", Assert.Single(played.Refused), StringComparison.Ordinal);
     }
@@ -82,16 +82,16 @@ public sealed class AnswerTests
         var random = new Random(1);
         float[] Usual() => [1 + (float)(random.NextDouble() * 0.1), 0.1f];
         float[] Worn() => [2 + (float)(random.NextDouble() * 0.1), 0.1f];
-        await played.PlayAsync(TimeSpan.FromDays(2), Minute, ("press-1", Usual));
-        await played.PlayAsync(5 * Minute, Minute, ("press-1", Worn));
+        await played.PlayAsync(TimeSpan.FromDays(2), s_minute, ("press-1", Usual));
+        await played.PlayAsync(5 * s_minute, s_minute, ("press-1", Worn));
         Assert.Contains("unusual", played.Board.Retained[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", "usual"));
-        await played.PlayAsync(30 * Minute, Minute, ("press-1", Worn));
+        await played.PlayAsync(30 * s_minute, s_minute, ("press-1", Worn));
         Assert.DoesNotContain(("press-1", LiveKind.Alarm), played.Board.Retained.Keys);
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-04T00:00:00Z","class":"unusual"}"""));
-        await played.PlayAsync(5 * Minute, Minute, ("press-1", Worn));
+        await played.PlayAsync(5 * s_minute, s_minute, ("press-1", Worn));
         Assert.Contains("unusual", played.Board.Retained[("press-1", LiveKind.Alarm)], StringComparison.Ordinal);
     }
 
@@ -102,8 +102,8 @@ public sealed class AnswerTests
     {
         var played = new PlayedRun(new() { Dataset = "presses", SilentAfter = "1h", Alarm = new() { RaiseAfter = "2m", ClearAfter = "2m", AcceptAfter = "1h" } }, Presses());
         var random = new Random(1);
-        await played.PlayAsync(TimeSpan.FromDays(2), Minute, ("press-1", () => [1 + (float)(random.NextDouble() * 0.1), 0.1f]));
-        await played.PlayAsync(5 * Minute, Minute, ("press-1", () => [2, 0.1f]));
+        await played.PlayAsync(TimeSpan.FromDays(2), s_minute, ("press-1", () => [1 + (float)(random.NextDouble() * 0.1), 0.1f]));
+        await played.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [2, 0.1f]));
         Assert.Contains(("press-1", LiveKind.Alarm), played.Board.Retained.Keys);
 
         if (answer is not null)
@@ -111,7 +111,7 @@ public sealed class AnswerTests
             Assert.Null(played.Monitor.Requests.Answer("press-1", answer));
         }
 
-        await played.PlayAsync(TimeSpan.FromHours(2), Minute, ("press-1", () => [2, 0.1f]));
+        await played.PlayAsync(TimeSpan.FromHours(2), s_minute, ("press-1", () => [2, 0.1f]));
         Assert.Equal(isAlarm, played.Board.Retained.ContainsKey(("press-1", LiveKind.Alarm)));
     }
 
@@ -122,7 +122,7 @@ public sealed class AnswerTests
     {
         var played = new PlayedRun(dataset: Presses());
         var minute = 0;
-        await played.PlayAsync(TimeSpan.FromHours(hours), Minute, ("press-1", () => [++minute, 0]), ("press-2", () => [-1, 0]));
+        await played.PlayAsync(TimeSpan.FromHours(hours), s_minute, ("press-1", () => [++minute, 0]), ("press-2", () => [-1, 0]));
         return played;
     }
 

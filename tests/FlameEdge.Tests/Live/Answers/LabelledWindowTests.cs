@@ -12,7 +12,7 @@ public sealed class LabelledWindowTests
 {
     private const float Healthy = 1.8f;
     private const float Worn = 4;
-    private static readonly TimeSpan Step = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_step = TimeSpan.FromSeconds(2);
     private readonly PlayedRun _played = new(
         new() { Dataset = "presses", SilentAfter = "never" },
         new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["ok", "bearing"] });
@@ -26,7 +26,7 @@ public sealed class LabelledWindowTests
     public async Task Every_window_of_a_marked_time_is_a_row_and_the_state_confirms_their_number(int minutes, int rows)
     {
         await PlayAsync(60, Healthy);
-        var from = _played.Time.GetUtcNow() + Step;
+        var from = _played.Time.GetUtcNow() + s_step;
         await PlayAsync((minutes * 60) + 2, Worn);
 
         await AnswerAsync($$"""{"from":"{{from:O}}","class":"bearing"}""");
@@ -129,12 +129,12 @@ public sealed class LabelledWindowTests
     private float[] Window(float level) => [level + (++_windows % 10 * 0.01f), _windows];
 
     private Task PlayAsync(int seconds, float level) =>
-        _played.PlayAsync(TimeSpan.FromSeconds(seconds), Step, ("press-1", () => Window(level)));
+        _played.PlayAsync(TimeSpan.FromSeconds(seconds), s_step, ("press-1", () => Window(level)));
 
     private async Task AnswerAsync(string text)
     {
         Assert.Null(_played.Monitor.Requests.Answer("press-1", text));
-        await _played.PlayAsync(Step, Step);
+        await _played.PlayAsync(s_step, s_step);
         Assert.Empty(_played.Refused);
     }
 

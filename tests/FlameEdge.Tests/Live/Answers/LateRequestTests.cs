@@ -9,7 +9,7 @@ namespace FlameEdge.Tests.Live.Answers;
 /// <summary>What people sent while the agent was away applies to the time that they meant.</summary>
 public sealed class LateRequestTests
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     [Theory]
     [InlineData("worn", new[] { 10f })]
@@ -18,14 +18,14 @@ public sealed class LateRequestTests
     {
         var played = Played("worn");
         var minute = 0;
-        await played.PlayAsync(10 * Minute, Minute, ("press-1", () => [++minute, 0]));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(10 * s_minute, s_minute, ("press-1", () => [++minute, 0]));
+        await played.PlayAsync(s_minute, s_minute);
         await played.RestartAsync();
         var late = new LateRequests(stopped: null, played.Time.GetUtcNow());
-        await played.PlayAsync(Minute, Minute, ("press-1", () => [99, 0]));
+        await played.PlayAsync(s_minute, s_minute, ("press-1", () => [99, 0]));
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", late.Answer(text)));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
 
         Assert.Equal(labelled, (await RowsAsync(played)).Select(static row => row.Values[0]));
     }
@@ -53,10 +53,10 @@ public sealed class LateRequestTests
     public async Task A_class_is_found_in_either_Unicode_form(string declared, string answered)
     {
         var played = Played(declared);
-        await played.PlayAsync(Minute, Minute, ("press-1", () => [1, 0]));
+        await played.PlayAsync(s_minute, s_minute, ("press-1", () => [1, 0]));
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", answered));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
 
         Assert.Equal(declared, Assert.Single(await RowsAsync(played)).Class);
         var dataset = Played(answered).Dataset;
@@ -68,11 +68,11 @@ public sealed class LateRequestTests
     {
         var disk = new FullDiskStore();
         var played = new PlayedRun(dataset: Played("worn").Dataset, state: disk);
-        await played.PlayAsync(Minute, Minute, ("press-1", () => [1, 0]));
+        await played.PlayAsync(s_minute, s_minute, ("press-1", () => [1, 0]));
         disk.RefusesCommits = true;
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", "worn"));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
 
         var refusal = Assert.Single(played.Board.Sent);
         Assert.Equal(("press-1", LiveKind.Refusal), (refusal.Level, refusal.Kind));

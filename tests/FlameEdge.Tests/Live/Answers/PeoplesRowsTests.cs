@@ -7,9 +7,9 @@ namespace FlameEdge.Tests.Live.Answers;
 /// <summary>Rows that people labelled outlive the agent, and models are judged by rows that they never learned.</summary>
 public sealed class PeoplesRowsTests
 {
-    private static readonly DateTimeOffset Start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
-    private static readonly RowForm Form = new(["x mean", "x std"], "20");
-    private readonly MemoryStateStore state = new();
+    private static readonly DateTimeOffset s_start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
+    private static readonly RowForm s_form = new(["x mean", "x std"], "20");
+    private readonly MemoryStateStore _state = new();
 
     [Fact]
     public async Task Every_fifth_answer_of_a_class_is_held_aside_with_all_its_rows()
@@ -61,21 +61,21 @@ public sealed class PeoplesRowsTests
 
         Assert.Equal<float[]>([float.NaN, 7], Assert.Single(await Rows(new(["y mean", "x mean"], "20")).LearnedAsync(CancellationToken.None)).Values);
         Assert.Empty(await Rows(new(["y mean"], "20")).LearnedAsync(CancellationToken.None));
-        Assert.Empty(await Rows(Form with { Sampling = "1000" }).LearnedAsync(CancellationToken.None));
+        Assert.Empty(await Rows(s_form with { Sampling = "1000" }).LearnedAsync(CancellationToken.None));
 
         // Other settings for a while cost nothing.
-        await Rows(new(["y mean"], "20")).PutAsync(new("press-1", Start, Start, []) { Class = "healthy" }, [new(Start, [3], false)], CancellationToken.None);
+        await Rows(new(["y mean"], "20")).PutAsync(new("press-1", s_start, s_start, []) { Class = "healthy" }, [new(s_start, [3], false)], CancellationToken.None);
         Assert.Equal<float[]>([7, 0.1f], Assert.Single(await Rows().LearnedAsync(CancellationToken.None)).Values);
     }
 
     private static IEnumerable<int> Hours(IEnumerable<LabelledRow> rows, string name) => rows.Where(row => row.Class == name).Select(static row => (int)row.Values[0]);
 
-    private PeoplesRows Rows(RowForm? form = null) => new(state, "presses", form ?? Form);
+    private PeoplesRows Rows(RowForm? form = null) => new(_state, "presses", form ?? s_form);
 
     // The first value is the hour.
     private Task PutAsync(string name, int hour, int count, string device = "press-1")
     {
-        var from = Start.AddHours(hour);
+        var from = s_start.AddHours(hour);
         return Rows().PutAsync(
             new(device, from, from.AddSeconds(count), []) { Class = name },
             [.. Enumerable.Range(0, count).Select(second => new HistoryRow(from.AddSeconds(second), [hour, 0.1f], false))],

@@ -8,10 +8,10 @@ namespace FlameEdge.Tests.Live.Answers;
 /// <summary>An answer to an alarm is about the windows that caused it, also if they are further apart than <c>raiseAfter</c>.</summary>
 public sealed class SlowSensorAnswerTests
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     // A turn comes a little after its window. The history stores whole milliseconds.
-    private static readonly TimeSpan Moment = TimeSpan.FromTicks(12_345);
+    private static readonly TimeSpan s_moment = TimeSpan.FromTicks(12_345);
 
     [Theory]
     [InlineData("1m", 1, false)]
@@ -59,7 +59,7 @@ public sealed class SlowSensorAnswerTests
         Assert.Equal("unusual", agent.Alarm("a")?.Kind);
 
         Assert.Null(agent.Monitor.Requests.Answer("a", "usual"));
-        await agent.PlayAsync(Moment, Moment);
+        await agent.PlayAsync(s_moment, s_moment);
         await QuarterAsync(agent, 12);
 
         Assert.Null(agent.Alarm("a"));
@@ -68,7 +68,7 @@ public sealed class SlowSensorAnswerTests
     private static async Task QuarterAsync(PlayedAgent agent, float celsius)
     {
         agent.Measure(celsius);
-        await agent.PlayAsync(Moment, Moment);
-        await agent.PlayAsync(15 * Minute, Minute);
+        await agent.PlayAsync(s_moment, s_moment);
+        await agent.PlayAsync(15 * s_minute, s_minute);
     }
 }

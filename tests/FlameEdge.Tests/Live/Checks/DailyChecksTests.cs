@@ -9,9 +9,9 @@ namespace FlameEdge.Tests.Live.Checks;
 
 public sealed class DailyChecksTests
 {
-    private static readonly TimeSpan Step = TimeSpan.FromHours(1);
-    private static readonly string[] Names = ["a mean", "a std", "b mean", "b std"];
-    private static readonly Check[] Daily = [Check.Stuck, Check.Relation, Check.Record, Check.Jump, Check.Clock];
+    private static readonly TimeSpan s_step = TimeSpan.FromHours(1);
+    private static readonly string[] s_names = ["a mean", "a std", "b mean", "b std"];
+    private static readonly Check[] s_daily = [Check.Stuck, Check.Relation, Check.Record, Check.Jump, Check.Clock];
 
     [Fact]
     public void The_inverse_is_the_one_worked_out_by_hand()
@@ -47,32 +47,32 @@ public sealed class DailyChecksTests
     public void Checks_that_are_stored_and_read_give_the_same_scores()
     {
         var settings = new DetectorSettings { RaiseAfter = TimeSpan.Zero };
-        var kept = DailyChecks.Of(settings, Names, "1");
+        var kept = DailyChecks.Of(settings, s_names, "1");
         Play(kept, 0, 24 * 8);
 
         for (var hour = 24 * 8; hour < 24 * 9; hour++)
         {
-            var read = DailyChecks.Of(settings, Names, "1", kept.Save());
+            var read = DailyChecks.Of(settings, s_names, "1", kept.Save());
             Play(kept, hour, hour + 1);
             Play(read, hour, hour + 1);
-            Assert.All(Daily, check => Assert.True(kept.OfLimit(check) >= 0));
-            Assert.Equal(Daily.Select(kept.OfLimit), Daily.Select(read.OfLimit));
+            Assert.All(s_daily, check => Assert.True(kept.OfLimit(check) >= 0));
+            Assert.Equal(s_daily.Select(kept.OfLimit), s_daily.Select(read.OfLimit));
         }
     }
 
     [Fact]
     public void A_state_of_other_windows_is_learned_anew()
     {
-        var checks = DailyChecks.Of(new(), Names, "1");
+        var checks = DailyChecks.Of(new(), s_names, "1");
         Play(checks, 0, 24 * 8);
 
-        Assert.DoesNotContain(Daily, DailyChecks.Of(new(), Names, "20", checks.Save()).IsReady);
+        Assert.DoesNotContain(s_daily, DailyChecks.Of(new(), s_names, "20", checks.Save()).IsReady);
     }
 
     [Fact]
     public void No_damaged_state_stops_the_checks()
     {
-        var checks = DailyChecks.Of(new(), Names, "1");
+        var checks = DailyChecks.Of(new(), s_names, "1");
         Play(checks, 0, 24 * 6);
         var state = checks.Save();
         var random = new PortableRandom(2);
@@ -85,10 +85,10 @@ public sealed class DailyChecksTests
                 damaged[random.Below(damaged.Length)] = (byte)random.Below(256);
             }
 
-            var read = DailyChecks.Of(new(), Names, "1", damaged);
-            Assert.False(isCut && Daily.Any(read.IsReady));
+            var read = DailyChecks.Of(new(), s_names, "1", damaged);
+            Assert.False(isCut && s_daily.Any(read.IsReady));
             Play(read, 24 * 6, (24 * 7) + 1);
-            Assert.All(Daily.SelectMany(read.Findings), static finding => Assert.Contains(finding.Value, Names));
+            Assert.All(s_daily.SelectMany(read.Findings), static finding => Assert.Contains(finding.Value, s_names));
         }
     }
 
@@ -128,8 +128,8 @@ public sealed class DailyChecksTests
     {
         for (var hour = fromHour; hour < toHour; hour++)
         {
-            var values = RowOf(hour * Step, new((ulong)hour)).Values;
-            checks.Take(values.AsSpan(0, Names.Length), [], new(hour * Step, DateTimeOffset.UnixEpoch + (hour * Step), Step, Step));
+            var values = RowOf(hour * s_step, new((ulong)hour)).Values;
+            checks.Take(values.AsSpan(0, s_names.Length), [], new(hour * s_step, DateTimeOffset.UnixEpoch + (hour * s_step), s_step, s_step));
         }
     }
 }

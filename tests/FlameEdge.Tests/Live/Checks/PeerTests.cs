@@ -6,7 +6,7 @@ namespace FlameEdge.Tests.Live.Checks;
 
 public sealed class PeerTests
 {
-    private static readonly TimeSpan Step = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_step = TimeSpan.FromMinutes(30);
 
     [Theory]
     [InlineData(true, 4, true)]
@@ -19,11 +19,11 @@ public sealed class PeerTests
         var agent = new PlayedAgent(dataset, new() { Dataset = "rooms", Peers = hasPeers, Alarm = new() { Checks = ["relation"] } });
         var random = new PortableRandom(5);
         var more = 0;
-        await agent.PlayAsync(TimeSpan.FromDays(12), Step, Send);
+        await agent.PlayAsync(TimeSpan.FromDays(12), s_step, Send);
         Assert.Empty(agent.Raised);
 
         more = 4;
-        await agent.PlayAsync(TimeSpan.FromDays(1), Step, Send);
+        await agent.PlayAsync(TimeSpan.FromDays(1), s_step, Send);
 
         Assert.Equal(isFound ? ["r1"] : [], agent.Raised.Select(static one => one.Level));
         Assert.All(agent.Raised, static one => Assert.EndsWith("from the peers' celsius", one.Alarm.Text, StringComparison.Ordinal));
@@ -43,15 +43,15 @@ public sealed class PeerTests
     public void The_median_leaves_out_the_device_itself_and_what_is_old_or_missing()
     {
         var peers = new PeerMeans(["x mean", "x std", "y mean"]);
-        peers.Exchange("old", [1000, 0, 1000], TimeSpan.Zero, Step);
-        peers.Exchange("a", [1, 0, 7], 2 * Step, Step);
-        Assert.Equal([float.NaN, float.NaN], peers.Exchange("b", [2, 0, float.NaN], 2 * Step, Step).ToArray());
-        Assert.Equal([1.5f, float.NaN], peers.Exchange("c", [4, 0, 9], 2 * Step, Step).ToArray());
-        Assert.Equal([2, 8], peers.Exchange("d", [8, 0, 20], 2 * Step, Step).ToArray());
+        peers.Exchange("old", [1000, 0, 1000], TimeSpan.Zero, s_step);
+        peers.Exchange("a", [1, 0, 7], 2 * s_step, s_step);
+        Assert.Equal([float.NaN, float.NaN], peers.Exchange("b", [2, 0, float.NaN], 2 * s_step, s_step).ToArray());
+        Assert.Equal([1.5f, float.NaN], peers.Exchange("c", [4, 0, 9], 2 * s_step, s_step).ToArray());
+        Assert.Equal([2, 8], peers.Exchange("d", [8, 0, 20], 2 * s_step, s_step).ToArray());
 
-        Assert.Equal([4, 14.5f], peers.Exchange("a", [1, 0, 7], 3 * Step, Step).ToArray());
+        Assert.Equal([4, 14.5f], peers.Exchange("a", [1, 0, 7], 3 * s_step, s_step).ToArray());
         peers.Forget("d");
-        Assert.Equal([1.5f, float.NaN], peers.Exchange("c", [4, 0, 9], 3 * Step, Step).ToArray());
+        Assert.Equal([1.5f, float.NaN], peers.Exchange("c", [4, 0, 9], 3 * s_step, s_step).ToArray());
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class PeerTests
         {
             for (var device = 0; device < 256; device++)
             {
-                var median = peers.Exchange($"d{device}", [step], Step * (step + (device / 256.0)), Step)[0];
+                var median = peers.Exchange($"d{device}", [step], s_step * (step + (device / 256.0)), s_step)[0];
                 Assert.True(step == 0 || (median >= step - 1 && median <= step), $"{median} in step {step}");
             }
         }

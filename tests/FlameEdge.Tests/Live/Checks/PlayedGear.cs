@@ -10,7 +10,7 @@ internal sealed class PlayedGear
 {
     public static readonly TimeSpan Hour = TimeSpan.FromHours(1);
     public static readonly TimeSpan Day = TimeSpan.FromDays(1);
-    private static readonly TimeSpan Step = TimeSpan.FromMinutes(20);
+    private static readonly TimeSpan s_step = TimeSpan.FromMinutes(20);
     private readonly PortableRandom _random = new(34);
 
     public PlayedGear(AlarmSettings? alarm = null) =>
@@ -38,9 +38,9 @@ internal sealed class PlayedGear
 
     public async Task RunAsync(TimeSpan length)
     {
-        for (var passed = TimeSpan.Zero; passed < length; passed += Step)
+        for (var passed = TimeSpan.Zero; passed < length; passed += s_step)
         {
-            await Agent.PlayAsync(Step - TimeSpan.FromSeconds(30), Step - TimeSpan.FromSeconds(30), Send);
+            await Agent.PlayAsync(s_step - TimeSpan.FromSeconds(30), s_step - TimeSpan.FromSeconds(30), Send);
             await Agent.PlayAsync(TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(30));
         }
     }

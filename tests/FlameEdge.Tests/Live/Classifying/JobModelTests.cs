@@ -9,55 +9,55 @@ namespace FlameEdge.Tests.Live.Classifying;
 /// <summary>A monitor that uses the model of a job: which one is at work, from the first to the third, through trials and restarts.</summary>
 public class JobModelTests
 {
-    private static readonly byte[] First = LimitModel.File(5, "healthy", "bearing");
-    private static readonly byte[] Second = LimitModel.File(5.5f, "healthy", "bearing");
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-    private readonly PlayedRun run = Played("machines");
-    private int turns;
+    private static readonly byte[] s_first = LimitModel.File(5, "healthy", "bearing");
+    private static readonly byte[] s_second = LimitModel.File(5.5f, "healthy", "bearing");
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private readonly PlayedRun _run = Played("machines");
+    private int _turns;
 
     [Fact]
     public async Task The_first_model_is_used_when_it_is_there()
     {
-        await PlayAsync(Minute);
+        await PlayAsync(s_minute);
         Assert.Contains("no model of 'machines' yet", Told().Waiting, StringComparison.Ordinal);
         Assert.Null(Told().Refused);
-        Assert.Empty(run.Log);
+        Assert.Empty(_run.Log);
 
-        await OfferAsync(First);
-        await PlayAsync(2 * Minute);
-        Assert.Equal((NameOf(First), null, null, null), (Told().Model, Told().Previous, Told().Refused, Told().Waiting));
-        Assert.Contains("\"class\":\"", run.Board.Retained[("press-1", LiveKind.State)], StringComparison.Ordinal);
+        await OfferAsync(s_first);
+        await PlayAsync(2 * s_minute);
+        Assert.Equal((NameOf(s_first), null, null, null), (Told().Model, Told().Previous, Told().Refused, Told().Waiting));
+        Assert.Contains("\"class\":\"", _run.Board.Retained[("press-1", LiveKind.State)], StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_model_of_one_class_is_replaced_without_a_trial_also_after_a_restart()
     {
         await OfferAsync(LimitModel.File(5, "healthy"));
-        await PlayAsync(Minute);
-        await run.RestartAsync();
-        await OfferAsync(First);
-        await PlayAsync(2 * Minute);
-        Assert.Equal((NameOf(First), null), (Told().Model, Told().Trial));
+        await PlayAsync(s_minute);
+        await _run.RestartAsync();
+        await OfferAsync(s_first);
+        await PlayAsync(2 * s_minute);
+        Assert.Equal((NameOf(s_first), null), (Told().Model, Told().Trial));
 
-        await OfferAsync(Second);
-        await PlayAsync(2 * Minute);
-        Assert.Equal((NameOf(First), NameOf(Second)), (Told().Model, Told().Trial?.Model));
+        await OfferAsync(s_second);
+        await PlayAsync(2 * s_minute);
+        Assert.Equal((NameOf(s_first), NameOf(s_second)), (Told().Model, Told().Trial?.Model));
     }
 
     [Fact]
     public async Task A_later_model_takes_over_after_a_day_through_a_restart()
     {
-        await OfferAsync(First);
+        await OfferAsync(s_first);
         await PlayAsync(TimeSpan.FromHours(1));
-        await OfferAsync(Second);
+        await OfferAsync(s_second);
         await PlayAsync(TimeSpan.FromHours(12));
-        Assert.Equal((NameOf(First), NameOf(Second)), (Told().Model, Told().Trial?.Model));
+        Assert.Equal((NameOf(s_first), NameOf(s_second)), (Told().Model, Told().Trial?.Model));
 
-        await run.RestartAsync();
+        await _run.RestartAsync();
         await PlayAsync(TimeSpan.FromHours(11));
-        Assert.Equal(NameOf(First), Told().Model);
+        Assert.Equal(NameOf(s_first), Told().Model);
         await PlayAsync(TimeSpan.FromHours(2));
-        Assert.Equal((NameOf(Second), NameOf(First), null), (Told().Model, Told().Previous, Told().Trial));
+        Assert.Equal((NameOf(s_second), NameOf(s_first), null), (Told().Model, Told().Previous, Told().Trial));
     }
 
     [Theory]
@@ -69,34 +69,34 @@ public class JobModelTests
     public async Task A_spoiled_model_never_takes_over(float limit, string classes, string why)
     {
         var spoiled = LimitModel.File(limit, classes.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        await OfferAsync(First);
+        await OfferAsync(s_first);
         await PlayAsync(TimeSpan.FromHours(1));
         await OfferAsync(spoiled);
         await PlayAsync(TimeSpan.FromHours(25));
-        Assert.Equal(NameOf(First), Told().Model);
+        Assert.Equal(NameOf(s_first), Told().Model);
         Assert.Contains(why, Told().Refused, StringComparison.Ordinal);
 
-        await run.RestartAsync();
+        await _run.RestartAsync();
         await OfferAsync(spoiled);
         await PlayAsync(TimeSpan.FromHours(25));
-        Assert.Equal((NameOf(First), null), (Told().Model, Told().Trial));
+        Assert.Equal((NameOf(s_first), null), (Told().Model, Told().Trial));
     }
 
     [Fact]
     public async Task The_model_before_comes_back_at_once_and_the_one_that_was_left_stays_away()
     {
-        await OfferAsync(First);
+        await OfferAsync(s_first);
         await PlayAsync(TimeSpan.FromHours(1));
-        await OfferAsync(Second);
+        await OfferAsync(s_second);
         await PlayAsync(TimeSpan.FromHours(25));
-        Assert.Equal(NameOf(Second), Told().Model);
+        Assert.Equal(NameOf(s_second), Told().Model);
 
-        await OfferAsync(First);
-        await PlayAsync(Minute);
-        Assert.Equal(NameOf(First), Told().Model);
-        await OfferAsync(Second);
+        await OfferAsync(s_first);
+        await PlayAsync(s_minute);
+        Assert.Equal(NameOf(s_first), Told().Model);
+        await OfferAsync(s_second);
         await PlayAsync(TimeSpan.FromHours(25));
-        Assert.Equal((NameOf(First), null), (Told().Model, Told().Trial));
+        Assert.Equal((NameOf(s_first), null), (Told().Model, Told().Trial));
     }
 
     [Fact]
@@ -104,27 +104,27 @@ public class JobModelTests
     {
         await using var disk = new UnreadableStore();
         var watched = new PlayedRun(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = "machines" }, state: disk, open: LimitModel.Open);
-        await OfferAsync(watched, First);
-        await PlayAsync(watched, Minute);
+        await OfferAsync(watched, s_first);
+        await PlayAsync(watched, s_minute);
         await watched.RestartAsync();
-        await OfferAsync(watched, Second);
+        await OfferAsync(watched, s_second);
 
         disk.IsUnreadable = true;
-        await PlayAsync(watched, 2 * Minute);
+        await PlayAsync(watched, 2 * s_minute);
         disk.IsUnreadable = false;
-        await PlayAsync(watched, 2 * Minute);
+        await PlayAsync(watched, 2 * s_minute);
 
-        Assert.Equal((NameOf(First), NameOf(Second)), (Told(watched).Model, Told(watched).Trial?.Model));
+        Assert.Equal((NameOf(s_first), NameOf(s_second)), (Told(watched).Model, Told(watched).Trial?.Model));
     }
 
     [Fact]
     public async Task A_version_that_is_named_stays_whatever_comes()
     {
-        var pinned = Played(NameOf(First));
-        await pinned.Models.KeepAsync(First, CancellationToken.None);
-        pinned.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["machines"] = ContentExchange.HashOf(Second) });
-        await pinned.PlayAsync(2 * Minute, Minute, ("press-1", static () => [7, 0]));
-        Assert.Contains(NameOf(First), pinned.Board.Retained[(string.Empty, LiveKind.Model)], StringComparison.Ordinal);
+        var pinned = Played(NameOf(s_first));
+        await pinned.Models.KeepAsync(s_first, CancellationToken.None);
+        pinned.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["machines"] = ContentExchange.HashOf(s_second) });
+        await pinned.PlayAsync(2 * s_minute, s_minute, ("press-1", static () => [7, 0]));
+        Assert.Contains(NameOf(s_first), pinned.Board.Retained[(string.Empty, LiveKind.Model)], StringComparison.Ordinal);
     }
 
     private static PlayedRun Played(string model) => new(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = model }, open: LimitModel.Open);
@@ -140,12 +140,12 @@ public class JobModelTests
     private static LiveModel Told(PlayedRun watched) =>
         JsonSerializer.Deserialize(watched.Board.Retained[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
 
-    private Task OfferAsync(byte[] file) => OfferAsync(run, file);
+    private Task OfferAsync(byte[] file) => OfferAsync(_run, file);
 
-    private Task PlayAsync(TimeSpan length) => PlayAsync(run, length);
+    private Task PlayAsync(TimeSpan length) => PlayAsync(_run, length);
 
     // Healthy and faulty by turns.
-    private Task PlayAsync(PlayedRun watched, TimeSpan length) => watched.PlayAsync(length, Minute, ("press-1", () => [++turns % 2 == 0 ? 3 : 7, 0]));
+    private Task PlayAsync(PlayedRun watched, TimeSpan length) => watched.PlayAsync(length, s_minute, ("press-1", () => [++_turns % 2 == 0 ? 3 : 7, 0]));
 
-    private LiveModel Told() => Told(run);
+    private LiveModel Told() => Told(_run);
 }

@@ -8,19 +8,19 @@ namespace FlameEdge.Tests.Live.Classifying;
 /// <summary>A store whose files cannot be read for a while.</summary>
 internal sealed class UnreadableStore : IStateStore
 {
-    private readonly MemoryStateStore inner = new();
+    private readonly MemoryStateStore _inner = new();
 
     public bool IsUnreadable { get; set; }
 
-    public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, inner.BlobsOf(worker));
+    public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, _inner.BlobsOf(worker));
 
-    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) => inner.ReadAsync(collection, key, cancellationToken);
+    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) => _inner.ReadAsync(collection, key, cancellationToken);
 
-    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) => inner.ListAsync(collection, cancellationToken);
+    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) => _inner.ListAsync(collection, cancellationToken);
 
-    public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) => inner.CommitAsync(changes, cancellationToken);
+    public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) => _inner.CommitAsync(changes, cancellationToken);
 
-    public ValueTask DisposeAsync() => inner.DisposeAsync();
+    public ValueTask DisposeAsync() => _inner.DisposeAsync();
 
     private sealed class Blobs(UnreadableStore disk, IBlobStore blobs) : IBlobStore
     {

@@ -8,12 +8,12 @@ namespace FlameEdge.Tests.Live.Detecting;
 
 public sealed partial class UsualBehaviourTests
 {
-    private static readonly DetectorSettings Settings = new();
+    private static readonly DetectorSettings s_settings = new();
 
     [Fact]
     public void Nothing_is_judged_before_anything_is_known()
     {
-        var usual = new UsualBehaviour(Settings, 2);
+        var usual = new UsualBehaviour(s_settings, 2);
 
         usual.Fit([]);
 
@@ -25,7 +25,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void The_score_is_the_largest_distance_in_halves_of_the_usual_range()
     {
-        var usual = new UsualBehaviour(Settings with { UsualPart = 1 }, 2);
+        var usual = new UsualBehaviour(s_settings with { UsualPart = 1 }, 2);
         usual.Fit([[1, 10], [3, 30]]);
 
         var judgement = usual.Judge([5, 25]);
@@ -42,7 +42,7 @@ public sealed partial class UsualBehaviourTests
         var hourly = Enumerable.Range(0, 48)
             .Select(static hour => new HistoryRow(DateTimeOffset.UnixEpoch.AddHours(hour), [4 + (hour % 5 / 10f)], IsUnusual: false))
             .ToList();
-        var usual = new UsualBehaviour(Settings, 1);
+        var usual = new UsualBehaviour(s_settings, 1);
         usual.Learn(hourly, TimeSpan.FromHours(48));
 
         usual.Learn([.. hourly, new(DateTimeOffset.UnixEpoch.AddHours(48), [broken], IsUnusual: false)], TimeSpan.FromHours(49));
@@ -55,7 +55,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void Two_modes_are_found_and_what_lies_between_them_is_unusual()
     {
-        var usual = new UsualBehaviour(Settings, 3);
+        var usual = new UsualBehaviour(s_settings, 3);
         usual.Fit([.. Machine.Windows(900, 1, 0, 50, 5), .. Machine.Windows(100, 2, 40, 50, 5)]);
 
         Assert.Equal(2, usual.Save().Modes.Length);
@@ -68,7 +68,7 @@ public sealed partial class UsualBehaviourTests
     [InlineData(4)]
     public void Modes_in_a_row_are_told_apart(int count)
     {
-        var usual = new UsualBehaviour(Settings, 2);
+        var usual = new UsualBehaviour(s_settings, 2);
         usual.Fit([.. Enumerable.Range(0, count).SelectMany(mode => Machine.Windows(200, (ulong)mode, 100 * mode, 5))]);
 
         Assert.Equal(count, usual.Save().Modes.Length);
@@ -77,7 +77,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void One_mode_is_not_cut_into_several()
     {
-        var usual = new UsualBehaviour(Settings, 3);
+        var usual = new UsualBehaviour(s_settings, 3);
         usual.Fit(Machine.Windows(2000, 1, 0, 50, 5));
 
         Assert.Single(usual.Save().Modes);
@@ -86,7 +86,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void Windows_that_a_person_calls_usual_become_a_mode_that_stays()
     {
-        var usual = new UsualBehaviour(Settings, 1);
+        var usual = new UsualBehaviour(s_settings, 1);
         var history = Machine.Windows(500, 1, 0);
         usual.Fit(history);
         Assert.InRange(usual.Judge([100])!.Value.Score, 40, 70);
@@ -102,7 +102,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void Of_the_modes_that_people_named_the_one_seen_least_recently_gives_way()
     {
-        var usual = new UsualBehaviour(Settings, 1);
+        var usual = new UsualBehaviour(s_settings, 1);
         usual.Fit(Machine.Windows(500, 1, 0));
         usual.Accept(Machine.Windows(30, 2, 100));
         usual.Accept(Machine.Windows(30, 2, 200));
@@ -117,7 +117,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void Missing_values_count_for_nothing()
     {
-        var usual = new UsualBehaviour(Settings with { UsualPart = 1 }, 3);
+        var usual = new UsualBehaviour(s_settings with { UsualPart = 1 }, 3);
         usual.Fit([[1, float.NaN, float.NaN], [float.NaN, float.NaN, 10], [3, float.NaN, 30]]);
 
         Assert.Equal(3, usual.Judge([5, 1e9f, 25])!.Value.Score, 1e-6);
@@ -135,7 +135,7 @@ public sealed partial class UsualBehaviourTests
             var random = new PortableRandom(seed);
             var count = 1 + random.Below(4);
             float[] Row() => [.. Enumerable.Range(0, count).Select(_ => random.Below(3) == 0 ? odd[random.Below(odd.Length)] : (float)random.Normal())];
-            var usual = new UsualBehaviour(Settings, count);
+            var usual = new UsualBehaviour(s_settings, count);
             for (var turn = 0; turn < 4; turn++)
             {
                 usual.Fit([.. Enumerable.Range(0, random.Below(12)).Select(_ => Row())]);
@@ -145,7 +145,7 @@ public sealed partial class UsualBehaviourTests
                 {
                     Assert.True(double.IsFinite(judgement.Score) && judgement.Score >= 0);
                     usual.Count(judgement.Score, TimeSpan.FromHours(20 * turn), isAlarm: false);
-                    Assert.Equal(judgement.Score, new UsualBehaviour(Settings, count, OnDisk(usual.Save())).Judge(row)!.Value.Score);
+                    Assert.Equal(judgement.Score, new UsualBehaviour(s_settings, count, OnDisk(usual.Save())).Judge(row)!.Value.Score);
                 }
 
                 Assert.True(usual.Limit is null or >= 0 && double.IsFinite(usual.Limit ?? 0));
@@ -157,8 +157,8 @@ public sealed partial class UsualBehaviourTests
     public void A_restart_amid_a_day_changes_no_limit()
     {
         var random = new PortableRandom(5);
-        var steady = new UsualBehaviour(Settings, 1);
-        var restarted = new UsualBehaviour(Settings, 1);
+        var steady = new UsualBehaviour(s_settings, 1);
+        var restarted = new UsualBehaviour(s_settings, 1);
         for (var hour = 0; hour < 24 * 40; hour++)
         {
             var score = 3 + Math.Abs(random.Normal());
@@ -167,7 +167,7 @@ public sealed partial class UsualBehaviourTests
             if (hour % 24 == 13)
             {
                 restarted.Count(0, TimeSpan.FromHours(hour + 0.5), isAlarm: false);
-                restarted = new(Settings, 1, OnDisk(restarted.Save()));
+                restarted = new(s_settings, 1, OnDisk(restarted.Save()));
             }
 
             Assert.Equal(steady.Limit ?? 0, restarted.Limit ?? 0, 1e-4);
@@ -177,7 +177,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void An_event_that_is_rare_but_usual_does_not_hide_other_values()
     {
-        var usual = new UsualBehaviour(Settings, 2);
+        var usual = new UsualBehaviour(s_settings, 2);
         usual.Fit([.. Machine.Windows(1000, 1, 0).Select((window, number) => (float[])[number % 100 == 0 ? 1 : 0, window[0]])]);
 
         Assert.InRange(usual.Judge([1, 0])!.Value.Score, 1, 50);
@@ -186,7 +186,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void A_value_that_never_changed_raises_an_alarm_when_it_does()
     {
-        var usual = new UsualBehaviour(Settings, 1);
+        var usual = new UsualBehaviour(s_settings, 1);
         usual.Fit([.. Enumerable.Repeat<float[]>([20], 100)]);
         for (var hour = 0; hour < 48; hour++)
         {
@@ -200,7 +200,7 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void The_ranges_say_what_would_raise_an_alarm()
     {
-        var usual = new UsualBehaviour(Settings with { UsualPart = 1 }, 1);
+        var usual = new UsualBehaviour(s_settings with { UsualPart = 1 }, 1);
         usual.Fit([[1], [3]]);
         Assert.Equal(new UsualRange(0, double.NaN, 1, 3, null, null), Assert.Single(usual.Ranges([])));
 
@@ -217,10 +217,10 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void Memory_of_other_windows_is_left_out()
     {
-        var usual = new UsualBehaviour(Settings, 1);
+        var usual = new UsualBehaviour(s_settings, 1);
         usual.Fit([[1], [2]]);
 
-        Assert.Null(new UsualBehaviour(Settings, 2, usual.Save()).Judge([1, 2]));
+        Assert.Null(new UsualBehaviour(s_settings, 2, usual.Save()).Judge([1, 2]));
     }
 
     private static UsualMemory OnDisk(UsualMemory memory) =>

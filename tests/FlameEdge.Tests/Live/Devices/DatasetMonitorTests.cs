@@ -8,14 +8,14 @@ namespace FlameEdge.Tests.Live.Devices;
 /// <summary>What people see of their devices.</summary>
 public sealed class DatasetMonitorTests
 {
-    private static readonly float[] Usual = [1, 0.1f];
-    private static readonly MonitorSettings Quick = new() { Dataset = "presses", SilentAfter = "20s" };
+    private static readonly float[] s_usual = [1, 0.1f];
+    private static readonly MonitorSettings s_quick = new() { Dataset = "presses", SilentAfter = "20s" };
 
     [Fact]
     public void A_device_that_stops_sending_raises_an_alarm_that_ends_a_while_after_it_is_back()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(60), ("press-1", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(60), ("press-1", s_usual));
         Assert.Equal((false, false, ""), Shown(played, "press-1"));
 
         played.Play(Seconds(19));
@@ -24,9 +24,9 @@ public sealed class DatasetMonitorTests
         Assert.Equal((true, true, "silent for 21 s"), Shown(played, "press-1"));
         Assert.Equal(("press-1: silent for 21 s", "major", "silent"), (played.Alarm("press-1")!.Text, played.Alarm("press-1")!.Severity, played.Alarm("press-1")!.Kind));
 
-        played.Play(Seconds(55), ("press-1", Usual));
+        played.Play(Seconds(55), ("press-1", s_usual));
         Assert.Equal((false, true, "silent for 21 s"), Shown(played, "press-1"));
-        played.Play(Seconds(10), ("press-1", Usual));
+        played.Play(Seconds(10), ("press-1", s_usual));
         Assert.Null(played.Alarm("press-1"));
         Assert.Equal((false, false, ""), Shown(played, "press-1"));
     }
@@ -34,8 +34,8 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void Silence_stands_still_while_the_agent_cannot_listen_and_then_goes_on()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(5), ("press-1", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(5), ("press-1", s_usual));
         for (var stall = 0; stall < 4; stall++)
         {
             played.Play(Seconds(5));
@@ -52,10 +52,10 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void Devices_and_their_alarms_are_counted_for_the_agents_metrics()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(30), ("a", Usual), ("b", Usual), ("c", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(30), ("a", s_usual), ("b", s_usual), ("c", s_usual));
         played.Monitor.Requests.Command("b", "pause 8h");
-        played.Play(Seconds(22), ("c", Usual));
+        played.Play(Seconds(22), ("c", s_usual));
 
         var (devices, alarms) = played.Monitor.Overview.Count();
 
@@ -85,15 +85,15 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void One_alarm_takes_the_place_of_many()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(30), ("a", Usual), ("b", Usual), ("c", Usual), ("d", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(30), ("a", s_usual), ("b", s_usual), ("c", s_usual), ("d", s_usual));
 
-        played.Play(Seconds(30), ("d", Usual));
+        played.Play(Seconds(30), ("d", s_usual));
 
         Assert.Equal("presses: 3 of 4 devices are silent", played.Alarm("all")?.Text);
         Assert.All(new[] { "a", "b", "c" }, device => Assert.Null(played.Alarm(device)));
         Assert.All(new[] { "a", "b", "c" }, device => Assert.True(played.State(device)!.Alarm));
-        played.Play(Seconds(70), ("a", Usual), ("b", Usual), ("d", Usual));
+        played.Play(Seconds(70), ("a", s_usual), ("b", s_usual), ("d", s_usual));
         Assert.Null(played.Alarm("all"));
         Assert.Equal("silent", played.Alarm("c")?.Kind);
     }
@@ -101,8 +101,8 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void A_pause_holds_alarms_until_it_is_over()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(5), ("press-1", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(5), ("press-1", s_usual));
 
         Assert.Null(played.Monitor.Requests.Command("press-1", "pause 2m"));
         played.Play(Seconds(119));
@@ -116,25 +116,25 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void A_test_alarm_lasts_a_moment()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(5), ("press-1", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(5), ("press-1", s_usual));
 
         Assert.Null(played.Monitor.Requests.Command("press-1", "test"));
-        played.Play(Seconds(2), ("press-1", Usual));
+        played.Play(Seconds(2), ("press-1", s_usual));
         Assert.Equal("test", played.Alarm("press-1")?.Kind);
-        played.Play(Seconds(30), ("press-1", Usual));
+        played.Play(Seconds(30), ("press-1", s_usual));
         Assert.Null(played.Alarm("press-1"));
     }
 
     [Fact]
     public void A_forgotten_device_leaves_nothing()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(30), ("press-1", Usual), ("press-2", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(30), ("press-1", s_usual), ("press-2", s_usual));
         Assert.Contains("press-1", played.Memories.Keys);
 
         Assert.Null(played.Monitor.Requests.Command("press-1", "forget"));
-        played.Play(Seconds(3), ("press-2", Usual));
+        played.Play(Seconds(3), ("press-2", s_usual));
 
         Assert.Null(played.State("press-1"));
         Assert.Equal(["press-2"], played.Memories.Keys);
@@ -143,9 +143,9 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void A_name_longer_than_a_message_is_cut_in_it()
     {
-        var played = new PlayedMonitor(Quick);
+        var played = new PlayedMonitor(s_quick);
         var name = new string('é', 5000);
-        played.Play(Seconds(2), (name, Usual));
+        played.Play(Seconds(2), (name, s_usual));
         var (level, _) = played.Memories.Single();
 
         played.Play(Seconds(25));
@@ -157,8 +157,8 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void All_devices_forgotten_leave_nothing_of_all()
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(5), ("a", Usual), ("b", Usual), ("c", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(5), ("a", s_usual), ("b", s_usual), ("c", s_usual));
         Assert.NotNull(played.State("all"));
 
         Assert.Null(played.Monitor.Requests.Command("all", "forget"));
@@ -180,8 +180,8 @@ public sealed class DatasetMonitorTests
     [InlineData("all", "history 8h a1", "ask one device")]
     public void What_is_no_command_is_refused_with_what_would_be(string device, string text, string why)
     {
-        var played = new PlayedMonitor(Quick);
-        played.Play(Seconds(2), ("press-1", Usual), ("other", Usual));
+        var played = new PlayedMonitor(s_quick);
+        played.Play(Seconds(2), ("press-1", s_usual), ("other", s_usual));
 
         Assert.Contains(why, played.Monitor.Requests.Command(device, text), StringComparison.Ordinal);
     }
@@ -189,25 +189,25 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void A_restart_keeps_an_alarm_and_ends_it_when_its_cause_is_gone()
     {
-        var before = new PlayedMonitor(Quick);
-        before.Play(Seconds(5), ("press-1", Usual));
+        var before = new PlayedMonitor(s_quick);
+        before.Play(Seconds(5), ("press-1", s_usual));
         before.Play(Seconds(30));
         var raised = before.Alarm("press-1");
 
-        var after = new PlayedMonitor(Quick, time: before.Time, memories: before.Memories.Values);
+        var after = new PlayedMonitor(s_quick, time: before.Time, memories: before.Memories.Values);
         after.Play(Seconds(5));
         Assert.Equal(raised!.Time, after.Alarm("press-1")?.Time);
         Assert.True(after.State("press-1")!.Silent);
-        after.Play(Seconds(65), ("press-1", Usual));
+        after.Play(Seconds(65), ("press-1", s_usual));
         Assert.Null(after.Alarm("press-1"));
     }
 
     [Fact]
     public void A_state_that_stays_is_told_once_a_minute()
     {
-        var played = new PlayedMonitor(Quick, hasDevices: false);
+        var played = new PlayedMonitor(s_quick, hasDevices: false);
 
-        played.Play(TimeSpan.FromMinutes(30), ("", Usual));
+        played.Play(TimeSpan.FromMinutes(30), ("", s_usual));
 
         Assert.InRange(played.Posts, 29, 32);
         Assert.Equal("all", played.State("all")!.Device);
@@ -216,7 +216,7 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void Unusual_behaviour_raises_an_alarm_that_names_the_value()
     {
-        var played = new PlayedMonitor(Quick);
+        var played = new PlayedMonitor(s_quick);
         var random = new Random(1);
         played.Monitor.Hear("press-1");
         played.Learn("press-1", [.. Enumerable.Range(0, 500).Select(_ => Noise(random))]);
@@ -311,7 +311,7 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void A_model_is_as_sure_as_rows_that_it_never_learned_allow()
     {
-        var played = new PlayedMonitor(Quick);
+        var played = new PlayedMonitor(s_quick);
         played.Monitor.Model.Use(new Questions.ByConfidence());
         played.Play(Seconds(2), ("press-1", [0.7f, 0]));
         Assert.Equal("healthy", played.State("press-1")!.Class);
@@ -333,7 +333,7 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void A_model_that_answers_with_no_number_names_no_class()
     {
-        var played = new PlayedMonitor(Quick);
+        var played = new PlayedMonitor(s_quick);
         played.Monitor.Requests.BeginToAsk(new());
         played.Monitor.Model.Use(new Questions.ByConfidence());
 

@@ -12,7 +12,7 @@ public sealed class DeviceLevelTests
     private const string Composed = "K\u00FChlraum";
 
     // Names without Latin letters differ only by their hash.
-    private static readonly string[] Twins =
+    private static readonly string[] s_twins =
     [
         .. Enumerable.Range(0, 2000).Select(static number => $"\u51B7{(char)(0x4E00 + number)}")
             .GroupBy(DeviceName.LevelOf, StringComparer.Ordinal).First(static names => names.Count() > 1).Take(2),
@@ -23,13 +23,13 @@ public sealed class DeviceLevelTests
     [Fact]
     public async Task The_later_of_two_gets_a_longer_name_and_keeps_it_when_the_first_is_gone()
     {
-        var usual = DeviceName.LevelOf(Twins[0]);
-        _agent.Measure(4, device: Twins[0]);
-        await _agent.SecondsAsync(40, () => _agent.Measure(4, device: Twins[1]));
-        var longer = _agent.Monitor.LevelOf(Twins[1]);
+        var usual = DeviceName.LevelOf(s_twins[0]);
+        _agent.Measure(4, device: s_twins[0]);
+        await _agent.SecondsAsync(40, () => _agent.Measure(4, device: s_twins[1]));
+        var longer = _agent.Monitor.LevelOf(s_twins[1]);
 
         Assert.Matches("^device-[0-9a-f]{10}$", longer);
-        Assert.Equal((usual, Twins[1]), (Assert.Single(_agent.Raised).Level, _agent.Shown(longer)!.Device));
+        Assert.Equal((usual, s_twins[1]), (Assert.Single(_agent.Raised).Level, _agent.Shown(longer)!.Device));
         Assert.Empty(_agent.Ended);
 
         _agent.Monitor.Requests.Command(usual, "forget");
@@ -41,23 +41,23 @@ public sealed class DeviceLevelTests
     [Fact]
     public async Task The_one_that_a_released_agent_has_stored_keeps_the_topic_though_the_other_sends_first()
     {
-        await _agent.StartWithAsync(Stored(Twins[1]));
+        await _agent.StartWithAsync(Stored(s_twins[1]));
 
-        _agent.Measure(4, device: Twins[0]);
+        _agent.Measure(4, device: s_twins[0]);
 
-        Assert.Equal(DeviceName.LevelOf(Twins[1]), _agent.Monitor.LevelOf(Twins[1]));
-        Assert.NotEqual(_agent.Monitor.LevelOf(Twins[1]), _agent.Monitor.LevelOf(Twins[0]));
+        Assert.Equal(DeviceName.LevelOf(s_twins[1]), _agent.Monitor.LevelOf(s_twins[1]));
+        Assert.NotEqual(_agent.Monitor.LevelOf(s_twins[1]), _agent.Monitor.LevelOf(s_twins[0]));
     }
 
     [Fact]
     public void Two_memories_of_one_topic_get_two_topics()
     {
-        var played = new PlayedMonitor(memories: Twins.Select(static name => new DeviceMemory { Name = name, Dataset = "presses" }));
+        var played = new PlayedMonitor(memories: s_twins.Select(static name => new DeviceMemory { Name = name, Dataset = "presses" }));
 
         played.Turn();
 
-        Assert.Equal(Twins, played.Monitor.Overview.Levels().Select(level => played.State(level)!.Device));
-        Assert.Equal(Twins[1], Assert.Single(played.Memories).Value.Name);
+        Assert.Equal(s_twins, played.Monitor.Overview.Levels().Select(level => played.State(level)!.Device));
+        Assert.Equal(s_twins[1], Assert.Single(played.Memories).Value.Name);
     }
 
     [Fact]

@@ -6,7 +6,7 @@ namespace FlameEdge.Tests.Live.Devices;
 public sealed class ImpairmentTests
 {
     private const string Why = "9 of 10 messages are dropped";
-    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_moment = TimeSpan.FromSeconds(2);
 
     [Theory]
     [InlineData(true, 0)]
@@ -18,16 +18,16 @@ public sealed class ImpairmentTests
     {
         var played = new PlayedMonitor(hasDevices: hasDevices);
         var windows = Windows(count, hasDevices);
-        played.Play(Moment, windows);
+        played.Play(s_moment, windows);
 
         played.Monitor.Impair(Why);
-        played.Play(Moment, windows);
+        played.Play(s_moment, windows);
         var alarm = played.Alarm("all");
         Assert.Equal(($"presses: {Why}", "silent", "major"), (alarm?.Text, alarm?.Kind, alarm?.Severity));
         Assert.Equal((true, Why), (played.State("all")?.Alarm, played.State("all")?.Text));
 
         played.Monitor.Impair(null);
-        played.Play(Moment, windows);
+        played.Play(s_moment, windows);
         Assert.Null(played.Alarm("all"));
         Assert.Equal(count == 4 || (!hasDevices && count == 1) ? false : null, played.State("all")?.Alarm);
     }
@@ -37,16 +37,16 @@ public sealed class ImpairmentTests
     {
         var played = new PlayedMonitor();
         played.Monitor.Impair(Why);
-        played.Play(Moment);
+        played.Play(s_moment);
         var time = played.Alarm("all")?.Time;
 var posts = played.Posts;
 
         played.Monitor.Impair(Why);
-        played.Play(Moment);
+        played.Play(s_moment);
         Assert.Equal(posts, played.Posts);
 
         played.Monitor.Impair(new string('ü', 5000));
-        played.Play(Moment);
+        played.Play(s_moment);
         Assert.Equal((time, "presses: ".Length + 400), (played.Alarm("all")?.Time, played.Alarm("all")?.Text.Length));
     }
 
@@ -55,14 +55,14 @@ var posts = played.Posts;
     {
         var played = new PlayedMonitor(hasDevices: false);
         played.Monitor.Impair(Why);
-        played.Play(Moment);
+        played.Play(s_moment);
 
-        played.Play(Moment, Windows(1, hasDevices: false));
+        played.Play(s_moment, Windows(1, hasDevices: false));
         Assert.NotNull(played.Alarm("all"));
         Assert.Null(played.Memories["all"].Alarm);
 
         Assert.Null(played.Monitor.Requests.Command("all", "pause 1h"));
-        played.Play(Moment);
+        played.Play(s_moment);
         Assert.Null(played.Alarm("all"));
         Assert.False(played.State("all")?.Alarm);
     }
@@ -71,7 +71,7 @@ var posts = played.Posts;
     public void It_does_not_hide_the_alarm_of_many_devices_whose_states_are_marked_as_covered()
     {
         var played = new PlayedMonitor(new MonitorSettings { Dataset = "presses", SilentAfter = "10s" });
-        played.Play(Moment, Windows(3, hasDevices: true));
+        played.Play(s_moment, Windows(3, hasDevices: true));
         Assert.Null(played.State("press-0")?.Covered);
 
         played.Monitor.Impair(Why);
@@ -86,11 +86,11 @@ var posts = played.Posts;
     {
         var settings = new MonitorSettings { Dataset = "presses", SilentAfter = "10s" };
         var played = new PlayedMonitor(settings);
-        played.Play(Moment, Windows(3, hasDevices: true));
+        played.Play(s_moment, Windows(3, hasDevices: true));
         played.Play(TimeSpan.FromSeconds(100));
 
         var again = new PlayedMonitor(settings, time: played.Time, memories: played.Memories.Values);
-        again.Play(Moment);
+        again.Play(s_moment);
 
         Assert.NotNull(played.Alarm("all"));
         Assert.Equal(played.Alarm("all")?.Time, again.Alarm("all")?.Time);

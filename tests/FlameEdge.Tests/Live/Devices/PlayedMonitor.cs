@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Live.Devices;
 /// <summary>A monitor on a clock of the test's own, with what stands at its broker.</summary>
 internal sealed class PlayedMonitor
 {
-    private readonly Dictionary<(string Level, LiveKind Kind), byte[]> standing = [];
+    private readonly Dictionary<(string Level, LiveKind Kind), byte[]> _standing = [];
 
     public PlayedMonitor(MonitorSettings? settings = null, bool hasDevices = true, FakeTimeProvider? time = null, IEnumerable<DeviceMemory>? memories = null)
     {
@@ -32,9 +32,9 @@ internal sealed class PlayedMonitor
     /// <summary>Messages so far.</summary>
     public int Posts { get; private set; }
 
-    public LiveState? State(string level) => standing.TryGetValue((level, LiveKind.State), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveState) : null;
+    public LiveState? State(string level) => _standing.TryGetValue((level, LiveKind.State), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveState) : null;
 
-    public LiveAlarm? Alarm(string level) => standing.TryGetValue((level, LiveKind.Alarm), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) : null;
+    public LiveAlarm? Alarm(string level) => _standing.TryGetValue((level, LiveKind.Alarm), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) : null;
 
     /// <summary>Lets time pass, a turn each second, with a window of each of some devices at each turn.</summary>
     public void Play(TimeSpan length, params (string Device, float[] Window)[] windows)
@@ -81,11 +81,11 @@ internal sealed class PlayedMonitor
             Posts++;
             if (post.Payload is null)
             {
-                standing.Remove((post.Level, post.Kind));
+                _standing.Remove((post.Level, post.Kind));
             }
             else
             {
-                standing[(post.Level, post.Kind)] = post.Payload;
+                _standing[(post.Level, post.Kind)] = post.Payload;
             }
         }
     }

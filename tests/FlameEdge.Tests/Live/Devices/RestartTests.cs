@@ -6,8 +6,8 @@ namespace FlameEdge.Tests.Live.Devices;
 /// <summary>What a monitor has counted goes on after a restart, and after a kill but for a stated bound.</summary>
 public sealed class RestartTests
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-    private static readonly AlarmSettings Warm = new() { Classes = ["warm"], RaiseAfter = "10m", ClearAfter = "5s" };
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private static readonly AlarmSettings s_warm = new() { Classes = ["warm"], RaiseAfter = "10m", ClearAfter = "5s" };
 
     // Kills come after 25 s, and silence is stored each 10 s: each of them loses 5 s.
     [Theory]
@@ -25,7 +25,7 @@ public sealed class RestartTests
             if (++seconds % 25 == 0)
             {
                 await (isKilled ? Task.CompletedTask : agent.StopAsync());
-                agent.Time.Advance(7 * Minute);
+                agent.Time.Advance(7 * s_minute);
                 await agent.StartAsync();
             }
         }
@@ -107,17 +107,17 @@ public sealed class RestartTests
     [InlineData(true)]
     public async Task A_class_raises_and_keeps_its_alarm_through_restarts_without_a_further_window(bool isKilled)
     {
-        var agent = Of(silentAfter: "3h", Warm, static () => new Thermostat());
-        await agent.PlayAsync(Minute, Minute, () => agent.Measure(20));
+        var agent = Of(silentAfter: "3h", s_warm, static () => new Thermostat());
+        await agent.PlayAsync(s_minute, s_minute, () => agent.Measure(20));
         for (var round = 0; round < 10; round++)
         {
-            await agent.PlayAsync(4 * Minute, Minute);
+            await agent.PlayAsync(4 * s_minute, s_minute);
             await (isKilled ? Task.CompletedTask : agent.StopAsync());
             await agent.StartAsync();
         }
 
         var (at, _, alarm) = Assert.Single(agent.Raised);
-        Assert.Equal((11 * Minute, "a: warm for 10 min", "warm"), (at, alarm.Text, agent.Shown("a")!.Class));
+        Assert.Equal((11 * s_minute, "a: warm for 10 min", "warm"), (at, alarm.Text, agent.Shown("a")!.Class));
         Assert.Empty(agent.Ended);
         await agent.SecondsAsync(6, () => agent.Measure(4));
         Assert.Null(agent.Alarm("a"));
@@ -129,12 +129,12 @@ public sealed class RestartTests
         var settings = new MonitorSettings { Dataset = "presses", Model = "rooms.onnx", Alarm = new() { Classes = ["warm"] } };
         var before = new PlayedMonitor(settings);
         before.Monitor.Model.Use(new Thermostat());
-        before.Play(Minute, ("a", [20, 0]));
+        before.Play(s_minute, ("a", [20, 0]));
 
         var after = new PlayedMonitor(settings, time: before.Time, memories: before.Memories.Values);
         after.Play(TimeSpan.FromSeconds(1), ("a", [20, 0]));
         after.Monitor.Model.Use(new Thermostat());
-        after.Play(2 * Minute);
+        after.Play(2 * s_minute);
 
         Assert.Equal(before.Alarm("a")!.Time, after.Alarm("a")?.Time);
     }
@@ -144,32 +144,32 @@ public sealed class RestartTests
     {
         var agent = Of(silentAfter: "never", new() { RaiseAfter = "20m", AcceptAfter = "2h" });
         var count = 0;
-        await agent.PlayAsync(TimeSpan.FromDays(2), 30 * Minute, () => agent.Measure(4 + (count++ % 5 * 0.1f)));
-        await agent.PlayAsync(Minute, Minute, () => agent.Measure(12));
+        await agent.PlayAsync(TimeSpan.FromDays(2), 30 * s_minute, () => agent.Measure(4 + (count++ % 5 * 0.1f)));
+        await agent.PlayAsync(s_minute, s_minute, () => agent.Measure(12));
         var begin = agent.Time.Elapsed;
         for (var round = 0; round < 20; round++)
         {
-            await agent.PlayAsync(7 * Minute, Minute);
+            await agent.PlayAsync(7 * s_minute, s_minute);
             await agent.StopAsync();
             await agent.StartAsync();
         }
 
         var (at, _, alarm) = Assert.Single(agent.Raised);
-        Assert.Equal((20 * Minute, "a: unusual for 20 min: celsius mean is 12, usually 4 to 4.4"), (at - begin, alarm.Text));
-        Assert.InRange(Assert.Single(agent.Ended).At - begin, 120 * Minute, 123 * Minute);
+        Assert.Equal((20 * s_minute, "a: unusual for 20 min: celsius mean is 12, usually 4 to 4.4"), (at - begin, alarm.Text));
+        Assert.InRange(Assert.Single(agent.Ended).At - begin, 120 * s_minute, 123 * s_minute);
     }
 
     [Fact]
     public async Task An_old_window_alone_raises_no_alarm_while_the_agent_cannot_listen()
     {
-        var agent = Of(silentAfter: "3h", Warm, static () => new Thermostat());
-        await agent.PlayAsync(2 * Minute, Minute, () => agent.Measure(20));
+        var agent = Of(silentAfter: "3h", s_warm, static () => new Thermostat());
+        await agent.PlayAsync(2 * s_minute, s_minute, () => agent.Measure(20));
         agent.IsListening = false;
-        await agent.PlayAsync(60 * Minute, Minute);
+        await agent.PlayAsync(60 * s_minute, s_minute);
         Assert.Empty(agent.Raised);
 
         agent.IsListening = true;
-        await agent.PlayAsync(Minute, Minute, () => agent.Measure(20));
+        await agent.PlayAsync(s_minute, s_minute, () => agent.Measure(20));
         Assert.Equal("a: warm for 62 min", agent.Alarm("a")?.Text);
     }
 
@@ -179,7 +179,7 @@ public sealed class RestartTests
     [InlineData("unusual", 0)]
     public async Task The_alarm_and_the_range_that_a_released_agent_has_stored_go_on(string kind, int silentSeconds)
     {
-        var agent = Of(silentAfter: "1h", Warm, static () => new Thermostat());
+        var agent = Of(silentAfter: "1h", s_warm, static () => new Thermostat());
         await agent.StartWithAsync($$"""
             {"name":"a","dataset":"rooms","isPosted":true,"isAnnounced":false,"watchedSeconds":200000,"silentSeconds":{{silentSeconds}},
              "silence":{"day":2,"longestSeconds":[60,60,61]},
@@ -189,10 +189,10 @@ public sealed class RestartTests
              "alarmClass":"warm","isJudged":false,"since":"2026-03-01T23:00:00+00:00"}
             """);
 
-        await agent.PlayAsync(30 * Minute, Minute);
+        await agent.PlayAsync(30 * s_minute, s_minute);
         Assert.Equal("a: as before", agent.Alarm("a")?.Text);
 
-        await agent.PlayAsync(20 * Minute, Minute, () => agent.Measure(4));
+        await agent.PlayAsync(20 * s_minute, s_minute, () => agent.Measure(4));
         Assert.Null(agent.Alarm("a"));
         Assert.Equal([(3, 5), (50, 70)], agent.Monitor.Overview.UsualOf("a").Select(static range => (range.Low, range.High)));
     }

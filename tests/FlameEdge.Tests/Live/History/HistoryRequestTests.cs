@@ -10,17 +10,17 @@ namespace FlameEdge.Tests.Live.History;
 public sealed class HistoryRequestTests
 {
     private const int MostBytes = 4096;
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     [Fact]
     public async Task A_device_tells_what_it_did_in_the_time_asked_for()
     {
         var played = new PlayedRun();
         var minute = 0;
-        await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [++minute, float.NaN]), ("press-2", () => [0, 0]));
+        await played.PlayAsync(TimeSpan.FromHours(3), s_minute, ("press-1", () => [++minute, float.NaN]), ("press-2", () => [0, 0]));
 
         Assert.Null(played.Monitor.Requests.Command("press-1", "history 2h a1"));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
 
         Assert.All(played.Board.Sent, static message => Assert.Equal(("press-1", LiveKind.History), (message.Level, message.Kind)));
         Assert.All(played.Board.Sent, static message => Assert.InRange(Encoding.UTF8.GetByteCount(message.Text), 1, MostBytes));
@@ -80,7 +80,7 @@ public sealed class HistoryRequestTests
         {
             var answer = $$"""{"from":"2026-03-02T{{from}}:00Z","to":"2026-03-02T{{to}}:00Z","class":"{{name}}"}""";
             Assert.Null(played.Monitor.Requests.Answer(device, answer));
-            return played.PlayAsync(Minute, Minute);
+            return played.PlayAsync(s_minute, s_minute);
         }
     }
 
@@ -128,14 +128,14 @@ public sealed class HistoryRequestTests
         var played = new PlayedRun(
             dataset: new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["ok", "worn"] });
         var minute = 0;
-        await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [++minute, 0]), ("press-2", () => [0, 0]));
+        await played.PlayAsync(TimeSpan.FromHours(3), s_minute, ("press-1", () => [++minute, 0]), ("press-2", () => [0, 0]));
         return played;
     }
 
     private static async Task<List<JsonNode>> AskAsync(PlayedRun played, string command)
     {
         Assert.Null(played.Monitor.Requests.Command("press-1", command));
-        await played.PlayAsync(Minute, Minute);
+        await played.PlayAsync(s_minute, s_minute);
         var parts = played.Board.Sent.Where(static message => message.Kind == LiveKind.History);
         return [.. parts.Select(static message => JsonNode.Parse(message.Text)!)];
     }

@@ -6,17 +6,17 @@ namespace FlameEdge.Tests.Live.History;
 /// <summary>What a device's history takes on disk, however irregularly the device and the agent work.</summary>
 public sealed class LiveHistoryTests
 {
-    private static readonly DateTimeOffset Start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
-    private readonly MemoryStateStore state = new();
+    private static readonly DateTimeOffset s_start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
+    private readonly MemoryStateStore _state = new();
 
     [Fact]
     public async Task A_device_that_comes_and_goes_leaves_seven_days_on_disk()
     {
-        var history = new LiveHistory(state, "presses", ["x mean"]);
+        var history = new LiveHistory(_state, "presses", ["x mean"]);
         var random = new Random(1);
-var now = Start;
+var now = s_start;
 var times = new List<DateTimeOffset>();
-        while (now < Start.AddDays(60))
+        while (now < s_start.AddDays(60))
         {
             now += TimeSpan.FromMinutes(random.Next(1, 60));
             times.Add(now);
@@ -33,10 +33,10 @@ var times = new List<DateTimeOffset>();
     {
         // Ten parts of ten such rows are 64 MB.
         string[] values = [.. Enumerable.Range(0, 160_000).Select(static value => $"{value}")];
-        var history = new LiveHistory(state, "presses", values);
+        var history = new LiveHistory(_state, "presses", values);
         foreach (var part in Enumerable.Range(0, 12).Concat(Enumerable.Range(16, 10)))
         {
-            await history.AddAsync([("press-1", new(Start.AddMinutes(10 * part), new float[values.Length], false))], CancellationToken.None);
+            await history.AddAsync([("press-1", new(s_start.AddMinutes(10 * part), new float[values.Length], false))], CancellationToken.None);
         }
 
         Assert.InRange(await PartsAsync(), 1, 10);
@@ -45,7 +45,7 @@ var times = new List<DateTimeOffset>();
     [Fact]
     public async Task A_device_that_is_forgotten_after_a_month_of_silence_leaves_nothing()
     {
-        var played = new PlayedRun(state: state);
+        var played = new PlayedRun(state: _state);
         await played.PlayAsync(TimeSpan.FromHours(1), TimeSpan.FromMinutes(1), ("press-1", static () => [1, 0]));
         Assert.InRange(await PartsAsync(), 6, 7);
 
@@ -54,5 +54,5 @@ var times = new List<DateTimeOffset>();
         Assert.Equal(0, await PartsAsync());
     }
 
-    private async Task<int> PartsAsync() => (await state.ListAsync("live_history", CancellationToken.None)).Count;
+    private async Task<int> PartsAsync() => (await _state.ListAsync("live_history", CancellationToken.None)).Count;
 }

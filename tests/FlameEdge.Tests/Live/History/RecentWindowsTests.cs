@@ -5,7 +5,7 @@ namespace FlameEdge.Tests.Live.History;
 
 public sealed class RecentWindowsTests
 {
-    private static readonly DateTimeOffset Start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset s_start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
 
     [Fact]
     public void Windows_stay_for_six_hours()
@@ -16,7 +16,7 @@ public sealed class RecentWindowsTests
             recent.Add("a", Row(minute * 60), TimeSpan.FromMinutes(minute));
         }
 
-        Assert.Equal(Start.AddHours(4), All(recent, "a")[0].Time);
+        Assert.Equal(s_start.AddHours(4), All(recent, "a")[0].Time);
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public sealed class RecentWindowsTests
 
         var kept = All(recent, "a");
         Assert.InRange(kept.Count * Values * sizeof(float), 8_000_000, 8 << 20);
-        Assert.Equal(Start.AddSeconds(2999), kept[^1].Time);
+        Assert.Equal(s_start.AddSeconds(2999), kept[^1].Time);
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class RecentWindowsTests
         var recent = new RecentWindows(1);
         recent.Add("a", Row(100), default);
         recent.Add("b", Row(101), default);
-        recent.Mark("a", Start, Start.AddDays(1), isUnusual: true);
+        recent.Mark("a", s_start, s_start.AddDays(1), isUnusual: true);
 
         Assert.Equal([(5f, false), (100f, true)], All(recent, "a", Row(5), Row(100)).Select(static row => (row.Values[0], row.IsUnusual)));
         recent.Forget("a");
@@ -57,11 +57,11 @@ public sealed class RecentWindowsTests
         var thinned = TimeSpread.Of([.. seconds.Select(Row)], 100);
 
         Assert.Equal(100, thinned.Count);
-        Assert.Equal(10, thinned.Count(static row => row.Time >= Start.AddHours(9)));
+        Assert.Equal(10, thinned.Count(static row => row.Time >= s_start.AddHours(9)));
     }
 
-    private static HistoryRow Row(int second) => new(Start.AddSeconds(second), [second], false);
+    private static HistoryRow Row(int second) => new(s_start.AddSeconds(second), [second], false);
 
     private static IReadOnlyList<HistoryRow> All(RecentWindows recent, string level, params HistoryRow[] stored) =>
-        recent.With(stored, level, Start, Start.AddDays(1));
+        recent.With(stored, level, s_start, s_start.AddDays(1));
 }

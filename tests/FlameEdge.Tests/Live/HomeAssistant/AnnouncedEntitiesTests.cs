@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Live.HomeAssistant;
 /// <summary>Entities come and go with the monitor's settings, and keep their ids.</summary>
 public sealed class AnnouncedEntitiesTests
 {
-    private static readonly MonitorTerms Terms = new()
+    private static readonly MonitorTerms s_terms = new()
     {
         Dataset = "ovens",
         Form = new(["x"], string.Empty),
@@ -22,17 +22,17 @@ public sealed class AnnouncedEntitiesTests
         IsAnnounced = true,
     };
 
-    private static readonly ModelOutputs Heat = new([]) { Numbers = [new("heat", "°C", 0, 1), new("used", "kWh", 0, 1)] };
+    private static readonly ModelOutputs s_heat = new([]) { Numbers = [new("heat", "°C", 0, 1), new("used", "kWh", 0, 1)] };
     private readonly AnnouncedEntities _entities = new([]);
     private readonly List<string> _log = [];
 
     [Fact]
     public void Entities_of_a_removed_model_are_removed_but_not_those_of_one_that_is_still_opening()
     {
-        Announce(Terms with { Model = "baking", QuestionsPerDay = 3 }, Heat);
+        Announce(s_terms with { Model = "baking", QuestionsPerDay = 3 }, s_heat);
 
-        Assert.Null(Announce(Terms with { Model = "baking", QuestionsPerDay = 3 }, new([]))["heat_value"]);
-        var without = Announce(Terms, new([]));
+        Assert.Null(Announce(s_terms with { Model = "baking", QuestionsPerDay = 3 }, new([]))["heat_value"]);
+        var without = Announce(s_terms, new([]));
         Assert.Equal("""{"p":"sensor"}""", without["heat_value"]?.ToJsonString());
         Assert.Equal("""{"p":"sensor"}""", without["class"]?.ToJsonString());
         Assert.Equal("""{"p":"binary_sensor"}""", without["question"]?.ToJsonString());
@@ -41,7 +41,7 @@ public sealed class AnnouncedEntitiesTests
     [Fact]
     public void A_unit_gives_a_device_class_only_if_it_can_be_a_measurement()
     {
-        var entities = Announce(Terms with { Model = "baking" }, Heat);
+        var entities = Announce(s_terms with { Model = "baking" }, s_heat);
 
         Assert.Equal("temperature", (string?)entities["heat_expected"]?["dev_cla"]);
         Assert.Null(entities["used_value"]?["dev_cla"]);
@@ -52,7 +52,7 @@ public sealed class AnnouncedEntitiesTests
     [InlineData("hall", "flameedge_hall_ovens_oven-1_alarm")]
     public void The_agent_s_name_in_ids_can_be_replaced_and_topics_keep_it(string? id, string expected)
     {
-        var entities = Announce(Terms, new([]), id);
+        var entities = Announce(s_terms, new([]), id);
 
         Assert.Equal(expected, (string?)entities["alarm"]?["uniq_id"]);
         Assert.Equal("flameedge/fleet/bakery/alive", (string?)entities["agent"]?["stat_t"]);
@@ -64,7 +64,7 @@ public sealed class AnnouncedEntitiesTests
     {
         NumberLabel[] labels = [.. Enumerable.Range(0, 200).Select(static number => new NumberLabel($"zone-{number}", null, 0, 1))];
 
-        var entities = Announce(Terms with { Model = "baking" }, new([]) { Numbers = labels });
+        var entities = Announce(s_terms with { Model = "baking" }, new([]) { Numbers = labels });
 
         Assert.NotNull(entities["zone-50_value"]);
         Assert.Null(entities["zone-199_value"]);
@@ -74,7 +74,7 @@ public sealed class AnnouncedEntitiesTests
     [Fact]
     public void A_forgotten_device_loses_its_announcement_before_its_state()
     {
-        var monitor = new DatasetMonitor(Terms, new FakeTimeProvider(), static (_, _, _) => [1]);
+        var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), static (_, _, _) => [1]);
         monitor.Hear("oven-1");
         monitor.TakeDue();
 
@@ -86,8 +86,8 @@ public sealed class AnnouncedEntitiesTests
     [Fact]
     public void A_start_removes_no_measured_value_before_the_model_is_open_though_the_dataset_has_classes()
     {
-        var terms = Terms with { Model = "baking", Classes = ["good", "burnt"] };
-        Announce(terms, Heat);
+        var terms = s_terms with { Model = "baking", Classes = ["good", "burnt"] };
+        Announce(terms, s_heat);
         var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms) { Entities = _entities };
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), announcement.Of);
 
@@ -104,7 +104,7 @@ public sealed class AnnouncedEntitiesTests
         {
             NumberLabel[] labels = [.. Enumerable.Range(0, 40).Select(zone => new NumberLabel($"m{model}-z{zone}", null, 0, 1))];
 
-            var entities = Announce(Terms with { Model = "baking" }, new([]) { Numbers = labels });
+            var entities = Announce(s_terms with { Model = "baking" }, new([]) { Numbers = labels });
 
             Assert.Equal(model == 0 ? null : """{"p":"sensor"}""", entities[$"m{model - 1}-z39_value"]?.ToJsonString());
         }
@@ -119,7 +119,7 @@ public sealed class AnnouncedEntitiesTests
             .GroupBy(static name => DeviceName.LevelOf(name)).First(static same => same.Count() > 1).ToList();
         NumberLabel[] labels = [.. names.Select(static name => new NumberLabel(name, null, 0, 1))];
 
-        var entities = Announce(Terms with { Model = "baking" }, new([]) { Numbers = labels });
+        var entities = Announce(s_terms with { Model = "baking" }, new([]) { Numbers = labels });
 
         Assert.All(names, name => Assert.Single(entities.AsObject(), entity => (string?)entity.Value?["name"] == name));
     }
@@ -127,7 +127,7 @@ public sealed class AnnouncedEntitiesTests
     [Fact]
     public void A_device_named_all_is_not_taken_for_the_dataset()
     {
-        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), Terms);
+        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), s_terms);
 
         var message = JsonNode.Parse(announcement.Of(DeviceName.LevelOf("all"), "all", new([])));
 

@@ -10,11 +10,11 @@ namespace FlameEdge.Tests.Live.HomeAssistant;
 /// <summary>The message keeps to the rules of Home Assistant's documentation for device discovery: one unknown key at its root refuses all of it.</summary>
 public sealed class DeviceAnnouncementTests
 {
-    private static readonly string[] Root = ["dev", "o", "cmps", "avty_t", "avty_tpl", "pl_avail", "pl_not_avail", "stat_t", "cmd_t", "qos", "e"];
-    private static readonly string[] Common = ["p", "uniq_id", "name", "dev_cla", "json_attr_t", "json_attr_tpl"];
+    private static readonly string[] s_root = ["dev", "o", "cmps", "avty_t", "avty_tpl", "pl_avail", "pl_not_avail", "stat_t", "cmd_t", "qos", "e"];
+    private static readonly string[] s_common = ["p", "uniq_id", "name", "dev_cla", "json_attr_t", "json_attr_tpl"];
 
     // What a platform takes beside the common keys; the second list must be there.
-    private static readonly Dictionary<string, (string[] May, string[] Must)> Platforms = new()
+    private static readonly Dictionary<string, (string[] May, string[] Must)> s_platforms = new()
     {
         ["binary_sensor"] = (["val_tpl", "stat_t", "avty_tpl"], ["uniq_id"]),
         ["switch"] = (["val_tpl", "cmd_t", "pl_on", "pl_off", "stat_on", "stat_off"], ["uniq_id", "cmd_t"]),
@@ -33,7 +33,7 @@ public sealed class DeviceAnnouncementTests
     {
         using var message = JsonDocument.Parse(Announce(level, name, model, [.. Enumerable.Range(1, classes).Select(number => $"class \"{number}\"")]));
         var root = message.RootElement;
-        Assert.Empty(root.EnumerateObject().Select(key => key.Name).Except(Root));
+        Assert.Empty(root.EnumerateObject().Select(key => key.Name).Except(s_root));
         Assert.Equal(name == "all" ? "presses" : name, root.GetProperty("dev").GetProperty("name").GetString());
         Assert.Equal($"flameedge_line-3_presses_{level}", root.GetProperty("dev").GetProperty("ids")[0].GetString());
         Assert.Equal("FlameEdge", root.GetProperty("o").GetProperty("name").GetString());
@@ -41,8 +41,8 @@ public sealed class DeviceAnnouncementTests
         foreach (var entity in root.GetProperty("cmps").EnumerateObject())
         {
             var keys = entity.Value.EnumerateObject().Select(key => key.Name).ToList();
-            var (may, must) = Platforms[entity.Value.GetProperty("p").GetString()!]; // not null: it is a text
-            Assert.Empty(keys.Except(Common).Except(may));
+            var (may, must) = s_platforms[entity.Value.GetProperty("p").GetString()!]; // not null: it is a text
+            Assert.Empty(keys.Except(s_common).Except(may));
             Assert.Empty(must.Except(keys));
 
             // An enum sensor must list its values, and only an enum sensor may.

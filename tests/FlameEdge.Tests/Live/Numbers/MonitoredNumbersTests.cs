@@ -10,10 +10,10 @@ namespace FlameEdge.Tests.Live.Numbers;
 /// <summary>What people are told of measured values, and when these raise an alarm.</summary>
 public sealed class MonitoredNumbersTests
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
-    private readonly Random random = new(7);
-    private float load;
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
+    private readonly Random _random = new(7);
+    private float _load;
 
     [Fact]
     public void The_state_has_what_was_measured_and_what_was_expected_with_its_unit()
@@ -74,11 +74,11 @@ public sealed class MonitoredNumbersTests
     public async Task A_model_that_needs_older_values_tells_nothing_until_they_are_there()
     {
         var run = new PlayedRun();
-        run.Monitor.Model.Use(new FactorModel(2, lag: Hour));
-        await run.PlayAsync(50 * Minute, Minute, ("press-1", Rising));
+        run.Monitor.Model.Use(new FactorModel(2, lag: s_hour));
+        await run.PlayAsync(50 * s_minute, s_minute, ("press-1", Rising));
         Assert.Equal((49, null), Power(run)); // The minute's message comes before its window.
 
-        await run.PlayAsync(12 * Minute, Minute, ("press-1", Rising));
+        await run.PlayAsync(12 * s_minute, s_minute, ("press-1", Rising));
         Assert.Equal((61, 2), Power(run));
     }
 
@@ -86,11 +86,11 @@ public sealed class MonitoredNumbersTests
     public async Task What_was_forecast_is_expected_when_its_time_has_come()
     {
         var run = new PlayedRun();
-        run.Monitor.Model.Use(new FactorModel(10, ahead: Hour));
-        await run.PlayAsync(50 * Minute, Minute, ("press-1", () => [7, 0.5f]));
+        run.Monitor.Model.Use(new FactorModel(10, ahead: s_hour));
+        await run.PlayAsync(50 * s_minute, s_minute, ("press-1", () => [7, 0.5f]));
         Assert.Equal(new LiveNumber { Unit = "kW", Value = 7, Forecast = 5 }, State(run).Numbers!["power"]);
 
-        await run.PlayAsync(12 * Minute, Minute, ("press-1", () => [7, 0.9f]));
+        await run.PlayAsync(12 * s_minute, s_minute, ("press-1", () => [7, 0.9f]));
         Assert.Equal(new LiveNumber { Unit = "kW", Value = 7, Expected = 5, Forecast = 9 }, State(run).Numbers!["power"]);
     }
 
@@ -98,10 +98,10 @@ public sealed class MonitoredNumbersTests
     public async Task After_a_restart_older_values_come_from_the_history()
     {
         var run = new PlayedRun();
-        await run.PlayAsync(3 * Hour, Minute, ("press-1", Rising));
+        await run.PlayAsync(3 * s_hour, s_minute, ("press-1", Rising));
         await run.RestartAsync();
-        run.Monitor.Model.Use(new FactorModel(2, lag: Hour));
-        await run.PlayAsync(2 * Minute, Minute, ("press-1", Rising));
+        run.Monitor.Model.Use(new FactorModel(2, lag: s_hour));
+        await run.PlayAsync(2 * s_minute, s_minute, ("press-1", Rising));
 
         var (value, expected) = Power(run);
         Assert.Equal(181, value);
@@ -113,14 +113,14 @@ public sealed class MonitoredNumbersTests
     {
         var run = new PlayedRun();
         run.Monitor.Model.Use(new FactorModel(10));
-        await run.PlayAsync(TimeSpan.FromDays(3), Minute, ("press-1", Loaded));
+        await run.PlayAsync(TimeSpan.FromDays(3), s_minute, ("press-1", Loaded));
         Assert.False(State(run).Alarm);
 
         // Through a restart: what is usual is known, and the model comes a little later.
         await run.RestartAsync();
-        await run.PlayAsync(2 * Minute, Minute, ("press-1", Loaded));
+        await run.PlayAsync(2 * s_minute, s_minute, ("press-1", Loaded));
         run.Monitor.Model.Use(new FactorModel(10));
-        await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [12, 4]));
+        await run.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [12, 4]));
 
         var alarm = JsonSerializer.Deserialize(run.Board.Retained[("press-1", LiveKind.Alarm)], LiveJson.Default.LiveAlarm)!;
         Assert.Equal("unusual", alarm.Kind);
@@ -130,9 +130,9 @@ public sealed class MonitoredNumbersTests
         // People are asked nothing, and their answer holds.
         Assert.DoesNotContain(run.Board.Retained.Keys, static key => key.Kind == LiveKind.Question);
         Assert.Null(run.Monitor.Requests.Answer("press-1", "usual"));
-        await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [12, 4]));
+        await run.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [12, 4]));
         Assert.False(State(run).Alarm);
-        await run.PlayAsync(5 * Minute, Minute, ("press-1", () => [40, 1.2f]));
+        await run.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [40, 1.2f]));
         Assert.True(State(run).Alarm);
     }
 
@@ -140,15 +140,15 @@ public sealed class MonitoredNumbersTests
     public async Task The_first_model_of_measured_values_lets_range_learn_its_limit_for_a_day_while_the_other_checks_go_on()
     {
         var run = new PlayedRun();
-        await run.PlayAsync(TimeSpan.FromHours(30), Minute, ("press-1", Loaded));
+        await run.PlayAsync(TimeSpan.FromHours(30), s_minute, ("press-1", Loaded));
         Assert.NotNull(State(run).Unusual);
 
         run.Monitor.Model.Use(new FactorModel(10));
-        await run.PlayAsync(TimeSpan.FromHours(23), Minute, ("press-1", Loaded));
+        await run.PlayAsync(TimeSpan.FromHours(23), s_minute, ("press-1", Loaded));
         Assert.Null(run.Monitor.Overview.UsualOf("press-1")[0].AlarmAbove);
         Assert.NotNull(State(run).Unusual);
         run.Monitor.Model.Use(new FactorModel(10.1f));
-        await run.PlayAsync(2 * Hour, Minute, ("press-1", Loaded));
+        await run.PlayAsync(2 * s_hour, s_minute, ("press-1", Loaded));
         Assert.NotNull(run.Monitor.Overview.UsualOf("press-1")[0].AlarmAbove);
     }
 
@@ -171,12 +171,12 @@ public sealed class MonitoredNumbersTests
     private static (double? Value, double? Expected) Power(PlayedRun run) => State(run).Numbers!["power"] is { } power ? (power.Value, power.Expected) : default;
 
     // A minute more with each window.
-    private float[] Rising() => [++load, 0];
+    private float[] Rising() => [++_load, 0];
 
     // Between 10 and 50, the second value with it.
     private float[] Loaded()
     {
-        var at = 10 + (40 * random.NextSingle());
-        return [at + (random.NextSingle() - 0.5f), at / 10];
+        var at = 10 + (40 * _random.NextSingle());
+        return [at + (_random.NextSingle() - 0.5f), at / 10];
     }
 }

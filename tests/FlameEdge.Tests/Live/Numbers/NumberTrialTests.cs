@@ -11,29 +11,29 @@ namespace FlameEdge.Tests.Live.Numbers;
 /// <summary>A new model of measured values takes over when its mean absolute error over the day of its trial is not larger.</summary>
 public sealed class NumberTrialTests
 {
-    private static readonly DateTimeOffset Noon = new(2026, 3, 2, 12, 0, 0, TimeSpan.Zero);
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly DateTimeOffset s_noon = new(2026, 3, 2, 12, 0, 0, TimeSpan.Zero);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     // Measured 3, 2, 9; ten times the second value is 2, 2, 6: errors 1, 0, 3.
-    private static readonly HistoryRow[] Rows = [new(Noon, [3, 0.2f], false), new(Noon + Minute, [2, 0.2f], false), new(Noon + (2 * Minute), [9, 0.6f], false)];
+    private static readonly HistoryRow[] s_rows = [new(s_noon, [3, 0.2f], false), new(s_noon + s_minute, [2, 0.2f], false), new(s_noon + (2 * s_minute), [9, 0.6f], false)];
 
     [Theory]
     [InlineData(10, null)] // The same errors.
     [InlineData(15, null)] // Expected 3, 3, 9: errors 0, 1, 0.
     [InlineData(5, "its mean error in 'power' over 3 windows is 3 kW, that of the one in use 1.333 kW")] // Expected 1, 1, 3: errors 2, 1, 6.
     [InlineData(float.NaN, "it has no answer for 3 of the last 3 windows")]
-    public void The_mean_absolute_error_decides(float factor, string? why) => Assert.Equal(why, FaultOf(new FactorModel(factor), Rows));
+    public void The_mean_absolute_error_decides(float factor, string? why) => Assert.Equal(why, FaultOf(new FactorModel(factor), s_rows));
 
     [Fact]
     public void A_model_without_the_label_is_no_match() =>
-        Assert.Equal("it does not predict 'power'", FaultOf(new FactorModel(10) { Labels = [new("heat", "kW", 0, 1)] }, Rows));
+        Assert.Equal("it does not predict 'power'", FaultOf(new FactorModel(10) { Labels = [new("heat", "kW", 0, 1)] }, s_rows));
 
     [Fact]
     public void Only_the_day_counts_and_no_unusual_behaviour()
     {
-        HistoryRow[] rows = [new(Noon - Minute, [50, 1], false), .. Rows, new(Noon + (3 * Minute), [50, 1], true)];
+        HistoryRow[] rows = [new(s_noon - s_minute, [50, 1], false), .. s_rows, new(s_noon + (3 * s_minute), [50, 1], true)];
         Assert.NotNull(FaultOf(new FactorModel(5), rows));
-        Assert.Null(FaultOf(new FactorModel(15), [new(Noon - Minute, [1, 1], false), .. Rows, new(Noon + (3 * Minute), [1, 1], true)]));
+        Assert.Null(FaultOf(new FactorModel(15), [new(s_noon - s_minute, [1, 1], false), .. s_rows, new(s_noon + (3 * s_minute), [1, 1], true)]));
     }
 
     [Theory]
@@ -55,13 +55,13 @@ var turn = 0;
         Assert.Equal(takesOver, Told(run).Refused is null);
         Assert.Null(Told(run).Classes);
 
-        Task PlayAsync(TimeSpan length) => run.PlayAsync(length, Minute, ("press-1", () => [10 * (++turn % 5), turn % 5]));
+        Task PlayAsync(TimeSpan length) => run.PlayAsync(length, s_minute, ("press-1", () => [10 * (++turn % 5), turn % 5]));
     }
 
     private static string? FaultOf(FactorModel tried, HistoryRow[] rows)
     {
         var trial = new NumberTrial(new FactorModel(10), tried);
-        trial.Take(rows, Noon);
+        trial.Take(rows, s_noon);
         return trial.Fault();
     }
 

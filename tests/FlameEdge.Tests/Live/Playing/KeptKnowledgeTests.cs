@@ -8,8 +8,8 @@ namespace FlameEdge.Tests.Live.Playing;
 
 public sealed class KeptKnowledgeTests
 {
-    private static readonly TimeSpan Pace = TimeSpan.FromMinutes(10);
-    private static readonly DateTimeOffset LastYear = new(2025, 5, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly TimeSpan s_pace = TimeSpan.FromMinutes(10);
+    private static readonly DateTimeOffset s_lastYear = new(2025, 5, 1, 0, 0, 0, TimeSpan.Zero);
 
     private readonly TelemetrySettings _dataset = new()
     {
@@ -37,11 +37,11 @@ public sealed class KeptKnowledgeTests
         var history =
             await new LiveHistory(agent.State, "presses", replay.Terms.Values).ReadAsync(level, now.AddDays(-7), now, cancellation);
         await agent.StartAsync();
-        await agent.PlayAsync(TimeSpan.FromHours(10), Pace, () => Send(agent, Sound()));
+        await agent.PlayAsync(TimeSpan.FromHours(10), s_pace, () => Send(agent, Sound()));
         var whileSound = agent.Raised.Count;
 
         // Both values are in their usual ranges, but the oil is too warm for this load.
-        await agent.PlayAsync(TimeSpan.FromHours(10), Pace, () => Send(agent, [20 + _random.NextDouble(), 60 + _random.NextDouble()]));
+        await agent.PlayAsync(TimeSpan.FromHours(10), s_pace, () => Send(agent, [20 + _random.NextDouble(), 60 + _random.NextDouble()]));
 
         Assert.Equal((false, 0), (wasKnown, whileSound));
         Assert.InRange(history.Count, 6 * 144, 7 * 144);
@@ -66,9 +66,9 @@ public sealed class KeptKnowledgeTests
 
     private async Task<Replay> PlayAsync(double days)
     {
-        var replay = new Replay(new(_dataset, _monitor, ["recorded"]), LastYear, static _ => { }, static _ => { });
+        var replay = new Replay(new(_dataset, _monitor, ["recorded"]), s_lastYear, static _ => { }, static _ => { });
         var rows =
-            Enumerable.Range(0, (int)(TimeSpan.FromDays(days) / Pace)).Select(row => new RecordedRow(LastYear + (Pace * row), 0, Sound()));
+            Enumerable.Range(0, (int)(TimeSpan.FromDays(days) / s_pace)).Select(row => new RecordedRow(s_lastYear + (s_pace * row), 0, Sound()));
         await replay.PlayAsync(rows, TestContext.Current.CancellationToken);
         return replay;
     }

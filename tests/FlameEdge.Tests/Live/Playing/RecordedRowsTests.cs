@@ -9,7 +9,7 @@ namespace FlameEdge.Tests.Live.Playing;
 public sealed class RecordedRowsTests : IDisposable
 {
     private const int Long = 9000;
-    private static readonly DateTimeOffset Start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset s_start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -115,7 +115,7 @@ public sealed class RecordedRowsTests : IDisposable
     public void A_file_that_cannot_be_played_is_refused(string text, string why) =>
         Assert.Contains(why, Assert.Throws<DatasetException>(() => Open(Options([text]))).Message, StringComparison.Ordinal);
 
-    private static DateTimeOffset TimeOf(int row) => Start.AddMinutes(5 * row);
+    private static DateTimeOffset TimeOf(int row) => s_start.AddMinutes(5 * row);
 
     private static string TextOf(DateTimeOffset time, string form) => form switch
     {

@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Live.Playing;
 public sealed class SameAlarmsTests
 {
     private const int Hours = 80;
-    private static readonly string[] Devices = ["press-1", "press-2"];
+    private static readonly string[] s_devices = ["press-1", "press-2"];
 
     [Theory]
     [InlineData(300, 1, "never")]
@@ -49,7 +49,7 @@ public sealed class SameAlarmsTests
         }
 
         using var recording = RecordedRows.Open(new([folder["rows.csv"]]) { Device = "press" }, TestContext.Current.CancellationToken);
-        var replay = new Replay(new(dataset, monitor, Devices), start, static _ => { }, static _ => { });
+        var replay = new Replay(new(dataset, monitor, s_devices), start, static _ => { }, static _ => { });
         var alarms = await replay.PlayAsync(recording.Read(), TestContext.Current.CancellationToken);
 
         Assert.Equal(
@@ -73,10 +73,10 @@ public sealed class SameAlarmsTests
         for (var second = 0; second <= Hours * 3600; second += pace)
         {
             var hour = second / 3600;
-            yield return (second, Devices[0], Around(50), Around(hour is >= 60 and < 64 ? 90 : 40));
+            yield return (second, s_devices[0], Around(50), Around(hour is >= 60 and < 64 ? 90 : 40));
             if (hour is not (50 or 51 or Hours))
             {
-                yield return (second + 3, Devices[1], Around(hour == 70 ? 5 : 50), hour == 56 ? "null" : Around(40));
+                yield return (second + 3, s_devices[1], Around(hour == 70 ? 5 : 50), hour == 56 ? "null" : Around(40));
             }
         }
 

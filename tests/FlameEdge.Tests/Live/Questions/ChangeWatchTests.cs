@@ -8,7 +8,7 @@ public sealed class ChangeWatchTests
     private const int Seeds = 10;
     private const int Noon = 43_200;
 
-    private static readonly Dictionary<string, Func<double, Func<double>, double>> Signals = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<double, Func<double>, double>> s_signals = new(StringComparer.Ordinal)
     {
         ["constant"] = static (_, _) => 230,
         ["zero"] = static (_, _) => 0,
@@ -47,7 +47,7 @@ public sealed class ChangeWatchTests
     {
         foreach (var step in new[] { 5, 60, 600 })
         {
-            var counts = Enumerable.Range(1, Seeds).Select(seed => Count(step, Noise(seed), [Signals[signal]])).ToList();
+            var counts = Enumerable.Range(1, Seeds).Select(seed => Count(step, Noise(seed), [s_signals[signal]])).ToList();
 
             Assert.True(counts.TrueForAll(count => count >= least && count <= most), $"every {step} s: {string.Join(' ', counts)}");
         }
@@ -58,7 +58,7 @@ public sealed class ChangeWatchTests
     [InlineData(120, 1)]
     [InlineData(3600, 2)]
     public void A_value_that_soon_follows_another_is_the_same_change(int secondsLater, int questions) =>
-        Assert.Equal(questions, Count(5, Noise(1), [Signals["step"], (second, noise) => Signals["drop"](second - secondsLater, noise)]));
+        Assert.Equal(questions, Count(5, Noise(1), [s_signals["step"], (second, noise) => s_signals["drop"](second - secondsLater, noise)]));
 
     private static Func<double> Noise(int seed)
     {

@@ -15,8 +15,8 @@ namespace FlameEdge.Tests.Live.Questions;
 /// <summary>What people are asked about their devices, and what becomes of their answers.</summary>
 public sealed class QuestionTests
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Step = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_step = TimeSpan.FromSeconds(20);
 
     [Fact]
     public async Task People_are_asked_about_the_least_certain_window_soon_after_it_happened()
@@ -28,7 +28,7 @@ public sealed class QuestionTests
         Assert.Equal(("w1", "healthy", 0.55, new DateTimeOffset(2026, 3, 2, 3, 0, 40, TimeSpan.Zero)), (question.Id, question.Guess, question.Confidence, question.Time));
         Assert.Equal(["healthy", "bearing"], question.Classes);
         Assert.Equal("x mean", question.Because[0].Value);
-        Assert.InRange(played.Time.GetUtcNow() - question.Time, TimeSpan.Zero, 2 * Minute);
+        Assert.InRange(played.Time.GetUtcNow() - question.Time, TimeSpan.Zero, 2 * s_minute);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class QuestionTests
     {
         var played = await BegunAsync();
 
-        await played.PlayAsync(10 * Minute, Minute, ("press-1", () => [0.16f, 0]));
+        await played.PlayAsync(10 * s_minute, s_minute, ("press-1", () => [0.16f, 0]));
 
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
     }
@@ -70,7 +70,7 @@ public sealed class QuestionTests
 
         await AskedAsync(played);
         Assert.Null(played.Monitor.Requests.Answer("press-1", """{"id":"w1","class":"bearing"}"""));
-        await played.PlayAsync(Step, Step);
+        await played.PlayAsync(s_step, s_step);
 
         Assert.Equal(["w1 0", " 1"], seen);
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
@@ -84,12 +84,12 @@ public sealed class QuestionTests
         played.Board.Retained.Clear();
 
         await played.RestartAsync();
-        await played.PlayAsync(Step, Step);
+        await played.PlayAsync(s_step, s_step);
         Assert.Contains("\"id\":\"w1\"", played.Board.Retained[("press-1", LiveKind.Question)], StringComparison.Ordinal);
         var why = played.Monitor.Requests.Answer("press-1", """{"id":"w2","class":"bearing"}""");
         Assert.Contains("no question 'w2' is open", why, StringComparison.Ordinal);
         Assert.Null(played.Monitor.Requests.Answer("press-1", "bearing"));
-        await played.PlayAsync(Step, Step);
+        await played.PlayAsync(s_step, s_step);
 
         var row = Assert.Single(await RowsOf(played).LearnedAsync(CancellationToken.None));
         Assert.Equal((0.55f, "bearing"), (row.Values[0], row.Class));
@@ -105,12 +105,12 @@ public sealed class QuestionTests
 
         state.StopAt = state.Commits + 1;
         Assert.Null(played.Monitor.Requests.Answer("press-1", "bearing"));
-        await played.PlayAsync(Step, Step);
+        await played.PlayAsync(s_step, s_step);
         Assert.Contains("answer again", Assert.Single(played.Refused), StringComparison.Ordinal);
         Assert.Contains(("press-1", LiveKind.Question), played.Board.Retained.Keys);
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", "bearing"));
-        await played.PlayAsync(Step, Step);
+        await played.PlayAsync(s_step, s_step);
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
         Assert.Single(await RowsOf(played).LearnedAsync(CancellationToken.None));
     }
@@ -122,13 +122,13 @@ public sealed class QuestionTests
         await AskedAsync(played);
 
         Assert.Null(played.Monitor.Requests.Command("press-1", "pause 10m"));
-        await played.PlayAsync(5 * Minute, Minute, ("press-1", () => [0.3f, 0]));
+        await played.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [0.3f, 0]));
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
-        await played.PlayAsync(6 * Minute, Minute);
+        await played.PlayAsync(6 * s_minute, s_minute);
         Assert.Contains("\"id\":\"w1\"", played.Board.Retained[("press-1", LiveKind.Question)], StringComparison.Ordinal);
 
         Assert.Null(played.Monitor.Requests.Command("press-1", "forget"));
-        await played.PlayAsync(Step, Step);
+        await played.PlayAsync(s_step, s_step);
         Assert.Empty(played.Board.Retained);
     }
 
@@ -137,7 +137,7 @@ public sealed class QuestionTests
     {
         var played = await BegunAsync(new() { Rules = [new() { Field = "x", Above = 3, Class = "bearing" }] }, raiseAfter: "30s");
 
-        await played.PlayAsync(10 * Minute, Minute, ("press-1", () => [0.3f, 0]));
+        await played.PlayAsync(10 * s_minute, s_minute, ("press-1", () => [0.3f, 0]));
 
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
     }
@@ -160,7 +160,7 @@ public sealed class QuestionTests
             state);
         played.Monitor.Model.Use(new ByConfidence());
         var random = new Random(1);
-        await played.PlayAsync(TimeSpan.FromHours(3), Minute, ("press-1", () => [0.96f + (float)(random.NextDouble() * 0.02), 0]));
+        await played.PlayAsync(TimeSpan.FromHours(3), s_minute, ("press-1", () => [0.96f + (float)(random.NextDouble() * 0.02), 0]));
         Assert.DoesNotContain(("press-1", LiveKind.Question), played.Board.Retained.Keys);
         return played;
     }
@@ -168,7 +168,7 @@ public sealed class QuestionTests
     private static async Task<LiveQuestion> AskedAsync(PlayedRun played)
     {
         var windows = new Queue<float>([0.7f, 0.55f, 0.6f]);
-        await played.PlayAsync(2 * Minute, Step, ("press-1", () => [windows.TryDequeue(out var sure) ? sure : 0.9f, 0]));
+        await played.PlayAsync(2 * s_minute, s_step, ("press-1", () => [windows.TryDequeue(out var sure) ? sure : 0.9f, 0]));
         return JsonSerializer.Deserialize(played.Board.Retained[("press-1", LiveKind.Question)], LiveJson.Default.LiveQuestion)!;
     }
 

@@ -6,7 +6,7 @@ namespace FlameEdge.Tests.Live.Questions;
 /// <summary>How often people are asked, over weeks with machines that a model is never sure of.</summary>
 public sealed class QuestionsOfWeeksTests
 {
-    private static readonly string[] Devices = ["a", "b", "c", "d"];
+    private static readonly string[] s_devices = ["a", "b", "c", "d"];
 
     [Fact]
     public void Who_answers_is_asked_three_times_a_day_and_never_the_same_again()
@@ -42,7 +42,7 @@ var open = new Dictionary<string, string>();
         for (var minute = 0; minute < days * 24 * 60; minute += 5)
         {
             played.Time.Advance(TimeSpan.FromMinutes(5));
-            foreach (var (number, device) in Devices.Index())
+            foreach (var (number, device) in s_devices.Index())
             {
                 played.Monitor.Hear(device);
                 played.Monitor.Take(device, [0.5f + (float)(random.NextDouble() * 0.1), window(minute / 60, number)]);
@@ -54,7 +54,7 @@ var open = new Dictionary<string, string>();
                 played.Learn(due, [.. Enumerable.Range(0, 100).Select(row => new[] { 0.5f + (row * 0.001f), row * 0.01f })]);
             }
 
-            foreach (var device in Devices.Where(device => played.Memories[device].Question is { } question && question.Text.Id != open.GetValueOrDefault(device)))
+            foreach (var device in s_devices.Where(device => played.Memories[device].Question is { } question && question.Text.Id != open.GetValueOrDefault(device)))
             {
                 var text = played.Memories[device].Question!.Text;
                 asked[minute / (24 * 60)]++;

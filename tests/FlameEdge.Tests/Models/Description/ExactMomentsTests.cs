@@ -10,11 +10,11 @@ namespace FlameEdge.Tests.Models.Description;
 public sealed class ExactMomentsTests
 {
     // What sensors give: offsets far larger than the spread, empty cells, constants, and the odd value of another size.
-    private static readonly Gen<double[]> Columns = Gen.Select(Gen.Double[-1e6, 1e6], Gen.Double[-10, 10], (offset, size) => (offset, spread: Math.Pow(10, size / 2)))
+    private static readonly Gen<double[]> s_columns = Gen.Select(Gen.Double[-1e6, 1e6], Gen.Double[-10, 10], (offset, size) => (offset, spread: Math.Pow(10, size / 2)))
         .SelectMany(column => Gen.Frequency((8, Gen.Double[-1, 1].Select(value => column.offset + (value * column.spread))), (1, Gen.Const(double.NaN)), (1, Gen.Const(column.offset))).Array[1, 200]);
 
     [Fact]
-    public void Mean_and_deviation_are_those_of_two_passes_over_the_rows() => Columns.Sample(values =>
+    public void Mean_and_deviation_are_those_of_two_passes_over_the_rows() => s_columns.Sample(values =>
     {
         var table = new Column(values);
         var expected = FeatureStatistics.Of([(table, Rows(values))]);
@@ -29,7 +29,7 @@ public sealed class ExactMomentsTests
 
     [Fact]
     public void Any_order_and_any_grouping_give_the_same_bits() =>
-        Gen.Select(Gen.OneOf(Columns, Gen.Double.Where(double.IsFinite).Array[0, 50]), Gen.Int[0, 1000]).Sample((values, seed) =>
+        Gen.Select(Gen.OneOf(s_columns, Gen.Double.Where(double.IsFinite).Array[0, 50]), Gen.Int[0, 1000]).Sample((values, seed) =>
         {
             var whole = Of(values);
             var random = new Random(seed);

@@ -6,11 +6,11 @@ namespace FlameEdge.Tests.Models.Loading;
 
 public class CheckedGzipStreamTests
 {
-    private static readonly string Text = string.Join('\n', Enumerable.Range(0, 9000).Select(row => $"{row},{row * 7 % 13}"));
+    private static readonly string s_text = string.Join('\n', Enumerable.Range(0, 9000).Select(row => $"{row},{row * 7 % 13}"));
 
     [Fact]
     public void Several_members_are_read_one_after_the_other() =>
-        Assert.Equal(Text + "\n1,2\n" + Text, Unpack([.. Pack(Text), .. Pack(""), .. Pack("\n1,2\n"), .. Pack(Text)]));
+        Assert.Equal(s_text + "\n1,2\n" + s_text, Unpack([.. Pack(s_text), .. Pack(""), .. Pack("\n1,2\n"), .. Pack(s_text)]));
 
     [Fact]
     public void A_file_that_ends_or_differs_anywhere_but_between_members_is_refused()

@@ -4,12 +4,12 @@ namespace FlameEdge.Tests.Models.Loading;
 
 public class IdxLoadingTests : TemporaryFiles
 {
-    private static readonly byte[] FourPixelsTwice = [0, 51, 102, 255, 1, 2, 3, 4];
+    private static readonly byte[] s_fourPixelsTwice = [0, 51, 102, 255, 1, 2, 3, 4];
 
     [Fact]
     public void Images_keep_their_shape_and_are_scaled()
     {
-        var data = Load(Idx(Idx(FourPixelsTwice, 2, 2, 2), Idx([3, 1], 2)) with { Scale = 1 / 255.0, Rows = new RowsSpec { Count = 1 } });
+        var data = Load(Idx(Idx(s_fourPixelsTwice, 2, 2, 2), Idx([3, 1], 2)) with { Scale = 1 / 255.0, Rows = new RowsSpec { Count = 1 } });
 
         Assert.Equal([1, 2, 2], data.SampleShape);
         Assert.Equal([0, 0.2f, 0.4f, 1], data.Features.ToArray());
@@ -20,7 +20,7 @@ public class IdxLoadingTests : TemporaryFiles
     [Fact]
     public void A_packed_file_equals_the_plain_one()
     {
-        var images = Idx(FourPixelsTwice, 2, 4);
+        var images = Idx(s_fourPixelsTwice, 2, 4);
 var labels = Idx([0, 1], 2);
 
         var packed = Load(Idx(Packed(images), Packed(labels), ".gz"));
@@ -50,7 +50,7 @@ var labels = Idx([0, 1], 2);
     [Fact]
     public void Broken_files_are_refused()
     {
-        var images = Idx(FourPixelsTwice, 2, 2, 2);
+        var images = Idx(s_fourPixelsTwice, 2, 2, 2);
 var labels = Idx([0, 1], 2);
         byte[] badMagic = [1, .. images[1..]];
 

@@ -9,9 +9,9 @@ namespace FlameEdge.Tests.Models.Loading;
 /// <summary>Whatever stands in a file: it loads, or it is refused with one line; no other exception comes out.</summary>
 public class LoadingFuzzTests : TemporaryFiles
 {
-    private static readonly byte[] GoodCsv = Encoding.UTF8.GetBytes("year,wd,a,user,label\n2013,N,1.5,u1,x\n2014,SSW,,u2,y\n2015,\"E\",-2e3,u1,z\n");
+    private static readonly byte[] s_goodCsv = Encoding.UTF8.GetBytes("year,wd,a,user,label\n2013,N,1.5,u1,x\n2014,SSW,,u2,y\n2015,\"E\",-2e3,u1,z\n");
 
-    private static readonly byte[] GoodIdx = Idx([1, 2, 3, 4, 5, 6, 7, 8], 2, 2, 2);
+    private static readonly byte[] s_goodIdx = Idx([1, 2, 3, 4, 5, 6, 7, 8], 2, 2, 2);
 
     [Fact]
     public void Random_text_of_csv_letters_never_crashes_the_reader() =>
@@ -35,7 +35,7 @@ public class LoadingFuzzTests : TemporaryFiles
         Gen.Select(Gen.Int[0, 3], Gen.Select(Gen.Int[0, 500], Gen.Byte).Array[1, 4], Gen.Int[0, 500]).Sample(
             (kind, changes, length) =>
             {
-                byte[] original = kind switch { 0 => GoodCsv, 1 => Packed(GoodCsv), 2 => GoodIdx, _ => Packed(GoodIdx) };
+                byte[] original = kind switch { 0 => s_goodCsv, 1 => Packed(s_goodCsv), 2 => s_goodIdx, _ => Packed(s_goodIdx) };
                 var bytes = original[..Math.Max(1, original.Length - (length % 3 == 0 ? length % original.Length : 0))];
                 foreach (var (at, value) in changes)
                 {

@@ -13,13 +13,13 @@ public sealed class OwnFormatTests : IDisposable
 {
     private const int Rows = 60;
     private const int Parts = 4;
-    private readonly TemporaryFolder folder = new();
-    private readonly DatasetLoader loader = new();
-    private int readings;
+    private readonly TemporaryFolder _folder = new();
+    private readonly DatasetLoader _loader = new();
+    private int _readings;
 
     public OwnFormatTests() => Write(Rows);
 
-    public void Dispose() => folder.Dispose();
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("iid")]
@@ -32,31 +32,31 @@ public sealed class OwnFormatTests : IDisposable
         var parts = Declared($$"""{ "kind": "{{kind}}", "parts": {{Parts}} }""");
 
         Assert.Equal(Parts, parts.Count);
-        Assert.Equal(Rows, parts.Sum(part => loader.Survey(part).Rows));
-        Assert.Equal(Enumerable.Range(0, Rows), parts.SelectMany(part => loader.Load(part).Features.ToArray()).Select(value => (int)value).Order());
-        Assert.Equal(1, readings);
+        Assert.Equal(Rows, parts.Sum(part => _loader.Survey(part).Rows));
+        Assert.Equal(Enumerable.Range(0, Rows), parts.SelectMany(part => _loader.Load(part).Features.ToArray()).Select(value => (int)value).Order());
+        Assert.Equal(1, _readings);
     }
 
     [Fact]
     public void A_file_that_changes_is_read_again()
     {
         var part = Declared("""{ "kind": "blocks", "parts": 2 }""")[0];
-        Assert.Equal(Rows / 2, loader.Load(part).Count);
+        Assert.Equal(Rows / 2, _loader.Load(part).Count);
 
         Write(Rows * 2);
 
-        Assert.Equal(Rows, loader.Load(part).Count);
+        Assert.Equal(Rows, _loader.Load(part).Count);
     }
 
     [Fact]
     public void A_folder_is_read_each_time()
     {
         var part = Declared("""{ "kind": "blocks", "parts": 2 }""", path: ".")[0];
-        Assert.Equal(Rows / 2, loader.Load(part).Count);
+        Assert.Equal(Rows / 2, _loader.Load(part).Count);
 
         Write(Rows * 2);
 
-        Assert.Equal(Rows, loader.Load(part).Count);
+        Assert.Equal(Rows, _loader.Load(part).Count);
     }
 
     [Fact]
@@ -64,15 +64,15 @@ public sealed class OwnFormatTests : IDisposable
     {
         var part = Declared("""{ "kind": "column", "column": "site", "values": [1, 2] }""")[0];
 
-        Assert.Contains("the source has no columns to be cut by; choose another partition", Assert.Throws<DatasetException>(() => loader.Load(part)).Message, StringComparison.Ordinal);
+        Assert.Contains("the source has no columns to be cut by; choose another partition", Assert.Throws<DatasetException>(() => _loader.Load(part)).Message, StringComparison.Ordinal);
     }
 
-    private void Write(int rows) => File.WriteAllLines(folder["all.lines"], Enumerable.Range(0, rows).Select(row => row.ToString(CultureInfo.InvariantCulture)));
+    private void Write(int rows) => File.WriteAllLines(_folder["all.lines"], Enumerable.Range(0, rows).Select(row => row.ToString(CultureInfo.InvariantCulture)));
 
     // Each line of a file is the only feature of a row.
     private Dataset Read(SourceSpec source)
     {
-        readings++;
+        _readings++;
         var path = source.Paths[0];
         float[] values = [.. File.ReadLines(Directory.Exists(path) ? Path.Combine(path, "all.lines") : path).Select(line => float.Parse(line, CultureInfo.InvariantCulture))];
         return new("lines", [1], 3, values, Array.ConvertAll(values, value => (int)value % 3));
@@ -83,7 +83,7 @@ public sealed class OwnFormatTests : IDisposable
         var found = new SpecProblems();
         var text = $$"""[{ "name": "machines", "format": "lines", "path": "{{path}}", "partition": {{partition}} }]""";
         var list = (SpecSequence)JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "agent.json", found)!; // Not null: it is JSON.
-        List<DatasetSpec> parts = [.. DatasetDeclarations.Read(list, folder.Path, found, new KindCatalog().AddDatasetFormat("lines", Read)).Values];
+        List<DatasetSpec> parts = [.. DatasetDeclarations.Read(list, _folder.Path, found, new KindCatalog().AddDatasetFormat("lines", Read)).Values];
         Assert.Empty(found.All);
         return parts;
     }

@@ -6,7 +6,7 @@ namespace FlameEdge.Tests.Models.Loading;
 
 public class PartitionTests : TemporaryFiles
 {
-    private static readonly string[] CuttingKinds = ["iid", "blocks", "modulo", "shards", "dirichlet"];
+    private static readonly string[] s_cuttingKinds = ["iid", "blocks", "modulo", "shards", "dirichlet"];
 
     [Fact]
     public void Blocks_have_the_sizes_of_numpy_array_split()
@@ -54,7 +54,7 @@ public class PartitionTests : TemporaryFiles
 
     [Fact]
     public void Every_row_is_in_exactly_one_part() =>
-        Gen.Select(Gen.Int[0, 4].Select(kind => CuttingKinds[kind]), Gen.Int[0, 4].Array[1, 120], Gen.Int[1, 12], Gen.Int[1, 3], Gen.Double[0.001, 5], Gen.ULong)
+        Gen.Select(Gen.Int[0, 4].Select(kind => s_cuttingKinds[kind]), Gen.Int[0, 4].Array[1, 120], Gen.Int[1, 12], Gen.Int[1, 3], Gen.Double[0.001, 5], Gen.ULong)
             .Where(cut => cut.Item3 * cut.Item4 <= cut.Item2.Length)
             .Sample((kind, labels, parts, shards, alpha, seed) =>
             {

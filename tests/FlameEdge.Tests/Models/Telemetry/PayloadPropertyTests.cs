@@ -10,31 +10,31 @@ namespace FlameEdge.Tests.Models.Telemetry;
 public sealed class PayloadPropertyTests
 {
     private const string Seed = "0000KOIPe402";
-    private static readonly string[] Parts = ["{", "}", "[", "]", ",", ":", "\"x\"", "\"y\"", "1", "-2.5", "null", "true", "\"3\"", "\n", "1e999", "\"", "\\u00", "NaN", "\0"];
-    private static readonly Gen<double> Numbers = Gen.Frequency((9, Gen.Double[-1e30, 1e30]), (1, Gen.Const(double.NaN)));
+    private static readonly string[] s_parts = ["{", "}", "[", "]", ",", ":", "\"x\"", "\"y\"", "1", "-2.5", "null", "true", "\"3\"", "\n", "1e999", "\"", "\\u00", "NaN", "\0"];
+    private static readonly Gen<double> s_numbers = Gen.Frequency((9, Gen.Double[-1e30, 1e30]), (1, Gen.Const(double.NaN)));
 
     // How one value may be written, and what it is: NaN where it is missing, null where it is unreadable.
-    private static readonly Gen<(string Json, double? Value)> Sound = Gen.OneOf<(string, double?)>(
+    private static readonly Gen<(string Json, double? Value)> s_sound = Gen.OneOf<(string, double?)>(
         ("1", 1), ("-0.0", 0), ("2.5e1", 25), ("1e-400", 0), ("3.4e38", 3.4e38), ("123456789012345678901234567890", 123456789012345678901234567890.0),
         ("\"7\"", 7), ("true", 1), ("false", 0), ("null", double.NaN), ("NaN", double.NaN), ("\"\"", double.NaN), ("\"NaN\"", double.NaN));
 
-    private static readonly Gen<(string Json, double? Value)> Faulty = Gen.OneOf<(string, double?)>(
+    private static readonly Gen<(string Json, double? Value)> s_faulty = Gen.OneOf<(string, double?)>(
         ("3.5e38", null), ("1e999", null), ("-1e999", null), ("\"-Infinity\"", null), ("\"warm\"", null), ("\"1,5\"", null), ("{}", null), ("{\"x\":1}", null));
 
-    private static readonly Gen<(string Json, double? Value)> Value = Gen.Frequency((6, Sound), (1, Faulty));
+    private static readonly Gen<(string Json, double? Value)> s_value = Gen.Frequency((6, s_sound), (1, s_faulty));
 
-    private static readonly Gen<Member> Members = Gen.Select(
+    private static readonly Gen<Member> s_members = Gen.Select(
         Gen.OneOf("x", "y", "x", "y", "z"),
         Gen.Bool,
-        Value.Array[0, 3],
+        s_value.Array[0, 3],
         static (key, isArray, values) => isArray || values.Length == 0
             ? new Member(key, $"[{string.Join(',', values.Select(static value => value.Json))}]", AllOf(values))
             : new Member(key, values[0].Json, AllOf(values[..1])));
 
-    private static readonly Gen<byte[]> Texts = Gen.Int[0, Parts.Length - 1].Array[0, 60].Select(parts => Encoding.UTF8.GetBytes(string.Concat(parts.Select(part => Parts[part]))));
+    private static readonly Gen<byte[]> s_texts = Gen.Int[0, s_parts.Length - 1].Array[0, 60].Select(parts => Encoding.UTF8.GetBytes(string.Concat(parts.Select(part => s_parts[part]))));
 
     [Fact]
-    public void Json_that_was_written_in_any_form_comes_back() => Gen.Select(Numbers.Array[1, 20], Gen.Int[0, 3]).Sample(
+    public void Json_that_was_written_in_any_form_comes_back() => Gen.Select(s_numbers.Array[1, 20], Gen.Int[0, 3]).Sample(
         (values, form) =>
         {
             var (samples, faults) = PayloadReaderTests.Read(new() { Fields = ["x", "y"] }, Json(values, form));
@@ -47,7 +47,7 @@ public sealed class PayloadPropertyTests
         threads: 1);
 
     [Fact]
-    public void Any_value_in_any_place_is_a_number_a_missing_one_or_a_fault_of_its_field() => Members.Array[0, 5].Array[1, 4].Sample(
+    public void Any_value_in_any_place_is_a_number_a_missing_one_or_a_fault_of_its_field() => s_members.Array[0, 5].Array[1, 4].Sample(
         objects =>
         {
             var texts = objects.Select(static members => $"{{{string.Join(',', members.Select(static member => $"\"{member.Key}\":{member.Json}"))}}}").ToList();
@@ -66,7 +66,7 @@ public sealed class PayloadPropertyTests
         threads: 1);
 
     [Fact]
-    public void Csv_that_was_written_comes_back() => Numbers.Array[1, 20].Where(static values => !values.All(double.IsNaN)).Sample(
+    public void Csv_that_was_written_comes_back() => s_numbers.Array[1, 20].Where(static values => !values.All(double.IsNaN)).Sample(
         values =>
         {
             var (samples, faults) = PayloadReaderTests.Read(new() { Format = "csv", Columns = ["y", "x"], Fields = ["x"] }, string.Join('\n', values.Select(value => $"text,{(double.IsNaN(value) ? string.Empty : Text(value))}")));
@@ -79,7 +79,7 @@ public sealed class PayloadPropertyTests
         threads: 1);
 
     [Fact]
-    public void Any_other_bytes_make_bounded_samples_of_finite_numbers_or_a_fault() => Gen.OneOf(Texts, Gen.Byte.Array[0, 60]).Sample(
+    public void Any_other_bytes_make_bounded_samples_of_finite_numbers_or_a_fault() => Gen.OneOf(s_texts, Gen.Byte.Array[0, 60]).Sample(
         payload =>
         {
             foreach (var settings in new TelemetrySettings[] { new() { Fields = ["x", "y.0"], TimeField = "y" }, new() { Fields = ["x"], Classes = ["a", "b"], Label = new() { Field = "y" } }, new() { Fields = ["x"], Label = new() { Field = "y" } }, new() { Format = "csv", Columns = ["x", "y"], Fields = ["x"], TimeField = "y" } })

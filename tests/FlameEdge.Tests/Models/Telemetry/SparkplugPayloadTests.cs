@@ -15,7 +15,7 @@ public sealed class SparkplugPayloadTests
     private const string Birth = "spBv1.0/dairy/DBIRTH/plc/vat";
     private const string NodeBirth = "spBv1.0/dairy/NBIRTH/plc";
     private const string NodeDeath = "spBv1.0/dairy/NDEATH/plc";
-    private static readonly Gen<long> ExactLongs = Gen.Long[-(1L << 53), 1L << 53];
+    private static readonly Gen<long> s_exactLongs = Gen.Long[-(1L << 53), 1L << 53];
 
     // The value's field as hexadecimal bytes, worked out by hand.
     [Theory]
@@ -232,7 +232,7 @@ public sealed class SparkplugPayloadTests
     }
 
     [Fact]
-    public void What_was_written_comes_back() => Gen.Select(Gen.ULong, Gen.Int, ExactLongs, Gen.Double[-1e30, 1e30]).Sample(
+    public void What_was_written_comes_back() => Gen.Select(Gen.ULong, Gen.Int, s_exactLongs, Gen.Double[-1e30, 1e30]).Sample(
         (alias, small, large, real) =>
         {
             var reader = new PlayedReader(new() { Format = "sparkplug", Fields = ["a", "b", "c"] });

@@ -7,7 +7,7 @@ namespace FlameEdge.Tests.Models.Telemetry;
 /// <summary>Values that have a name in a list, dots in their key, or an object around them.</summary>
 public sealed class TagListTests
 {
-    private static readonly Gen<string> Keys =
+    private static readonly Gen<string> s_keys =
         Gen.OneOf<string>("a", "b", "a.b", "1.8.0", "0", "1", "PM2.5", "v", "name", "id", "Zone 1", "é", "", ".");
 
     [Theory]
@@ -135,7 +135,7 @@ public sealed class TagListTests
     public void Every_name_that_a_warning_lists_works_as_a_field()
     {
         var listed = 0;
-        var tags = Gen.Select(Keys, Trees(1), static (name, value) => $$"""{"n":"{{name}}","v":{{value}}}""").Array[1, 3];
+        var tags = Gen.Select(s_keys, Trees(1), static (name, value) => $$"""{"n":"{{name}}","v":{{value}}}""").Array[1, 3];
         Gen.OneOf(Objects(3), tags.Select(static items => $"[{string.Join(',', items)}]")).Sample(
             payload =>
             {
@@ -168,7 +168,7 @@ public sealed class TagListTests
     }
 
     private static Gen<string> Objects(int depth) =>
-        Gen.Select(Keys, Trees(depth - 1), static (key, value) => $"\"{key}\":{value}").Array[1, 4]
+        Gen.Select(s_keys, Trees(depth - 1), static (key, value) => $"\"{key}\":{value}").Array[1, 4]
             .Select(static members => $"{{{string.Join(',', members)}}}");
 
     private static Gen<string> Trees(int depth)

@@ -7,7 +7,7 @@ namespace FlameEdge.Tests.Models.Telemetry;
 public sealed class WaitingWindowsTests
 {
     private const double None = double.NaN;
-    private readonly List<string> dropped = [];
+    private readonly List<string> _dropped = [];
 
     [Fact]
     public void Without_ahead_a_window_has_its_own_value_which_is_no_feature()
@@ -34,7 +34,7 @@ public sealed class WaitingWindowsTests
         Assert.Equal<float[]>([180, -180, 120, 60], rows[0].Features);
         Assert.Equal<IEnumerable<double>?>([180], rows[0].Last);
         Assert.Equal(["power mean", "speed mean", "power 1m before", "power 2m before"], LearnedColumns.Of(settings).All.Select(static column => column.Input));
-        Assert.Empty(dropped);
+        Assert.Empty(_dropped);
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class WaitingWindowsTests
         var rows = Take(Settings(null, "1m"), [.. new[] { 1, 2, 3, 4, 8, 9 }.Select(static minute => ("a", 60.0 * minute))]);
 
         Assert.Equal([120, 180, 240, 540], rows.Select(static row => row.Values![0])); // They have values.
-        Assert.Equal(["no older value"], dropped);
+        Assert.Equal(["no older value"], _dropped);
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class WaitingWindowsTests
         var rows = Take(Settings("5000s"), [.. Enumerable.Range(0, 5003).Select(static second => ("a", (double)second))]);
 
         Assert.Equal([(0, 5000), (1, 5001), (2, 5002)], rows.Select(static row => ((int)row.Features[0], (int)row.Values![0]))); // They have values.
-        Assert.Equal(windows - WaitingWindows.MostOfDevice, dropped.Count(static reason => reason == "too far ahead"));
+        Assert.Equal(windows - WaitingWindows.MostOfDevice, _dropped.Count(static reason => reason == "too far ahead"));
     }
 
     [Fact]
@@ -94,18 +94,18 @@ public sealed class WaitingWindowsTests
         settings.Fields = [.. Enumerable.Range(0, 64).Select(static field => $"f{field}")];
         settings.Features = [.. WindowFeatures.Known];
         var most = (int)(WaitingWindows.MostBytes / WaitingWindows.BytesOf(settings));
-        var windows = new WaitingWindows(settings, (reason, _, count) => dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
+        var windows = new WaitingWindows(settings, (reason, _, count) => _dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
         var features = new float[64 * 7];
         void Fill(int start) => Enumerable.Range(start, 3000).ToList().ForEach(second => Array.ForEach(["a", "b", "c", "d"], device => windows.Take(device, second, [second], features)));
 
         Fill(0);
-        Assert.InRange(12_000 - dropped.Count, most - 10, most);
+        Assert.InRange(12_000 - _dropped.Count, most - 10, most);
 
         // Each label makes room for one window.
-        dropped.Clear();
+        _dropped.Clear();
         Fill(3000);
-        Assert.InRange(12_000 - dropped.Count, most - 10, most);
-        Assert.Equal("too far ahead", Assert.Single(dropped.Distinct()));
+        Assert.InRange(12_000 - _dropped.Count, most - 10, most);
+        Assert.Equal("too far ahead", Assert.Single(_dropped.Distinct()));
     }
 
     private static TelemetrySettings Settings(string? ahead, params string[] lags) => new()
@@ -122,7 +122,7 @@ public sealed class WaitingWindowsTests
 
     private List<TelemetryRow> Take(TelemetrySettings settings, (string Device, double Seconds)[] arrivals, int missing = -1)
     {
-        var windows = new WaitingWindows(settings, (reason, _, count) => dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
+        var windows = new WaitingWindows(settings, (reason, _, count) => _dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
         return [.. arrivals.SelectMany((arrival, at) => windows.Take(
             arrival.Device,
             arrival.Seconds,

@@ -8,10 +8,10 @@ namespace FlameEdge.Tests.Parameters.Codecs;
 
 public class Float32PayloadTests
 {
-    private static readonly ParameterLayout Layout = ParameterLayout.Of(
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of(
         [("layer1.weight", [2, 2], ParameterKind.Trainable), ("layer1.bias", [2], ParameterKind.Trainable)]);
 
-    private static readonly float[] Values = [1f, -2.5f, 0f, 3.4028235e38f, 1e-45f, -0f];
+    private static readonly float[] s_values = [1f, -2.5f, 0f, 3.4028235e38f, 1e-45f, -0f];
 
     [Fact]
     public void The_bytes_are_those_of_the_golden_file()
@@ -20,8 +20,8 @@ public class Float32PayloadTests
 
         Assert.Equal(golden, Convert.ToHexStringLower(Encoded()));
         var decoded = new float[6];
-        UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(Convert.FromHexString(golden)), Layout, decoded);
-        Assert.Equal(Values, decoded);
+        UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(Convert.FromHexString(golden)), s_layout, decoded);
+        Assert.Equal(s_values, decoded);
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public class Float32PayloadTests
         {
             var bytes = Encode(values);
             var decoded = new float[6];
-            UpdateCodec.Plain.Decode(Cut(bytes, cut), Layout, decoded);
+            UpdateCodec.Plain.Decode(Cut(bytes, cut), s_layout, decoded);
             return decoded.Select(BitConverter.SingleToInt32Bits).SequenceEqual(values.Select(BitConverter.SingleToInt32Bits));
         });
 
@@ -47,7 +47,7 @@ public class Float32PayloadTests
 
             try
             {
-                UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(hostile), Layout, new float[6]);
+                UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(hostile), s_layout, new float[6]);
                 return kind == 2 && position >= PayloadHeader.Bytes;
             }
             catch (Exception error) when (error is PayloadException or ModelMismatchException)
@@ -63,7 +63,7 @@ public class Float32PayloadTests
     {
         var bytes = Encode([1, 2, bad, 4, 5, 6]);
 
-        var error = Assert.Throws<PayloadException>(() => UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(bytes), Layout, new float[6]));
+        var error = Assert.Throws<PayloadException>(() => UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(bytes), s_layout, new float[6]));
 
         Assert.Contains("not finite", error.Message);
     }
@@ -76,12 +76,12 @@ public class Float32PayloadTests
         Assert.Throws<ModelMismatchException>(() => UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(Encoded()), other, new float[6]));
     }
 
-    private static byte[] Encoded() => Encode(Values);
+    private static byte[] Encoded() => Encode(s_values);
 
     private static byte[] Encode(float[] values)
     {
         var output = new ArrayBufferWriter<byte>();
-        UpdateCodec.Plain.Encode(Layout, values, output);
+        UpdateCodec.Plain.Encode(s_layout, values, output);
         return output.WrittenSpan.ToArray();
     }
 

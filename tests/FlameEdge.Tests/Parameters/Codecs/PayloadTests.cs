@@ -12,7 +12,7 @@ public class PayloadTests
 {
     // Long enough for several tiles of every codec, and for a last one that is not whole.
     private const int Long = 9001;
-    private static readonly Gen<float[]> Vector = Gen.Int[1, 300].SelectMany(length => Gen.Float[-60000f, 60000f].Array[length]);
+    private static readonly Gen<float[]> s_vector = Gen.Int[1, 300].SelectMany(length => Gen.Float[-60000f, 60000f].Array[length]);
 
     public static TheoryData<string> Names => CodecCases.Names;
 
@@ -28,7 +28,7 @@ public class PayloadTests
     [Theory]
     [MemberData(nameof(Names))]
     public void What_was_decoded_encodes_to_the_same_bytes_and_values_however_it_is_cut(string name) =>
-        Gen.Select(Vector, Gen.Int[1, 500]).Sample((values, piece) =>
+        Gen.Select(s_vector, Gen.Int[1, 500]).Sample((values, piece) =>
         {
             var codec = CodecCases.All[name];
             var bytes = CodecCases.Encode(codec, values);

@@ -11,7 +11,7 @@ public sealed class RestartedSparkplugTests
     private const string Keys = "'format':'sparkplug','filter':'spBv1.0/#','features':['mean'],";
     private const string Heat = Keys + "'fields':['heat'],'window':{'samples':1}";
     private const string Data = "DDATA/plc/vat";
-    private static readonly byte[] MinusTwo = Metric(Alias(11), IntValue(0xFFFE));
+    private static readonly byte[] s_minusTwo = Metric(Alias(11), IntValue(0xFFFE));
     private readonly PlayedIntake _played = new(Heat);
 
     public RestartedSparkplugTests()
@@ -30,8 +30,8 @@ public sealed class RestartedSparkplugTests
     {
         await _played.RestartAsync(90 * 86_400);
         await _played.RestartAsync(1, Keys + "'fields':['heat'],'window':{'samples':2}");
-        Send(Data, 0, MinusTwo);
-        Send(Data, 1, MinusTwo);
+        Send(Data, 0, s_minusTwo);
+        Send(Data, 1, s_minusTwo);
 
         Assert.Equal([7f, -2f], _played.Firsts);
         Assert.Empty(_played.Log);
@@ -46,8 +46,8 @@ public sealed class RestartedSparkplugTests
         await (isOrderly ? _played.StopAsync() : _played.SaveAsync());
         await _played.StartAsync();
 
-        Send(Data, 40, MinusTwo);
-        Send(Data, 41, MinusTwo);
+        Send(Data, 40, s_minusTwo);
+        Send(Data, 41, s_minusTwo);
 
         Assert.Equal([7f, -2f, -2f], _played.Firsts);
         Assert.Contains("may have missed messages of 'dairy/plc'", Assert.Single(_played.Log), StringComparison.Ordinal);
@@ -75,7 +75,7 @@ public sealed class RestartedSparkplugTests
         // A new birth may end with the same number as the old one, so a restart is doubt enough.
         Send(Data, isRestarted ? 0UL : 9, metric);
         await _played.RestartAsync();
-        Send(Data, 10, MinusTwo);
+        Send(Data, 10, s_minusTwo);
         Assert.Equal("unknown alias 1", _played.Dropped);
         Send("DBIRTH/plc/vat", 11, Metric(Name("heat"), Alias(12), DataType(10), DoubleValue(8)));
         Send(Data, 12, Metric(Alias(12), DoubleValue(9)));
@@ -98,7 +98,7 @@ public sealed class RestartedSparkplugTests
     public async Task The_death_of_a_session_whose_birth_was_missed_takes_its_devices_offline(bool isRestarted)
     {
         await (isRestarted ? _played.RestartAsync(600) : Task.CompletedTask);
-        Send(Data, 3, MinusTwo);
+        Send(Data, 3, s_minusTwo);
 
         _played.Intake.Take(new TopicMessage("spBv1.0/dairy/NDEATH/plc", Session(6)));
 
@@ -125,7 +125,7 @@ public sealed class RestartedSparkplugTests
         Send("DBIRTH/plc/vat", 0, Metric(Name("heat"), Alias(11), DataType(2)), Metric(Name("step"), Alias(12), Text(15, "drain")));
 
         await _played.RestartAsync();
-        Send(Data, 1, MinusTwo);
+        Send(Data, 1, s_minusTwo);
 
         Assert.Equal(1, Assert.Single(_played.Rows).Label);
     }
@@ -147,7 +147,7 @@ public sealed class RestartedSparkplugTests
         for (var number = 0UL; number < 100; number++)
         {
             Send(Data, number, Metric(Alias(12), DoubleValue(number)));
-            Send("DCMD/plc/vat", 0, MinusTwo);
+            Send("DCMD/plc/vat", 0, s_minusTwo);
         }
 
         // The birth of the node is one of them.

@@ -16,8 +16,8 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
     private const int SeedOffset = 1_000_000;
 
     private static readonly float[] s_rates = [0.01f, 0.02f, 0.05f, 0.1f];
-    private readonly ulong key = BitConverter.ToUInt64(System.IO.Hashing.XxHash3.Hash(Encoding.UTF8.GetBytes(card.Name)));
-    private SeedPools? pools;
+    private readonly ulong _key = BitConverter.ToUInt64(System.IO.Hashing.XxHash3.Hash(Encoding.UTF8.GetBytes(card.Name)));
+    private SeedPools? _pools;
 
     /// <summary>What networks, sites and generated rows of a seed are drawn from.</summary>
     public static int DrawnFrom(int seed) => SeedOffset + seed;
@@ -83,7 +83,7 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
 
     private int Look(int row, bool isShifted) => isShifted ? row + rows.Count : row;
 
-    private SeedPools Pools() => this.pools ??= PoolDraws.Draw(card, rows, Random("pools"));
+    private SeedPools Pools() => _pools ??= PoolDraws.Draw(card, rows, Random("pools"));
 
-    private PortableRandom Random(string purpose) => new(key, (ulong)DrawnFrom(seed), BitConverter.ToUInt64(System.IO.Hashing.XxHash3.Hash(Encoding.UTF8.GetBytes(purpose))));
+    private PortableRandom Random(string purpose) => new(_key, (ulong)DrawnFrom(seed), BitConverter.ToUInt64(System.IO.Hashing.XxHash3.Hash(Encoding.UTF8.GetBytes(purpose))));
 }

@@ -8,9 +8,9 @@ internal sealed class AgentFigures
 {
     // An agent has a few datasets. What it posts must not make series without end.
     private const int MostDatasets = 20;
-    private long bytesToday;
-    private long incarnation;
-    private IReadOnlyDictionary<string, long> windows = new Dictionary<string, long>();
+    private long _bytesToday;
+    private long _incarnation;
+    private IReadOnlyDictionary<string, long> _windows = new Dictionary<string, long>();
 
     /// <summary>What it last posted.</summary>
     public AgentMetrics Last { get; private set; }
@@ -22,28 +22,28 @@ internal sealed class AgentFigures
     public AgentFigures(AgentMetrics first)
     {
         Last = first;
-bytesToday = first.BytesToday;
-incarnation = first.Incarnation;
-        windows = first.Windows ?? windows;
+_bytesToday = first.BytesToday;
+_incarnation = first.Incarnation;
+        _windows = first.Windows ?? _windows;
     }
 
     /// <summary>Takes newer figures.</summary>
     public void Take(AgentMetrics metrics)
     {
         // The agent counts from midnight, and its windows from its start.
-        Bytes += metrics.BytesToday - (metrics.BytesToday >= bytesToday ? bytesToday : 0);
+        Bytes += metrics.BytesToday - (metrics.BytesToday >= _bytesToday ? _bytesToday : 0);
         if (!LiveMetrics.IsHere(metrics.Agent))
         {
             foreach (var (dataset, count) in (metrics.Windows ?? new Dictionary<string, long>()).Take(MostDatasets))
             {
-                var known = metrics.Incarnation == incarnation ? windows.GetValueOrDefault(dataset) : 0;
+                var known = metrics.Incarnation == _incarnation ? _windows.GetValueOrDefault(dataset) : 0;
                 LiveMetrics.AddWindows(dataset, Math.Max(0, count - known));
             }
         }
 
         Last = metrics;
-bytesToday = metrics.BytesToday;
-incarnation = metrics.Incarnation;
-windows = metrics.Windows ?? windows;
+_bytesToday = metrics.BytesToday;
+_incarnation = metrics.Incarnation;
+_windows = metrics.Windows ?? _windows;
     }
 }

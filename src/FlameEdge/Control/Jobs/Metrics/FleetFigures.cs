@@ -18,10 +18,10 @@ internal sealed record FleetFigures(
     IReadOnlyList<SeenFigures> Each)
 {
     // What may stand in a series. Others would be an agent's invention.
-    private static readonly string[] AlarmKinds = ["silent", "class", "unusual", "test"];
-    private static readonly string[] DeviceConditions = ["normal", "alarm", "silent", "paused"];
-    private static readonly string[] AgentConditions = ["up", "lost"];
-    private static readonly JobPhase[] Phases = Enum.GetValues<JobPhase>();
+    private static readonly string[] s_alarmKinds = ["silent", "class", "unusual", "test"];
+    private static readonly string[] s_deviceConditions = ["normal", "alarm", "silent", "paused"];
+    private static readonly string[] s_agentConditions = ["up", "lost"];
+    private static readonly JobPhase[] s_phases = Enum.GetValues<JobPhase>();
 
     /// <summary>Counts a controller's fleet.</summary>
     /// <param name="core">What the controller knows.</param>
@@ -35,10 +35,10 @@ internal sealed record FleetFigures(
         measured.UnionWith(agents.Select(static agent => agent.Name).Where(name => !measured.Contains(name)).Take(most - measured.Count));
         var up = agents.Where(agent => !IsLost(agent)).ToList();
         return new(
-            Sum(AgentConditions, [new("up", up.Count), new("lost", agents.Count - up.Count)]),
-            Phases.ToDictionary(NameOf, phase => CountOf(core, phase), StringComparer.Ordinal),
-            Sum(AlarmKinds, up.SelectMany(static agent => agent.Figures?.Last.Alarms ?? new Dictionary<string, int>())),
-            Sum(DeviceConditions, up.Where(static agent => !LiveMetrics.IsHere(agent.Name)).SelectMany(static agent => agent.Figures?.Last.Devices ?? new Dictionary<string, int>())),
+            Sum(s_agentConditions, [new("up", up.Count), new("lost", agents.Count - up.Count)]),
+            s_phases.ToDictionary(NameOf, phase => CountOf(core, phase), StringComparer.Ordinal),
+            Sum(s_alarmKinds, up.SelectMany(static agent => agent.Figures?.Last.Alarms ?? new Dictionary<string, int>())),
+            Sum(s_deviceConditions, up.Where(static agent => !LiveMetrics.IsHere(agent.Name)).SelectMany(static agent => agent.Figures?.Last.Devices ?? new Dictionary<string, int>())),
             [.. core.Lives.Values.Select(static life => new JobFigures(life.Record.Job, life.Record.Round, life.Record.Accuracy))],
             [.. agents.Where(agent => measured.Contains(agent.Name)).Select(agent => new SeenFigures(agent.Name, !IsLost(agent), IsLost(agent) ? null : agent.Figures?.Last, agent.Figures?.Bytes))]);
 

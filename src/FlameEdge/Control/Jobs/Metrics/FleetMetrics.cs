@@ -10,21 +10,21 @@ namespace FlameEdge.Control.Jobs.Metrics;
 /// <param name="wake">Makes the controller look at its fleet, where nothing happens in it.</param>
 internal sealed class FleetMetrics(int most, Action wake)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
-    private static ImmutableList<FleetMetrics> controllers = [];
-    private static readonly Instrument[] Instruments = Create();
-    private readonly Action wake = wake;
-    private readonly HashSet<string> measured = new(StringComparer.Ordinal);
-    private volatile FleetFigures? figures;
-    private TimeSpan? countedAt;
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
+    private static ImmutableList<FleetMetrics> s_controllers = [];
+    private static readonly Instrument[] s_instruments = Create();
+    private readonly Action _wake = wake;
+    private readonly HashSet<string> _measured = new(StringComparer.Ordinal);
+    private volatile FleetFigures? _figures;
+    private TimeSpan? _countedAt;
 
-    private static bool IsWanted => Array.Exists(Instruments, static instrument => instrument.Enabled);
+    private static bool IsWanted => Array.Exists(s_instruments, static instrument => instrument.Enabled);
 
     /// <summary>The controller runs from now on.</summary>
-    public void Begin() => ImmutableInterlocked.Update(ref controllers, static (all, one) => all.Add(one), this);
+    public void Begin() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Add(one), this);
 
     /// <summary>The controller has ended.</summary>
-    public void End() => ImmutableInterlocked.Update(ref controllers, static (all, one) => all.Remove(one), this);
+    public void End() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Remove(one), this);
 
     /// <summary>An agent has posted its figures.</summary>
     public static void Take(SeenAgent? agent, ReadOnlyMemory<byte> json)
@@ -49,17 +49,17 @@ internal sealed class FleetMetrics(int most, Action wake)
     {
         if (!IsWanted)
         {
-            figures = null;
-countedAt = null;
+            _figures = null;
+_countedAt = null;
         }
-        else if (countedAt is { } last && last + Pause > now.Own)
+        else if (_countedAt is { } last && last + s_pause > now.Own)
         {
-            effects.Due(last + Pause - now.Own);
+            effects.Due(last + s_pause - now.Own);
         }
         else
         {
-            figures = FleetFigures.Of(core, now, measured, most);
-countedAt = now.Own;
+            _figures = FleetFigures.Of(core, now, _measured, most);
+_countedAt = now.Own;
         }
     }
 
@@ -94,9 +94,9 @@ countedAt = now.Own;
 
     private static IEnumerable<T> Each<T>(Func<FleetFigures, IEnumerable<T>> choose)
     {
-        foreach (var controller in controllers)
+        foreach (var controller in s_controllers)
         {
-            if (controller.figures is { } fleet)
+            if (controller._figures is { } fleet)
             {
                 foreach (var one in choose(fleet))
                 {
@@ -106,7 +106,7 @@ countedAt = now.Own;
             else
             {
                 // It counts at its next look; whoever listens asks again.
-                controller.wake();
+                controller._wake();
             }
         }
     }

@@ -11,7 +11,7 @@ internal sealed class ReportedRounds(string job)
     private const string Other = "other";
 
     // Only these make a series.
-    private static readonly string[] Verdicts = ["late", "left", "absent", "refused", "unheard", "not-selected", "surplus"];
+    private static readonly string[] s_verdicts = ["late", "left", "absent", "refused", "unheard", "not-selected", "surplus"];
     private readonly Queue<(int Round, double Seconds)> _recorded = new();
 
     public void Take(string agent, TopAggregatorReport report)
@@ -40,7 +40,7 @@ internal sealed class ReportedRounds(string job)
     // The report lists at most 20 workers that were not counted.
     private static IEnumerable<KeyValuePair<string, int>> CountsOf(TopAggregatorReport report)
     {
-        var listed = (report.NotCounted ?? []).Select(static worker => worker.Verdict).OfType<string>().Where(Verdicts.Contains).ToList();
+        var listed = (report.NotCounted ?? []).Select(static worker => worker.Verdict).OfType<string>().Where(s_verdicts.Contains).ToList();
         var counted = Math.Max(0, report.Counted);
         var others = Math.Max(counted, report.Workers) - counted - listed.Count;
         return listed.CountBy(static verdict => verdict, StringComparer.Ordinal)

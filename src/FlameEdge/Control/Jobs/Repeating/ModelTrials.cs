@@ -13,10 +13,10 @@ namespace FlameEdge.Control.Jobs.Repeating;
 internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<string, bool> mayWork)
 {
     // A trial takes a day where the agent is there. Beyond this, agents that are away no longer hold up the job.
-    private static readonly TimeSpan Longest = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_longest = TimeSpan.FromDays(7);
 
     // Another canary begins its day anew: a restart or a short loss must not cost that.
-    private static readonly TimeSpan LongestLoss = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_longestLoss = TimeSpan.FromHours(1);
     private const int LongestReason = 200;
 
     /// <summary>An agent reports on the model of a dataset.</summary>
@@ -100,7 +100,7 @@ trial.Until = until;
             return false;
         }
 
-        var over = since + LongestLoss;
+        var over = since + s_longestLoss;
         if (over > now.Own)
         {
             effects.Due(over - now.Own);
@@ -113,7 +113,7 @@ trial.Until = until;
     {
         var taken = trial.Agents.Count(trial.Taken.Contains);
 var refused = trial.Agents.Count(trial.Refused.ContainsKey);
-        var isOver = now.World - trial.Since >= Longest;
+        var isOver = now.World - trial.Since >= s_longest;
         if (trial.Model is { } model && record.LeftModels.Contains(model))
         {
             End(runs, "it was taken back before", effects);
@@ -132,7 +132,7 @@ var refused = trial.Agents.Count(trial.Refused.ContainsKey);
         else
         {
             effects.HasTrial = true;
-            effects.Due(trial.Since + Longest - now.World);
+            effects.Due(trial.Since + s_longest - now.World);
         }
     }
 

@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Aggregation.Personal;
 /// <summary>A trainer's part in personal models: it makes its own one around the shared one's training, and reports it at the end.</summary>
 internal sealed class PersonalPart(LocalModel local, PersonalTraining training) : TrainerPart
 {
-    private int lastRound;
+    private int _lastRound;
 
     /// <inheritdoc/>
     public override IReadOnlyList<StateVector> Carried => training.State;
@@ -39,7 +39,7 @@ internal sealed class PersonalPart(LocalModel local, PersonalTraining training) 
         round.Start = training.Begin(model);
         var result = next();
         training.Complete(local.Trainer, model, round.Change.Values[..length], round.Number, cancellationToken);
-        lastRound = round.Number;
+        _lastRound = round.Number;
         return result;
     }
 
@@ -49,7 +49,7 @@ internal sealed class PersonalPart(LocalModel local, PersonalTraining training) 
         var context = local.Context;
         if (await context.Compute.RunAsync(context.Training.Threads, () => training.Finish(local.Trainer, cancellationToken), cancellationToken) is { } model)
         {
-            context.Observer.PersonalModelEnded(context.Worker.Id, model with { Description = context.Description, Round = lastRound });
+            context.Observer.PersonalModelEnded(context.Worker.Id, model with { Description = context.Description, Round = _lastRound });
             CrashPoint.Reach("personal-ended");
         }
     }

@@ -19,17 +19,17 @@ internal sealed class PersonalTraining : IDisposable
 
     // Of each measured value: mae, rmse and r2 of the shared model, then of the own one.
     private const int NumberFigures = 3;
-    private readonly PersonalSpec spec;
-    private readonly RoleContext context;
-    private readonly Dataset data;
-    private readonly Dataset? heldOut;
-    private readonly ParameterLayout layout;
-    private readonly float[] scratch;
-    private readonly float[] story;
-    private readonly LocalHeads? heads;
-    private readonly Ditto? ditto;
-    private readonly ITrainer? apart;
-    private readonly Memory<float> own;
+    private readonly PersonalSpec _spec;
+    private readonly RoleContext _context;
+    private readonly Dataset _data;
+    private readonly Dataset? _heldOut;
+    private readonly ParameterLayout _layout;
+    private readonly float[] _scratch;
+    private readonly float[] _story;
+    private readonly LocalHeads? _heads;
+    private readonly Ditto? _ditto;
+    private readonly ITrainer? _apart;
+    private readonly Memory<float> _own;
 
     /// <param name="spec">The job's.</param>
     /// <param name="context">The client's.</param>
@@ -40,34 +40,34 @@ internal sealed class PersonalTraining : IDisposable
     /// <exception cref="TopologyException">The model has no such tensor, or the engine cannot.</exception>
     public PersonalTraining(PersonalSpec spec, RoleContext context, ParameterLayout layout, Dataset data, Dataset? heldOut, Func<TrainingSpec, ITrainer> open)
     {
-        this.spec = spec;
-this.context = context;
-this.layout = layout;
-this.data = data;
-this.heldOut = heldOut;
-scratch = new float[layout.Length];
-        story = new float[Numbers + (2 * NumberFigures * (data.Measured?.Labels.Count ?? 0))];
+        _spec = spec;
+_context = context;
+_layout = layout;
+_data = data;
+_heldOut = heldOut;
+_scratch = new float[layout.Length];
+        _story = new float[Numbers + (2 * NumberFigures * (data.Measured?.Labels.Count ?? 0))];
         switch (spec.Kind)
         {
             case PersonalSpec.FedPer:
-                heads = HeadsOf(spec, layout, scratch);
-                own = heads.State[0].Values;
+                _heads = HeadsOf(spec, layout, _scratch);
+                _own = _heads.State[0].Values;
                 break;
             case PersonalSpec.Ditto:
-                ditto = new Ditto(layout, spec.Lambda, scratch);
-                own = ditto.State[0].Values;
+                _ditto = new Ditto(layout, spec.Lambda, _scratch);
+                _own = _ditto.State[0].Values;
 
                 // The pull is the optimizer's of the shared model otherwise.
-                apart = open(context.Training with { Proximal = spec.Lambda });
+                _apart = open(context.Training with { Proximal = spec.Lambda });
                 break;
             default:
-                own = new float[layout.Length];
-                apart = open(context.Training with { Steps = spec.Steps });
+                _own = new float[layout.Length];
+                _apart = open(context.Training with { Steps = spec.Steps });
                 break;
         }
 
-        State = [new StateVector("personal", own), new StateVector("personal-story", story)];
-        if (ditto is not null && apart is not IGradientCorrection)
+        State = [new StateVector("personal", _own), new StateVector("personal-story", _story)];
+        if (_ditto is not null && _apart is not IGradientCorrection)
         {
             throw new TopologyException($"personal: ditto adds to gradients, which the engine '{context.Engine.Name}' cannot; set training.runtime to onnx or torch");
         }
@@ -79,104 +79,104 @@ scratch = new float[layout.Length];
     /// <summary>What the shared model's trainer loads in place of the received one; empty for the received one itself.</summary>
     public ReadOnlyMemory<float> Begin(ReadOnlySpan<float> received)
     {
-        if (story[Begun] == 0)
+        if (_story[Begun] == 0)
         {
-            received.CopyTo(own.Span);
-            story[Begun] = 1;
+            received.CopyTo(_own.Span);
+            _story[Begun] = 1;
         }
 
-        if (heads is null)
+        if (_heads is null)
         {
             return default;
         }
 
-        received.CopyTo(scratch);
-        heads.Personalize(scratch);
-        return scratch;
+        received.CopyTo(_scratch);
+        _heads.Personalize(_scratch);
+        return _scratch;
     }
 
     /// <summary>Ends a round of the shared model's trainer: makes the own model, and takes from the change what stays here.</summary>
     public void Complete(ITrainer trainer, ReadOnlySpan<float> received, Span<float> change, int round, CancellationToken cancellationToken)
     {
-        if (heads is not null)
+        if (_heads is not null)
         {
-            trainer.Save(scratch);
-            heads.Complete(scratch, change);
-            scratch.CopyTo(own); // Its other layers as well: predicting here takes both.
+            trainer.Save(_scratch);
+            _heads.Complete(_scratch, change);
+            _scratch.CopyTo(_own); // Its other layers as well: predicting here takes both.
         }
-        else if (ditto is not null)
+        else if (_ditto is not null)
         {
-            ditto.Begin(received, scratch);
-            apart!.Load(ditto.Personal);
-            ((IGradientCorrection)apart).SetCorrection(scratch);
-            apart.Train(data, Seeds.Derive(context.Job.Seed, $"{context.Worker.Id}#personal", round), cancellationToken);
-            apart.Save(scratch);
-            ditto.Complete(scratch);
+            _ditto.Begin(received, _scratch);
+            _apart!.Load(_ditto.Personal);
+            ((IGradientCorrection)_apart).SetCorrection(_scratch);
+            _apart.Train(_data, Seeds.Derive(_context.Job.Seed, $"{_context.Worker.Id}#personal", round), cancellationToken);
+            _apart.Save(_scratch);
+            _ditto.Complete(_scratch);
         }
         else
         {
-            received.CopyTo(own.Span);
+            received.CopyTo(_own.Span);
             return;
         }
 
-        Score(apart ?? trainer, received, cancellationToken);
+        Score(_apart ?? trainer, received, cancellationToken);
     }
 
     /// <summary>The own model as the last durable round left it; null where the client never took part.</summary>
     public PersonalModel? Finish(ITrainer trainer, CancellationToken cancellationToken)
     {
-        if (story[Begun] == 0)
+        if (_story[Begun] == 0)
         {
             return null;
         }
 
-        var last = apart ?? trainer;
-        if (spec.Kind == PersonalSpec.FineTune)
+        var last = _apart ?? trainer;
+        if (_spec.Kind == PersonalSpec.FineTune)
         {
-            own.CopyTo(scratch);
-            last.Load(scratch);
-            last.Train(data, Seeds.Derive(context.Job.Seed, $"{context.Worker.Id}#personal", 0), cancellationToken);
-            last.Save(own.Span);
-            Score(last, scratch, cancellationToken);
+            _own.CopyTo(_scratch);
+            last.Load(_scratch);
+            last.Train(_data, Seeds.Derive(_context.Job.Seed, $"{_context.Worker.Id}#personal", 0), cancellationToken);
+            last.Save(_own.Span);
+            Score(last, _scratch, cancellationToken);
         }
 
-        last.Load(own.Span);
-        return new(spec.Kind, new ParameterSet(layout, own.ToArray()), Told(SharedAccuracy), Told(OwnAccuracy), last as IModelExporter);
+        last.Load(_own.Span);
+        return new(_spec.Kind, new ParameterSet(_layout, _own.ToArray()), Told(SharedAccuracy), Told(OwnAccuracy), last as IModelExporter);
 
-        EvaluationResult? Told(int at) => heldOut is null ? null : new(heldOut.Count, story[at], story[at + 1]) { Numbers = data.HasNumbers ? NumbersAt(at) : null };
+        EvaluationResult? Told(int at) => _heldOut is null ? null : new(_heldOut.Count, _story[at], _story[at + 1]) { Numbers = _data.HasNumbers ? NumbersAt(at) : null };
     }
 
     /// <inheritdoc/>
-    public void Dispose() => apart?.Dispose();
+    public void Dispose() => _apart?.Dispose();
 
     private void Score(ITrainer judge, ReadOnlySpan<float> shared, CancellationToken cancellationToken)
     {
-        if (heldOut is null)
+        if (_heldOut is null)
         {
             return;
         }
 
         judge.Load(shared);
-        Remember(SharedAccuracy, judge.Evaluate(heldOut, cancellationToken));
-        judge.Load(own.Span);
-        Remember(OwnAccuracy, judge.Evaluate(heldOut, cancellationToken));
+        Remember(SharedAccuracy, judge.Evaluate(_heldOut, cancellationToken));
+        judge.Load(_own.Span);
+        Remember(OwnAccuracy, judge.Evaluate(_heldOut, cancellationToken));
     }
 
     private void Remember(int at, EvaluationResult score)
     {
-        (story[at], story[at + 1]) = ((float)score.Accuracy, (float)score.Loss);
+        (_story[at], _story[at + 1]) = ((float)score.Accuracy, (float)score.Loss);
         foreach (var (label, number) in (score.Numbers ?? []).Index())
         {
             float[] figures = [(float)number.Mae, (float)number.Rmse, (float)(number.R2 ?? double.NaN)];
-            figures.CopyTo(story, PlaceOf(at, label));
+            figures.CopyTo(_story, PlaceOf(at, label));
         }
     }
 
     private IReadOnlyList<NumberScore> NumbersAt(int at)
     {
-        return [.. data.Measured!.Labels.Select((label, index) => Of(label, PlaceOf(at, index)))]; // It has numbers.
+        return [.. _data.Measured!.Labels.Select((label, index) => Of(label, PlaceOf(at, index)))]; // It has numbers.
 
-        NumberScore Of(NumberLabel label, int place) => new(label.Column, label.Unit, heldOut!.Count, story[place], story[place + 1], float.IsNaN(story[place + 2]) ? null : story[place + 2]); // Nothing is told without held-out rows.
+        NumberScore Of(NumberLabel label, int place) => new(label.Column, label.Unit, _heldOut!.Count, _story[place], _story[place + 1], float.IsNaN(_story[place + 2]) ? null : _story[place + 2]); // Nothing is told without held-out rows.
     }
 
     private int PlaceOf(int at, int label) => Numbers + (NumberFigures * ((2 * label) + (at == OwnAccuracy ? 1 : 0)));

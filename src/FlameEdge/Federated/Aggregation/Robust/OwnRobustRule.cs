@@ -7,19 +7,19 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// <summary>A robust rule of a program's own. What is wrong with it is reported under its name.</summary>
 internal sealed class OwnRobustRule : IRobustRule
 {
-    private readonly OwnKind kind;
-    private readonly IRobustRule rule;
+    private readonly OwnKind _kind;
+    private readonly IRobustRule _rule;
 
     /// <exception cref="UserCodeException">The program's code cannot make it.</exception>
     /// <exception cref="TopologyException">This program does not have it.</exception>
     public OwnRobustRule(OwnKind kind)
     {
-        this.kind = kind;
+        _kind = kind;
         var create = kind.Factory<Func<KindSettings, IRobustRule>>();
         try
         {
-            rule = create(kind.Settings);
-            MinimumCount = rule.MinimumCount;
+            _rule = create(kind.Settings);
+            MinimumCount = _rule.MinimumCount;
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
@@ -36,16 +36,16 @@ internal sealed class OwnRobustRule : IRobustRule
     {
         try
         {
-            rule.Aggregate(rows, result);
+            _rule.Aggregate(rows, result);
         }
         catch (Exception error) when (error is not (StateException or OutOfMemoryException))
         {
-            throw kind.Failed(error);
+            throw _kind.Failed(error);
         }
 
         if (!TensorPrimitives.IsFiniteAll<float>(result))
         {
-            throw kind.Failed("gave values that are not finite numbers");
+            throw _kind.Failed("gave values that are not finite numbers");
         }
     }
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// <summary>The robust rules that jobs can name.</summary>
 internal static class RobustRules
 {
-    private static readonly Dictionary<string, Func<RobustSpec, IRobustRule>> Kinds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<RobustSpec, IRobustRule>> s_kinds = new(StringComparer.Ordinal)
     {
         ["norm-clipping"] = static spec => new NormClipping(spec.Norm),
         ["median"] = static _ => new CoordinateMedian(),
@@ -28,7 +28,7 @@ internal static class RobustRules
             return null;
         }
 
-        return spec.Own is { } own ? new OwnRobustRule(own) : Kinds.TryGetValue(spec.Kind, out var create)
+        return spec.Own is { } own ? new OwnRobustRule(own) : s_kinds.TryGetValue(spec.Kind, out var create)
             ? create(spec with { Attackers = Math.Max(0, spec.Attackers - refused), Trim = Math.Max(0, spec.Trim - refused) })
             : throw new TopologyException($"there is no robust rule '{spec.Kind}'; docs/algorithms.md lists them");
     }

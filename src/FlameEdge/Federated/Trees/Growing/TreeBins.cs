@@ -23,7 +23,7 @@ internal static class TreeBins
     private const int IgnoredBits = 18;
 
     // The lowest bin of each such range of values, or the last bin with a limit. It saves a search for each value.
-    private static readonly byte[] LowestBins = FindLowestBins();
+    private static readonly byte[] s_lowestBins = FindLowestBins();
 
     /// <summary>The inclusive upper limits of the bins, in deviations: 0.5 sinh(2.8 (i − 63.5) / 64) for i = 1…127.</summary>
     /// <remarks>They are literals because sinh differs in its last bit between systems. Stored models depend on them.</remarks>
@@ -51,7 +51,7 @@ internal static class TreeBins
     public static int Of(float value)
     {
         var known = float.IsNaN(value) ? 0 : value;
-        var lowest = LowestBins[BitConverter.SingleToUInt32Bits(known) >> IgnoredBits];
+        var lowest = s_lowestBins[BitConverter.SingleToUInt32Bits(known) >> IgnoredBits];
         return lowest + (known > Limits[lowest] ? 1 : 0);
     }
 

@@ -7,7 +7,7 @@ internal sealed class ValueChoice
 
     // The cost of a relation grows with the square of this number.
     private const int Most = 64;
-    private static readonly string[] Essential = [Mean, " std", " minus expected"];
+    private static readonly string[] s_essential = [Mean, " std", " minus expected"];
     private readonly int[] _places;
     private readonly float[] _picked;
 
@@ -29,7 +29,7 @@ internal sealed class ValueChoice
     /// <summary>All values. Of more than 64 it takes the means, the deviations and the differences from a model.</summary>
     public static ValueChoice ForBands(IReadOnlyList<string> names)
     {
-        var essential = names.Index().Where(static value => Essential.Any(end => value.Item.EndsWith(end, StringComparison.Ordinal)));
+        var essential = names.Index().Where(static value => s_essential.Any(end => value.Item.EndsWith(end, StringComparison.Ordinal)));
         return new(names.Count > Most && essential.Any() ? essential : names.Index());
     }
 

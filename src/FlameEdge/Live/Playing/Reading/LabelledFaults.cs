@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <summary>Finds known faults in a recording's labels: each stretch of a device's rows with one label that is not a sound one.</summary>
 internal static class LabelledFaults
 {
-    private static readonly HashSet<string> SoundWords = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> s_soundWords = new(StringComparer.OrdinalIgnoreCase)
     {
         string.Empty, "0", "0.0", "0,0", "-", "no", "false", "none", "ok", "good", "normal", "healthy", "usual",
     };
@@ -17,7 +17,7 @@ internal static class LabelledFaults
     public static IReadOnlyList<KnownFault> Of(RecordedRows rows, string? soundClass, ICollection<string> notes)
     {
         var counts = rows.Read().CountBy(static row => row.Label).ToDictionary();
-        bool[] isSound = [.. rows.Labels.Select(label => SoundWords.Contains(label) || label == soundClass)];
+        bool[] isSound = [.. rows.Labels.Select(label => s_soundWords.Contains(label) || label == soundClass)];
         if (!counts.Keys.Any(label => isSound[label]))
         {
             isSound[counts.MaxBy(static pair => pair.Value).Key] = true;

@@ -18,7 +18,7 @@ internal sealed class RecordedTimes
     // A clock that was never set counts from 1970. Among times after 1980, those of that year are no times.
     private const double UnsetSeconds = 365.0 * TimeSpan.SecondsPerDay, SetSeconds = 10 * UnsetSeconds;
 
-    private static readonly string[] Parts = ["year", "month", "day", "hour", "minute", "second"];
+    private static readonly string[] s_parts = ["year", "month", "day", "hour", "minute", "second"];
 
     private readonly TimeStamps _stamps;
     private readonly double[]? _numbers;
@@ -84,7 +84,7 @@ internal sealed class RecordedTimes
             return clock is null || hasHours ? [date] : [date, clock];
         }
 
-        if (Parts.TakeWhile(sample.Has).Select(sample.NameLike).ToArray() is [_, _, _, ..] parts)
+        if (s_parts.TakeWhile(sample.Has).Select(sample.NameLike).ToArray() is [_, _, _, ..] parts)
         {
             return parts;
         }

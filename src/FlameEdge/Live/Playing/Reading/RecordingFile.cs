@@ -17,8 +17,8 @@ internal sealed class RecordingFile
     // A column with more texts names devices only if --device chooses it.
     private const int MostDevices = 256;
 
-    private static readonly string[] DeviceWords = ["device", "machine", "sensor", "asset", "unit", "tag", "host", "name", "id"];
-    private static readonly string[] LabelWords = ["label", "anomaly", "fault", "failure"];
+    private static readonly string[] s_deviceWords = ["device", "machine", "sensor", "asset", "unit", "tag", "host", "name", "id"];
+    private static readonly string[] s_labelWords = ["label", "anomaly", "fault", "failure"];
 
     private readonly RecordingOptions _options;
     private readonly CsvForm _form;
@@ -49,7 +49,7 @@ _options = options;
         Fields = options.Fields.Count > 0 ? [.. options.Fields.Select(field => NumbersOf(sample, field))] : FindFields(sample);
         YesNo = [.. Fields.Where(field => sample.Numbers(field)?.IsYesNo == true)];
         DeviceGuess = Device is null ? GuessDevice(sample) : null;
-        if (options.Fields.Count == 0 && Label is null && Fields.FirstOrDefault(field => HasWord(field, LabelWords)) is { } marks)
+        if (options.Fields.Count == 0 && Label is null && Fields.FirstOrDefault(field => HasWord(field, s_labelWords)) is { } marks)
         {
             Notes.Add($"{Name}: column '{marks}' is watched like the others. If it marks known faults, add --label '{marks}'.");
         }
@@ -74,7 +74,7 @@ _options = options;
     public string? DeviceGuess { get; }
 
     /// <summary>True if that column also has a name such as <c>device</c>.</summary>
-    public bool NamesDevices => DeviceGuess is { } column && HasWord(column, DeviceWords);
+    public bool NamesDevices => DeviceGuess is { } column && HasWord(column, s_deviceWords);
 
     /// <summary>The column that marks faults; null for none.</summary>
     public string? Label { get; }
@@ -142,6 +142,6 @@ _options = options;
 
     private string? GuessDevice(CsvTable sample) => sample.Columns
         .Where(name => name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MostDevices)
-        .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, DeviceWords) && AreWhole(numbers)))
-        .OrderByDescending(static name => HasWord(name, DeviceWords)).FirstOrDefault();
+        .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, s_deviceWords) && AreWhole(numbers)))
+        .OrderByDescending(static name => HasWord(name, s_deviceWords)).FirstOrDefault();
 }

@@ -7,7 +7,7 @@ namespace FlameEdge.Live.Playing.Reading;
 internal static class RecordingRemarks
 {
     private const int MostNames = 5;
-    private static readonly TimeSpan Enough = TimeSpan.FromDays(2);
+    private static readonly TimeSpan s_enough = TimeSpan.FromDays(2);
 
     /// <summary>A line for each thing that was left out or assumed.</summary>
     public static IEnumerable<string> Of(RecordedRows rows, RecordingOptions options) =>
@@ -84,7 +84,7 @@ internal static class RecordingRemarks
 
     private static IEnumerable<string> OfLengths(RecordedRows rows)
     {
-        if (rows.Devices.Where(static device => device.Last - device.First < Enough).ToList() is [_, ..] brief)
+        if (rows.Devices.Where(static device => device.Last - device.First < s_enough).ToList() is [_, ..] brief)
         {
             yield return $"Shorter than two days: "
                 + $"{ListOf(brief.Select(static one => $"{one.Name} ({TimeWords.Of(one.Last - one.First)})"))}. "

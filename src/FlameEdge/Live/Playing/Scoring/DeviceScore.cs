@@ -4,8 +4,8 @@ namespace FlameEdge.Live.Playing.Scoring;
 internal sealed class DeviceScore
 {
     // An alarm needs a moment after the window that shows the fault.
-    private static readonly TimeSpan Moment = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan FirstDay = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_moment = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_firstDay = TimeSpan.FromDays(1);
 
     private readonly ScoreRules _rules;
     private readonly DateTimeOffset _from;
@@ -23,7 +23,7 @@ internal sealed class DeviceScore
     public DeviceScore(string name, DateTimeOffset firstRow, IEnumerable<KnownFault> faults, ScoreRules rules)
     {
         _rules = rules;
-        _from = rules.From ?? firstRow + FirstDay;
+        _from = rules.From ?? firstRow + s_firstDay;
         _faults = [.. faults.Where(fault => fault.Device == name).Select(static fault => new Tally(fault, isWanted: true))];
         var excused = rules.Excused.Where(fault => fault.Device == name).Select(static fault => new Tally(fault, isWanted: false));
         _coming = new(_faults.Concat(excused).OrderBy(static tally => tally.Fault.From));
@@ -87,7 +87,7 @@ internal sealed class DeviceScore
             _present.Add(_coming.Dequeue());
         }
 
-        _present.RemoveAll(tally => window.Time - tally.Fault.To > _rules.Lag + _rules.Window + _rules.Slack + Moment);
+        _present.RemoveAll(tally => window.Time - tally.Fault.To > _rules.Lag + _rules.Window + _rules.Slack + s_moment);
         var isFaulty = false;
         foreach (var tally in _present.Where(tally => tally.IsWanted && window.Time - tally.Fault.To <= _rules.Lag))
         {

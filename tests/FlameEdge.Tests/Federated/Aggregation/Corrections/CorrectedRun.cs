@@ -8,17 +8,17 @@ namespace FlameEdge.Tests.Federated.Aggregation.Corrections;
 /// <summary>An algorithm's both sides over clients given by their gradients: what a job would do, without the network.</summary>
 internal sealed class CorrectedRun
 {
-    private readonly string algorithm;
-    private readonly JsonElement settings;
-    private readonly IReadOnlyList<Gradient> gradients;
-    private readonly IReadOnlyList<int> samples;
+    private readonly string _algorithm;
+    private readonly JsonElement _settings;
+    private readonly IReadOnlyList<Gradient> _gradients;
+    private readonly IReadOnlyList<int> _samples;
 
     public CorrectedRun(string algorithm, JsonElement settings, ParameterLayout layout, float[] start, IReadOnlyList<Gradient> gradients, IReadOnlyList<int> samples)
     {
-        this.algorithm = algorithm;
-this.settings = settings;
-this.gradients = gradients;
-this.samples = samples;
+        _algorithm = algorithm;
+_settings = settings;
+_gradients = gradients;
+_samples = samples;
 Model = start;
         Server = ServerOptimizers.Make(algorithm, settings, layout);
         Clients = [.. gradients.Select(_ => Client(layout))];
@@ -42,8 +42,8 @@ var total = 0L;
         var results = new List<(float[] Model, float[] Change, float[] Second, double Work)>();
         foreach (var i in participants)
         {
-            var result = LocalSteps.Run(Clients[i], this.gradients[i], Model, Server.Shared.Span, Steps(i), this.settings.Number("lr"), this.settings.NumberOrNull("momentum") ?? 0);
-            var weight = Server.Weighting == UpdateWeighting.Samples ? this.samples[i] : 1;
+            var result = LocalSteps.Run(Clients[i], _gradients[i], Model, Server.Shared.Span, Steps(i), _settings.Number("lr"), _settings.NumberOrNull("momentum") ?? 0);
+            var weight = Server.Weighting == UpdateWeighting.Samples ? _samples[i] : 1;
             mean.Fold(result.Change, weight);
             if (Clients[i].SendsSecond)
             {
@@ -61,13 +61,13 @@ total = total + weight;
     }
 
     private int Steps(int client) =>
-        this.settings.TryGetProperty("local_steps_per_client", out var steps) ? steps[client].GetInt32() : this.settings.Whole("local_steps");
+        _settings.TryGetProperty("local_steps_per_client", out var steps) ? steps[client].GetInt32() : _settings.Whole("local_steps");
 
-    private ClientCorrection Client(ParameterLayout layout) => this.algorithm switch
+    private ClientCorrection Client(ParameterLayout layout) => _algorithm switch
     {
-        "feddyn" => new FedDynClient(layout, this.settings.Number("alpha")),
-        "scaffold" => new ScaffoldClient(layout, this.settings.Number("lr")),
-        "fednova" => new FedNovaClient(layout, this.settings.Number("lr"), this.settings.NumberOrNull("momentum") ?? 0, this.settings.NumberOrNull("mu") ?? 0),
-        _ => new FedProxClient(layout, this.settings.NumberOrNull("mu") ?? 0),
+        "feddyn" => new FedDynClient(layout, _settings.Number("alpha")),
+        "scaffold" => new ScaffoldClient(layout, _settings.Number("lr")),
+        "fednova" => new FedNovaClient(layout, _settings.Number("lr"), _settings.NumberOrNull("momentum") ?? 0, _settings.NumberOrNull("mu") ?? 0),
+        _ => new FedProxClient(layout, _settings.NumberOrNull("mu") ?? 0),
     };
 }

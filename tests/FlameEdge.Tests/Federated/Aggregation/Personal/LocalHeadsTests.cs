@@ -5,13 +5,13 @@ namespace FlameEdge.Tests.Federated.Aggregation.Personal;
 
 public class LocalHeadsTests
 {
-    private static readonly ParameterLayout Layout = ParameterLayout.Of(
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of(
         [("body.weight", [3], ParameterKind.Trainable), ("head.weight", [2], ParameterKind.Trainable), ("head.bias", [1], ParameterKind.Trainable), ("header", [1], ParameterKind.Trainable)]);
 
     [Fact]
     public void The_head_stays_and_the_body_travels()
     {
-        var heads = new LocalHeads(Layout, ["head"], [0, 0, 0, 1, 1, 1, 0]);
+        var heads = new LocalHeads(s_layout, ["head"], [0, 0, 0, 1, 1, 1, 0]);
         float[] model = [5, 5, 5, 9, 9, 9, 5];
 
         heads.Personalize(model);
@@ -28,9 +28,9 @@ public class LocalHeadsTests
 
     [Fact]
     public void A_name_of_no_tensor_is_refused_with_the_names_there_are() =>
-        Assert.Contains("body.weight", Assert.Throws<ArgumentException>(() => new LocalHeads(Layout, ["tail"], new float[7])).Message, StringComparison.Ordinal);
+        Assert.Contains("body.weight", Assert.Throws<ArgumentException>(() => new LocalHeads(s_layout, ["tail"], new float[7])).Message, StringComparison.Ordinal);
 
     [Fact]
     public void A_model_that_is_all_head_is_refused() =>
-        Assert.Throws<ArgumentException>(() => new LocalHeads(Layout, ["head", "body", "header"], new float[7]));
+        Assert.Throws<ArgumentException>(() => new LocalHeads(s_layout, ["head", "body", "header"], new float[7]));
 }

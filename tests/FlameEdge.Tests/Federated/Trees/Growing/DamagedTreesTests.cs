@@ -7,7 +7,7 @@ namespace FlameEdge.Tests.Federated.Trees.Growing;
 
 public sealed class DamagedTreesTests
 {
-    private static readonly Gen<float> Finite = Gen.OneOf(
+    private static readonly Gen<float> s_finite = Gen.OneOf(
         AnyOf(0f, -0f, 1f, -1f, float.MaxValue, float.MinValue, float.Epsilon, -float.Epsilon),
         Gen.Int[-2, 130].Select(whole => (float)whole),
         Gen.Single[-2, 2]);
@@ -46,7 +46,7 @@ var kept = new float[run.Model.Length];
         var update = new float[run.Grow(6).Shape.Sums.Length];
         var token = TestContext.Current.CancellationToken;
 var accepted = 0;
-        var values = Gen.OneOf(Finite, AnyOf(float.NaN, float.PositiveInfinity, 1e6f, -1e6f));
+        var values = Gen.OneOf(s_finite, AnyOf(float.NaN, float.PositiveInfinity, 1e6f, -1e6f));
 
         Gen.Select(Gen.Int[0, run.Model.Length - 1], values).Array[1, 3].Sample(
             changes =>
@@ -73,7 +73,7 @@ var accepted = 0;
     {
         var shape = new TreeShape(2, 2, 70, 2);
 
-        Gen.Select(Finite.Array[shape.Sums.Length], AnyOf(1, 100, 9e18), AnyOf(0.2, 1e300)).Sample(
+        Gen.Select(s_finite.Array[shape.Sums.Length], AnyOf(1, 100, 9e18), AnyOf(0.2, 1e300)).Sample(
             (mean, rows, rate) =>
             {
                 var grower = new TreeGrower(shape, rate, 1);

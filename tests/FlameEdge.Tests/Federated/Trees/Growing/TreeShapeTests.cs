@@ -6,7 +6,7 @@ namespace FlameEdge.Tests.Federated.Trees.Growing;
 
 public sealed class TreeShapeTests
 {
-    private static readonly ModelSpec Usual = new() { Kind = "trees" };
+    private static readonly ModelSpec s_usual = new() { Kind = "trees" };
 
     [Theory]
     [InlineData(1, 27)]
@@ -14,8 +14,8 @@ public sealed class TreeShapeTests
     [InlineData(4, 55)]
     public void An_update_has_the_same_size_for_any_number_of_features(int outputs, int kilobytes)
     {
-        Assert.Equal(kilobytes, Math.Round(TreeShape.Of(Usual, [3], outputs).Sums.Length * 4 / 1000.0));
-        Assert.Equal(kilobytes, Math.Round(TreeShape.Of(Usual, [28, 28], outputs).Sums.Length * 4 / 1000.0));
+        Assert.Equal(kilobytes, Math.Round(TreeShape.Of(s_usual, [3], outputs).Sums.Length * 4 / 1000.0));
+        Assert.Equal(kilobytes, Math.Round(TreeShape.Of(s_usual, [28, 28], outputs).Sums.Length * 4 / 1000.0));
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public sealed class TreeShapeTests
     [InlineData(2000, 8, 4, 31, "at most 30 classes")]
     public void Sizes_that_cannot_work_are_refused_with_their_limit(int trees, int depth, int features, int outputs, string message)
     {
-        var spec = Usual with { Trees = trees, Depth = depth };
+        var spec = s_usual with { Trees = trees, Depth = depth };
 
         var error = Assert.Throws<ModelMismatchException>(() => TreeShape.Of(spec, [features], outputs));
 
